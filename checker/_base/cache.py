@@ -14,6 +14,7 @@ import os
 import re
 import sys
 from collections.abc import Mapping
+from contextvars import ContextVar
 from dataclasses import dataclass
 from functools import cache
 from io import FileIO
@@ -82,6 +83,8 @@ class Cache:
 
 #: For `--no-cache`.
 NO_CACHE = Cache(None)
+#: That of the running command, for staging, which is given no options.
+IN_USE: ContextVar[Cache] = ContextVar("in_use", default=NO_CACHE)
 
 
 def user_cache() -> Cache:

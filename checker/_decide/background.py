@@ -44,7 +44,7 @@ def warm_cache(spec: Spec, options: Options) -> None:
 
     check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), plans.CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):
-        attempt_at(check.at(SMALL), check.lifted, options, clock, Context())
+        attempt_at(check.at(SMALL), check.lifted, options, clock, Context(), with_lemmas=False)
         stall_in(spec, options, clock)
 
 

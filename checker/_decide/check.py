@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.cache import IN_USE
 from tidegauge.checker._base.notes import tell_decided
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
@@ -14,6 +15,7 @@ from tidegauge.checker._decide.plans import Command
 from tidegauge.checker._decide.unused_runs import with_unused_runs
 from tidegauge.checker.options import Options
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
+from tidegauge.model._internal.switches import switched
 
 if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
@@ -22,11 +24,12 @@ if TYPE_CHECKING:
 @snapshot()
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Check a spec, and finish its outcome so that no report has to stage or solve. Raises what `run.check` raises."""
-    outcome = run_groups(spec, options, clock := options.clock(observer), command)
-    if spec.code:  # to compare that with Kafka's may take longer than a stopped process is given
-        tell_decided(observer, outcome)
-    outcome = with_unused_runs(spec, outcome, options, clock)
-    return unless_saved(spec, replace(outcome, _found=outcome._about(spec)) if command.tests_vacuity else outcome)
+    with switched(IN_USE, options.kept()):
+        outcome = run_groups(spec, options, clock := options.clock(observer), command)
+        if spec.code:  # to compare that with Kafka's may take longer than a stopped process is given
+            tell_decided(observer, outcome)
+        outcome = with_unused_runs(spec, outcome, options, clock)
+        return unless_saved(spec, replace(outcome, _found=outcome._about(spec)) if command.tests_vacuity else outcome)
 
 
 def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:

@@ -15,6 +15,7 @@ from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.spec.toml_file import EXPECT
@@ -63,6 +64,16 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     if trace and trace.steps and (depth is None or len(trace.steps) < depth):
         check.note(replayed=KNOWN)
         yield check.reached(trace, QUICK)
+
+
+def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:
+    """A machine's runs in which any number of followers lag. In a large cluster, sampling seldom finds those."""
+    if check.spec and (edits := traits_of(check.spec.protocol_source).edits()) and (goals := check.refutable):
+        runs = [each for run in edits.lagging for each in recast(run, check.spec.all_bounds()["replicas"])]
+        with check.clock.phase("replaying"):
+            trace = next(Replayer(check.protocol).traces(runs, goals, skips=True), None)
+        if trace:
+            yield check.reached(without_needless_steps(trace), QUICK)
 
 
 def reach_witnesses(check: BoundedCheck) -> bool:

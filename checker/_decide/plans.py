@@ -35,7 +35,7 @@ from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command as Command  # callers take it from here
 from tidegauge.checker._decide.group import Plan
 from tidegauge.checker._decide.last_counterexample import last_counterexample, last_run
-from tidegauge.checker._decide.sizes import growth
+from tidegauge.checker._decide.sizes import clusters, growth
 from tidegauge.checker._decide.sizes.all_sizes_check import MOST_RECORDS, SMALL, AllSizesCheck
 from tidegauge.checker.options import QUICK, SEARCH
 
@@ -260,7 +260,8 @@ def all_sizes(check: AllSizesCheck, later: RecoveryCheck | None) -> Plan:
 
 
 def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
-    """Decides a machine at its own bounds, and then for all sizes, or else at bounds above the numbers of its edit."""
+    """Decides a machine at its own bounds, and then for all sizes: in any cluster, or else in its own. If that fails,
+    it is decided at bounds above the numbers of its edit."""
     if (last := last_run(check.spec, check.options, check.command)) and not last.is_stall and last.bounds:
         yield check.run_bounded(check.bounded(check.at(SMALL | last.bounds)), lambda own: [last_counterexample(own)])
     yield check.run_bounded(own := check.own, partial(bounded, later=later))
@@ -272,7 +273,8 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
         yield from brief_stall_search(later) if own.short_search else ()  # or else `bounded` has made it
     if check.is_written:  # the written lemmas prove it at its own bounds
         yield growth.with_few_replicas(check, deep_bugs) if check.largest_number > 2 else ()
-        yield growth.all_sizes_induction(check, deep_bugs)
+        yield clusters.any_cluster_induction(check)
+        yield growth.all_sizes_induction(check, deep_bugs) if check.is_open else ()
         yield check.wider_proof(lambda wider: [induction.induction(wider)]) if check.is_open else ()
         yield growth.larger_bounds(check, deep_bugs) if check.is_open and not check.is_widened else ()
     else:
@@ -281,7 +283,7 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
         yield check.wider_proof(by_learning) if check.is_open and not own.undecided else ()
     if not own.undecided:
         yield check.later_actions(lambda wider: [actions.actions(wider, BRIEFLY)])
-        yield check.other_clusters(other_cluster)
+        yield clusters.other_clusters(check, other_cluster)
 
 
 def by_learning(check: BoundedCheck) -> Plan:
@@ -293,6 +295,7 @@ def by_learning(check: BoundedCheck) -> Plan:
 
 def other_cluster(check: BoundedCheck) -> Plan:
     yield known_runs.known_runs(check)
+    yield known_runs.with_stragglers(check)
     yield from deep_bugs(check)
 
 

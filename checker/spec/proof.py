@@ -17,6 +17,8 @@ _FIXED: Final = "fixed"
 #: The bounds that a proof for all sizes always lifts, and those that it lifts unless they are 0 or given.
 SIZES: Final = ("log_size", "records", "epochs")
 COUNTS: Final = ("crashes", "losses")
+#: Those that a proof for any cluster lifts too.
+CLUSTER: Final = ("replicas", "min_insync")
 
 
 @dataclass(frozen=True, slots=True)

@@ -67,6 +67,10 @@ class Expr:
     def is_constant(self) -> bool:
         return self.op is _CONSTANT
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Equal expressions must stay one object."""
+        return _restored, (self.op, self.args, self.value, self.sort, self.low, self.high)
+
     def __repr__(self) -> str:
         return self._shown(SHOWN_DEPTH)
 
@@ -90,6 +94,10 @@ def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high:
     node = Expr()
     node.op, node.args, node.value, node.sort, node.low, node.high = key = op, args, value, sort, low, high
     return _nodes.setdefault(key, node)
+
+
+def _restored(*parts: Any) -> Expr:
+    return _node(*parts)
 
 
 @_remembered

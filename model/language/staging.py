@@ -143,10 +143,9 @@ def protocol(
     `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
     if form := UNSTAGED.get():
-        return cast("Protocol", form(variables, initial, actions, [*invariants, *lemmas], domains, mechanisms))
-    variables = listable(variables, MOST_LEAVES)
-    ex.forget()
-    stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
+        claims = [*invariants, *lemmas]
+        return cast("Protocol", form(variables, initial, actions, claims, domains, mechanisms, witnesses))
+    stage = _new_stage(variables := listable(variables, MOST_LEAVES), domains or {}, mechanisms or {}, _only)
     actions, invariants, witnesses = [*actions, *network_actions(variables)], list(invariants), list(witnesses)
     progress, terminal, (terms, lemmas) = list(progress), list(terminal), terms_and_lemmas(list(lemmas))
     _stage_actions(stage, actions)
@@ -172,6 +171,16 @@ def protocol(
         _terms=terms,
     )
     return _checked(result)
+
+
+def _new_stage(
+    variables: Mapping[str, Domain],
+    domains: Mapping[str, Scalar],
+    mechanisms: Mapping[str, object],
+    only: Container[str] | None,
+) -> _Stage:
+    ex.forget()
+    return _Stage(record := Record(**variables), domains, mechanisms, Staged(cells_of(record)), only=only)
 
 
 def _checked(made: Protocol) -> Protocol:

@@ -25,7 +25,7 @@ from tidegauge.checker._decide.causes import failed_step
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.induction import induction
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in_longer_logs
-from tidegauge.checker._decide.sizes import answer
+from tidegauge.checker._decide.sizes import answer, attempt
 from tidegauge.checker._decide.sizes.attempt import attempt_at
 from tidegauge.checker._decide.sizes.machine import MachineCheck
 from tidegauge.checker._kafka.machine import symbolic
@@ -63,6 +63,8 @@ def machine_check(edit=()):
     return MachineCheck(spec, spec.invariants, options, clock, plans.CHECK, own=own)
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("spec", "method"),
     [
@@ -92,6 +94,8 @@ NUMBERS = {
 }
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("case", every(2, NUMBERS))
 def test_the_largest_number_of_an_edit(case):
     edit, number = NUMBERS[case]
@@ -121,6 +125,7 @@ def test_both_stagings_derive_the_same_history(kind):
 @pytest.mark.slow
 def test_the_audit_notices_if_they_do_not(monkeypatch):
     monkeypatch.setattr(symbolic, "noting_visible", lambda action, _: action)
+    monkeypatch.setattr(attempt, "unreached", lambda *_: set())
     with pytest.raises(ModelError):
         audited(load_spec(project("", spec=SAFETY)))
 
@@ -162,6 +167,7 @@ WRAPPER = "from tidegauge.model.plain import protocol as made\ndef protocol(*a, 
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("edit", "code"),
     [
@@ -196,6 +202,7 @@ def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("top", ["", "bounds = { crashes = 2 }"], ids=["open", "stated"])
 def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)"), top))
@@ -205,6 +212,7 @@ def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(("top", "is_stuck"), [("", True), ("bounds = { crashes = 2 }", False)], ids=["open", "stated"])
 def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck):
     counted = after("require(not own.up, replica in state.quorum.fenced)", "require(state.quorum.strikes < 2)")
@@ -249,6 +257,7 @@ OPEN = {
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", HIDING)
 def test_the_line_that_hides_a_number(name):
     edit, code = HIDING[name]
@@ -262,6 +271,7 @@ def test_a_file_without_any_symbolic_form_may_hide_one_too():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", OPEN)
 def test_sums_and_numbers_of_a_fixed_range_hide_nothing(name):
     assert machine_check(OPEN[name]).opaque_line is None
@@ -276,6 +286,7 @@ def test_a_hidden_number_does_not_pass(name):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_flushing_is_proved_by_other_readings_alone():
     own = machine_check(redesign("flush-before-ack-fix")).own
     assert not own.run_plan([induction(own)]).unproved
@@ -297,7 +308,7 @@ def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
 
-    monkeypatch.setattr(plans.growth, "all_sizes_induction", ended)
+    monkeypatch.setattr(plans.clusters, "any_cluster_induction", ended)
     project("", spec=SAFETY)
     code, result = check()
     assert (code, result["invariants"]["Durability"]["scope"]["log_size"]) == (3, 3)
@@ -399,9 +410,9 @@ def test_a_limit_of_999_does_not_pass():
 RIGHT = dict.fromkeys(
     ["log-end", "write-below-min-isr", "controller-shrinks", "flush", "shrink-at-lag-5", "min-999"], "unbounded"
 )
-RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "commit-several": 8, "joinable": 3}
+RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "commit-several": 8, "joinable": 4}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
-RIGHT |= {"flush-before-ack-fix": 8, "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
+RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
 
 
 @pytest.mark.slow
@@ -414,11 +425,12 @@ def test_a_right_design_passes_the_strict_gate(name):
         code,
         result["invariants"]["Durability"]["scope"]["log_size"],
     ) == (0, RIGHT[name])
+    assert result["invariants"]["Durability"].get("any_cluster", False) == (RIGHT[name] == "unbounded")
     assert gate("") == 0
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(1)
+@pytest.mark.thorough
 @pytest.mark.parametrize("name", ["two-for-min-isr", "majority", "wait-for-two"])
 def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     project("", redesign(f"replicas-{name}"), SAFETY)

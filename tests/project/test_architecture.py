@@ -122,7 +122,6 @@ COMPOSITION = {
 LONGEST_FUNCTION = 60
 # "path:function", with the reason why splitting it would make it worse.
 LONG_FOR_A_REASON = {
-    "model/language/staging.py:protocol": "half of it is the signature and docstring of a public function",
     "model/_machines/earlier/replication.py:replication": "a specification: short definitions that share their bounds",
     "tests/data/releases/45f1759e/machine/machine.py:replication": "a released copy of it",
     "tests/data/learning/nats-old-term/raft.py:raft": "a specification, as above",

@@ -24,8 +24,8 @@ from tidegauge.checker._core.trace.other_rules import also_in_base
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
-from tidegauge.checker.spec._internal.meaning import assumption_of, spec_warnings
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec._internal.meaning import assumption_of, is_for_any_cluster, spec_warnings
+from tidegauge.checker.spec.proof import CLUSTER, SIZELESS
 from tidegauge.model.language.protocol import Permutation
 
 if TYPE_CHECKING:
@@ -89,7 +89,7 @@ def simulation_document(spec: Spec, found: Simulation, stored: Mapping[str, Path
         "ended": found.ended,
         "stopped": None if found.stopped is None else found.stopped.text,
         "steps_taken": dict(outcome.explored.steps_taken),
-        **_properties(outcome, stored),
+        **_properties(spec, outcome, stored),
     }
 
 
@@ -165,7 +165,7 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
             "notes": list(outcome.symmetry.notes),
         },
         "reductions": reductions_document(outcome.reductions),
-        **_properties(outcome, stored),
+        **_properties(spec, outcome, stored),
         "never_enabled": list(outcome.never_enabled),
         "not_seen": list(outcome._unseen),
         "doubts": [reason.text for reason in outcome.reasons],
@@ -197,9 +197,9 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
     return document
 
 
-def _properties(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
+def _properties(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {
-        "invariants": {found.name: _invariant(found, stored.get(found.name)) for found in outcome.invariants},
+        "invariants": {found.name: _invariant(spec, found, stored.get(found.name)) for found in outcome.invariants},
         "witnesses": dict(outcome.witnesses),
         "witness_traces": {name: stored[name].as_posix() for name in outcome.witnesses if name in stored},
         **_sought(outcome, stored),
@@ -244,8 +244,10 @@ def _explored(outcome: Outcome) -> dict[str, Any]:
     }
 
 
-def _invariant(found: InvariantOutcome, path: Path | None) -> dict[str, Any]:
+def _invariant(spec: Spec, found: InvariantOutcome, path: Path | None) -> dict[str, Any]:
     scope = "holds_within" if found.verdict is Verdict.INCONCLUSIVE else "scope"
+    # Programs read these two as numbers.
+    cluster = {name: spec.all_bounds()[name] for name in CLUSTER} if is_for_any_cluster(found._bounds) else {}
     return {
         "verdict": found.verdict.value,
         "steps": found.steps,
@@ -253,7 +255,8 @@ def _invariant(found: InvariantOutcome, path: Path | None) -> dict[str, Any]:
         **({} if found.trap is None else {"trap": found.trap}),
         **_exercise(found),
         **({"provisos": list(found._provisos)} if found._provisos else {}),
-        **({scope: dict(found._bounds)} if found._bounds else {}),
+        **({scope: dict(found._bounds) | cluster} if found._bounds else {}),
+        **({"any_cluster": True} if cluster else {}),
     }
 
 

@@ -10,7 +10,7 @@ from tidegauge.checker._commands.tla.module import Files, Module
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assuming
-from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_above, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_at, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.model.errors import ModelError, TidegaugeError
@@ -76,7 +76,7 @@ def _audited(spec: Spec, module: Module) -> bool:
     lifted = lifted_bounds(small, ())
     functions: list[Action | Predicate] = [*system.actions, *module.invariants]
     skipped = {each.name for each in functions if each.largest[0] > LARGEST_CONSTANT}
-    above = Audit(system, partial(staged_above, small, lifted), min(finite.sizes[name] for name in lifted))
+    above = Audit(system, partial(staged_at, small), {name: finite.sizes[name] for name in lifted})
     above.steps(without=skipped)
     for predicate in (each for each in module.invariants if each.name in claims.keys() - skipped):
         above.claim(predicate)

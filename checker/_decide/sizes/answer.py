@@ -26,6 +26,7 @@ from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
+from tidegauge.checker.spec._internal.meaning import is_for_any_cluster
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
@@ -78,7 +79,12 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
     own.limiting = {*spec.all_bounds()} - {*check.lifted, "replicas"}  # other clusters were tried
     number, place = (not check.limit and check.constant) or (0, None)
     unaudited = f"The audit of this proof does not reach the number {number}{f' at {place.portable}' if place else ''}."
-    return check.noted(_outcome(check), unaudited if number > LARGEST_CONSTANT else "")
+    outcome = _outcome(check)
+    is_silent = (
+        check.has_own_cluster or check.warnings or all(is_for_any_cluster(e._bounds) for e in outcome.invariants)
+    )
+    notes = unaudited if number > LARGEST_CONSTANT else "", "" if is_silent else check.one_cluster
+    return check.noted(outcome, " ".join(filter(None, notes)))
 
 
 def _with_own_liveness(

@@ -37,7 +37,7 @@ def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evi
     spec = check.at(SMALL)
     try:
         with tuned():
-            attempt = attempt_at(spec, check.lifted, check.options, check.clock, Context(0, None))
+            attempt = attempt_at(spec, check.lifted, check.options, check.clock, Context(), with_lemmas=False)
             for step in attempt.failed_steps():
                 check.has_failed_step = True
                 yield from larger_bounds(check, plan, step.partition("(")[0])
@@ -95,7 +95,8 @@ def fails(check: AllSizesCheck, spec: Spec, actions: Collection[str]) -> bool | 
     from tidegauge.checker._core.prove.first_failure import first_failure
 
     with suppress(*TOO_LARGE), check.clock.phase("trying larger bounds"), prints_aside():
-        whole = for_induction(spec)
+        whole = for_induction(spec, actions if all(actions) else None)
+        whole = whole if whole.action_named.keys() & actions else for_induction(spec)
         names = whole.action_named.keys() & actions or custom_actions(whole) or whole.action_named
         steps = [each for each in whole.steps if each.action in names]
         return first_failure(whole, (*whole.lemmas, *whole.selecting(spec.invariants).invariants), steps) is not None

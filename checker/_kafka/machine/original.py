@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Container
+from collections.abc import Container, Mapping
 from dataclasses import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.actors import parties, want_actors
 from tidegauge.checker._kafka.machine.lines import FUNCTION
+from tidegauge.checker._kafka.machine.staging import with_kept_steps
 from tidegauge.checker._kafka.machine.stamps import Original
 from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
@@ -44,10 +45,15 @@ def definition_of(base: Original) -> Any:
     return run(base.path, written_in_language("machine", ""), ast.parse(base.path.read_bytes()))[FUNCTION]
 
 
+def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> Any:
+    switches = {} if base.has_messages else {"on_fetch": on_fetch}
+    return definition_of(base)(policy=load_policy(POLICY), **switches, **bounds)
+
+
 @lru_cache(maxsize=4)
 def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
-    switches = {} if base.has_messages else {"on_fetch": on_fetch}
-    return cast("Protocol", definition_of(base)(policy=load_policy(POLICY), **switches, **bounds))
+    run = partial(run_original, base, on_fetch, bounds)
+    return with_kept_steps(run, base, on_fetch, bounds) if base.is_typed else cast("Protocol", run())
 
 
 def truncates_on_fetch(actions: Container[str]) -> bool:

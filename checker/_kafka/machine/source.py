@@ -5,12 +5,20 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker._kafka.machine.lines import FUNCTION, Lines
-from tidegauge.checker._kafka.machine.original import POLICY, Pair, definition_of, full_model
+from tidegauge.checker._kafka.machine.original import (
+    POLICY,
+    Pair,
+    definition_of,
+    full_model,
+    run_original,
+    truncates_on_fetch,
+)
+from tidegauge.checker._kafka.machine.staging import in_part
 from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.machine.world import with_losses
@@ -29,12 +37,15 @@ BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crash
 @dataclass(frozen=True)
 class MachineSource(UserSource):
     """With `is_original`, it stands for the machine that its file is a copy of. With `is_bare`, it has
-    only steps, invariants and lemmas. The network also loses the kinds of message in `losing`."""
+    only invariants, lemmas and steps, and perhaps `only` those of some actions. With `is_crowd`, the cluster is unknown
+    in its symbolic form. The network also loses the kinds of message in `losing`."""
 
     _is_machine = True
     is_original: bool = False
     is_bare: bool = False
     losing: tuple[str, ...] = ()
+    only: frozenset[str] | None = None
+    is_crowd: bool = False
 
     @property
     def size(self) -> dict[str, int]:
@@ -50,12 +61,17 @@ class MachineSource(UserSource):
     @prints_aside()
     def as_written(self) -> Protocol:
         full_model(self.lines().original, Bounds(**self.size))._require_size()
+        if self.only is not None:
+            return in_part(partial(self.called, {}), self.only)
         copy = self._called_with(self._policy())
         is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
         margins = {owner: {at: sites[at] for at in sites if is_users(at[1])} for owner, sites in copy._margins.items()}
         return replace(with_losses(copy, self.losing) if self.losing else copy, _margins=margins)
 
     def called(self, bounds: Mapping[str, Any]) -> Any:
+        if self.is_original:
+            on_fetch = truncates_on_fetch(self.pair().copy.action_named)
+            return run_original(self.lines().original, on_fetch, {**self.size, **bounds})
         return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy()})
 
     def _policy(self) -> dict[str, Any]:
@@ -76,7 +92,7 @@ class MachineSource(UserSource):
         return super().with_bounds(changes, owner)
 
     def _parts(self) -> tuple[Pair, Protocol]:
-        return _staged(replace(self, is_original=False), self._definition())
+        return _staged(replace(self, is_original=False, is_crowd=False), self._definition())
 
 
 @lru_cache(maxsize=8)

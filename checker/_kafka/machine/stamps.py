@@ -24,6 +24,9 @@ class Original(NamedTuple):
     def sketch(self) -> Path:
         return Path(__file__).parent / "sketches" / ("messages.json" if self.has_messages else "small.json")
 
+    def records(self, any_cluster: bool) -> Path:
+        return Path(__file__).parent / "records" / ("any-cluster.json" if any_cluster else self.sketch.name)
+
 
 UNSTAMPED: Final = Original(_FOLDER / "_machines/earlier/replication.py", is_typed=False)
 SMALL: Final = Original(_FOLDER / "_machines/small.py")

@@ -4,25 +4,28 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Collection, Mapping
-from typing import Any
+from typing import Any, cast
 
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.original import full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.variant import MAIN, with_terms
+from tidegauge.checker._kafka.machine.variant import MAIN, other_readings, with_terms
 from tidegauge.checker._kafka.machine.visible import VISIBLE, noting_visible
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._proofs.lemmas.readings import enough_replicas_keep_commits
 from tidegauge.model.kafka._proofs.lemmas.restated import Terms
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language._internal.restated import Restated, terms_among
 from tidegauge.model.language._internal.variables import variables_of
 from tidegauge.model.language._symbolic import Form, bound
-from tidegauge.model.language.marks import Role
+from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
+from tidegauge.model.language.domains import Map
+from tidegauge.model.language.marks import PredicateFunction, Role
 
 
-def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
+def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any, _: Any) -> Form:
     """Takes the place of `protocol`."""
     return Form(variables_of(variables), start, [*actions], claims, domains or {}, rules or {})
 
@@ -90,17 +93,29 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     _want_one_meaning(source)
     base, size = source.lines().original, Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
+    unknown |= {CROWD: 1, QUORUM: 1} if source.is_crowd else {}
     copy = unstaged_copy(source, {name: bound(name, least) for name, least in unknown.items()})
+    if source.is_crowd and not cast("Map", copy.variables["replicas"]).key._is_crowd:
+        raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)
     theirs = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]
+    mechanisms = {**with_terms(kafka.mechanisms, Terms(terms_among(copy.functions))), **copy.mechanisms}
+
+    def readings() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
+        lemmas = [each for each in theirs if each.role is Role.LEMMA]
+        found = other_readings(source.pair(), lemmas, mechanisms)
+        # With the one that counts, z3 takes minutes and often gives up.
+        return {name: (each, rules) for name, each, rules in found if each is not enough_replicas_keep_commits}
+
     return Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,
         [noting_visible(each, base.is_typed) for each in copy.action_functions],
         [*theirs, *(each for each in copy.functions if each.name not in MAIN and not isinstance(each, Restated))],
         {**kafka.domains, **copy.domains},
-        {**with_terms(kafka.mechanisms, Terms(terms_among(copy.functions))), **copy.mechanisms},
+        mechanisms,
         kafka.meanings,
         kafka.hint_functions,
+        readings,
     ), unknown

@@ -10,6 +10,7 @@ from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.machine.stamps import SMALL
 from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.machine.world import World
@@ -34,6 +35,14 @@ _WITH_MESSAGES = (
     "a fetch and its response, which is lost or comes at once",
     "sending and refusing an AlterPartition with an old partition epoch",
     "the late fetches of one follower, of which only the last is kept",
+)
+_LAGGING = (
+    "write(leader=A)",
+    "fetch_record(follower=B, leader=A)",
+    "fetch_nothing(follower=B, leader=A)",
+    "advance_high_watermark(leader=A)",
+    "elect_preferred(replica=C)",
+    "become_leader(leader=C, epoch=1)",
 )
 
 
@@ -64,8 +73,8 @@ class MachineTraits(Traits):
     def without_code(self, _document: Document) -> MachineSource:
         return replace(self.source, is_original=True)
 
-    def for_induction(self) -> MachineSource:
-        return replace(self.source, is_bare=True)
+    def for_induction(self, actions: Collection[str] | None, /) -> MachineSource:
+        return replace(self.source, is_bare=True, only=None if actions is None else frozenset(actions))
 
     def symbolic_form(self, fixed: Collection[str], _requested: Collection[str], _place: Place) -> tuple[Any, Any]:
         from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
@@ -107,10 +116,21 @@ class MachineTraits(Traits):
 class MachineEdits:
     """`Edits` documents the methods."""
 
+    lagging: Sequence[tuple[str, ...]] = (_LAGGING,)
+
     def __init__(self, source: MachineSource) -> None:
         self._source, self._lines = source, source.lines()
         self.as_written, self.is_edited, self.diff = source.as_written, self._lines.is_edited, self._lines.diff
         self.sketch, self.quote = self._lines.original.sketch, self._lines.quote
+        self.records = self._lines.original.records
+
+    def in_any_cluster(self) -> MachineSource | None:
+        return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
+
+    def like_the_original(self) -> Collection[str]:
+        pair = self._source.pair()
+        differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
+        return pair.original.action_named.keys() - pair.edited - differing if pair.base.is_typed else ()
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))

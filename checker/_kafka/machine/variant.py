@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
+from itertools import groupby
 from typing import Final, TypeVar, cast
 
 from tidegauge.checker._kafka.machine.lines import Lines
@@ -31,7 +32,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.marks import ActionFunction, Role
+from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.protocol import Action, Predicate, Protocol, Step
 from tidegauge.model.language.staging import adding
 
@@ -129,17 +130,26 @@ def _short(action: str) -> str:
     return action.removesuffix("_if_matching")
 
 
-def _readings(bare: Protocol, pair: Pair, model: Model, usual: Protocol) -> list[Predicate]:
-    """A new offset is a new field of a broker with the domain of its high watermark, which a crash keeps or reads."""
-    marks = {cell.domain for cell in bare.cells if cell.path._variable == "replicas.high_watermark"}
+def other_readings(
+    pair: Pair, lemmas: Sequence[PredicateFunction], mechanisms: Mapping[str, object]
+) -> Iterator[tuple[str, PredicateFunction, Mapping[str, object]]]:
+    """Each with its name and its mechanisms. A new offset is a new field of a broker with the domain of its high
+    watermark, which a crash keeps or reads."""
+    marks = {cell.domain for cell in pair.copy.cells if cell.path._variable == "replicas.high_watermark"}
     fields = (cell for cell in pair.added if cell.path.names[0] == "replicas" and len(cell.path.names) == 3)
-    on_disk, own = World(pair).on_disk(), cast("Rules", model.rules["rules"])
+    on_disk, own = World(pair).on_disk(), cast("Rules", mechanisms["rules"])
     offsets = {e.path.names[2]: None for e in fields if e.domain.without_none in marks and e.path._variable in on_disk}
-    known, found = {ex.TRUE, *(each.expr for each in usual.lemmas)}, dict[ex.Expr, Predicate]()
     for suffix, rules in readings(own, [*offsets]):
-        lemmas = [*FURTHER] if rules == own else [*marked(model, Role.LEMMA), *FURTHER]
-        for each in adding(bare, lemmas, {**model.rules, "rules": rules}).lemmas:
-            found.setdefault(each.expr, replace(each, name=each.name + suffix))
+        for each in (*lemmas, *FURTHER) if suffix else FURTHER:
+            yield each.name + suffix, each, {**mechanisms, "rules": rules}
+
+
+def _readings(bare: Protocol, pair: Pair, model: Model, usual: Protocol) -> list[Predicate]:
+    known, found = {ex.TRUE, *(each.expr for each in usual.lemmas)}, dict[ex.Expr, Predicate]()
+    for _, same in groupby(other_readings(pair, [*marked(model, Role.LEMMA)], model.rules), lambda each: each[2]):
+        names, lemmas, mechanisms = zip(*same, strict=True)
+        for name, each in zip(names, adding(bare, lemmas, mechanisms[0]).lemmas, strict=True):
+            found.setdefault(each.expr, replace(each, name=name))
     return [each for expr, each in found.items() if expr not in known]
 
 

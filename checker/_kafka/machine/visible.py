@@ -12,8 +12,10 @@ from dataclasses import replace
 from functools import wraps
 from typing import Any, Final
 
-from tidegauge.model.language import copy_of, maximum, where
+from tidegauge.model.language import copy_of, first, maximum, where
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._symbolic import Op
+from tidegauge.model.language._symbolic.scalars import wrap
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol, Step, Update
 
@@ -39,10 +41,10 @@ def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
     def updates(step: Step) -> Iterator[Update]:
         then = {each.cell: each.value for each in step.updates}
         for offset, cell in enumerate(visible if any(each.number in then for each in records) else ()):
-            first = none = ex.constant(cell.domain.low)
+            found = none = ex.constant(cell.domain.low)
             for condition, record in commits(offset, then):
-                first = ex.choose(condition, record, first)
-            yield Update(cell.number, ex.choose(ex.equal(cell.read(), none), first, cell.read()), None, proved=True)
+                found = ex.choose(condition, record, found)
+            yield Update(cell.number, ex.choose(ex.equal(cell.read(), none), found, cell.read()), None, proved=True)
 
     steps = tuple(replace(step, updates=(*step.updates, *updates(step))) for step in copy.steps)
     return replace(wider, steps=steps, initial=tuple((*s, *(c.domain.low for c in visible)) for s in copy.initial))
@@ -67,11 +69,27 @@ def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
 
         state.visible = state.visible.mapped(entry)
 
+    def note_crowd(state: Any, before: Any) -> None:
+        def commit(each: Any, at: Any) -> tuple[Any, Any]:
+            own = state.replicas[each]
+            return (before[each].high_watermark <= at) & (at < own.high_watermark), own.log[at].id
+
+        def entry(at: Any, seen: Any) -> Any:
+            return where(seen.is_none, first((commit(each, at) for each in before), otherwise=seen), seen)
+
+        if (now := state.replicas._term).op is Op.PUT and now.args[0] is before._term:  # only one broker has changed
+            note(state, before[wrap(now.args[1])].high_watermark, state.replicas[wrap(now.args[1])])
+        else:
+            state.visible = state.visible.mapped(entry)
+
     @wraps(action.function)
     def step(state: Any, *arguments: Any, **rules: Any) -> None:
         acknowledged, before = copy_of(state.acknowledged), copy_of(state.replicas)
         action.function(state, *arguments, **rules)
         if (now := state.acknowledged)._term is acknowledged._term:
+            return
+        if before._domain.key._is_crowd:
+            note_crowd(state, before)
             return
         for each in list(before) if is_typed else ():
             note(state, before[each].high_watermark, state.replicas[each])

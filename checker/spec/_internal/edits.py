@@ -63,6 +63,17 @@ class Assumptions(Interface):
 class Edits(Interface):
     #: The file with the original's plans of recovery. They are checked like any others.
     sketch: Path
+    #: Runs that lose a record if the leader commits without C. Any number of replicas can play B or C.
+    lagging: Sequence[tuple[str, ...]]
+
+    def records(self, any_cluster: bool) -> Path:
+        """The file with what the original's proof for all sizes needs. That is only tried first."""
+
+    def in_any_cluster(self) -> ProtocolSource | None:
+        """The copy with a symbolic form in which the cluster is unknown too, if its original has one."""
+
+    def like_the_original(self) -> Collection[str]:
+        """The actions that have the steps of an original which the tests audit, at these bounds."""
 
     def as_written(self) -> Protocol:
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""

@@ -8,7 +8,7 @@ from contextlib import suppress
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.proof import CLUSTER, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
@@ -94,9 +94,15 @@ def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
     return bool(bounds) and not any(name in SIZES and isinstance(value, int) for name, value in bounds)
 
 
+def is_for_any_cluster(bounds: Collection[tuple[str, int | str]]) -> bool:
+    return any(name in CLUSTER and not isinstance(value, int) for name, value in bounds)
+
+
 def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
     """`for all sizes (3 replicas, min insync 2)`, or `within bounds (…)`: where a verdict was reached."""
     fixed = {name: value for name, value in bounds if isinstance(value, int)}
+    if is_for_any_cluster(bounds):
+        return f"for all sizes and any cluster{f' ({in_words(fixed)})' if fixed else ''}"
     if is_for_all_sizes(bounds):
         return f"for all sizes ({in_words(fixed)})"
     return f"within bounds ({in_words(dict(bounds))})" if bounds else ""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -28,15 +28,16 @@ def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
     return tuple(name for name in (*SIZES, *counts) if name in used)
 
 
-def for_induction(spec: Spec) -> Protocol:
-    return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction()).full_protocol()
+def for_induction(spec: Spec, actions: Collection[str] | None = None) -> Protocol:
+    """It may lack the steps of all but the given `actions`."""
+    return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(actions)).full_protocol()
 
 
-def staged_above(spec: Spec, bounds: Collection[str], size: int) -> tuple[Protocol, dict[str, int]]:
-    """The ordinary staging with these bounds raised to at least `size`, and all its bounds."""
+def staged_at(spec: Spec, bounds: Mapping[str, int], actions: Collection[str]) -> tuple[Protocol, dict[str, int]]:
+    """`for_induction` with other bounds, and all its bounds."""
     with sized_for_proofs():
-        larger = spec._resized({name: max(spec.all_bounds()[name], size) for name in bounds})
-        return for_induction(larger), larger.all_bounds()
+        other = spec._resized(dict(bounds))
+        return for_induction(other, actions), other.all_bounds()
 
 
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:

@@ -104,8 +104,8 @@ class Traits:
         """With invariants that are staged only on request."""
         return vocabulary_of(self.source.protocol()._including(requested))
 
-    def for_induction(self) -> ProtocolSource:
-        """With the same steps, invariants and lemmas, and perhaps nothing else."""
+    def for_induction(self, _actions: Collection[str] | None, /) -> ProtocolSource:
+        """With the same invariants, lemmas and steps of these actions (or of all), and perhaps nothing else."""
         return self.source
 
     def symbolic_form(

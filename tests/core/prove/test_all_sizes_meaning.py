@@ -13,9 +13,9 @@ from symbolic_values import Meaning
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.instances import opened
-from tidegauge.checker._core.prove.all_sizes.lowering import Key
 from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
 from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
+from tidegauge.checker._core.prove.all_sizes.trees import Key
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Record, Scalarset, successors
 from tidegauge.model.language._symbolic.terms import Bound
@@ -120,7 +120,7 @@ SIZE = f.node(f.BOUND, "int", (), Bound("size", 1))
 
 
 def unknown(name, *index):
-    return f.node(f.CELL, "int", index, f.Cell((name,), "size" * len(index), "size"))
+    return f.node(f.CELL, "int", index, f.Cell((name,), ("size",) * len(index), "size"))
 
 
 class Formulas:

@@ -5,11 +5,11 @@ import pytest
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._core.prove.all_sizes.lowering import Key
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
 from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.prove.all_sizes.trees import Key
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import (

@@ -14,7 +14,7 @@ import tidegauge
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.certify import certify_report
 from tidegauge.checker._commands.suite.proofs import judge_proof
-from tidegauge.checker._core.prove.all_sizes import proof
+from tidegauge.checker._core.prove.all_sizes import goals, proof
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.all_sizes.system import System
@@ -64,6 +64,7 @@ def restaged():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
     import cvc5
 
@@ -221,18 +222,18 @@ def mutant(seed, monkeypatch, restaged):
 
 def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
     """A proof stops at small bounds if it fails there. Here z3 gets the false goals too. Returns their number."""
-    follows, false = proof._Goals._follows, []
+    follows, false = goals.Goals._follows, []
 
     def checked(self, goal, name):
-        if self._finite.premises(self._adviser, self._facts, goal) is not None:
+        if self._fewest(goal, self._facts(goal), set()) is not None:
             return True
         false.append(goal)
         assert not follows(self, goal, name)
         return False
 
-    monkeypatch.setattr(proof._Goals, "_follows", checked)
-    monkeypatch.setattr(proof._Goals, "_premises", lambda *_: [])
-    monkeypatch.setattr(proof, "_ROUNDS", 15)
+    monkeypatch.setattr(goals.Goals, "_follows", checked)
+    monkeypatch.setattr(goals.Goals, "_premises", lambda *_: [])
+    monkeypatch.setattr(goals, "ROUNDS", 15)
     spec = spec.changed(SMALL)
     form, _ = symbolic_form(spec, {"replicas", "min_insync"})
     finite = Finite(System(form), spec.full_protocol(), spec.all_bounds())
@@ -290,6 +291,7 @@ def ours(state, replica):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("variant", "outside", "is_proved"),
     [
@@ -386,6 +388,7 @@ def install(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("cancelled", "error"),
     [("True", ""), ("log[-1].epoch > log.last.epoch", "offset"), ("isinstance(log.capacity, int)", "same")],

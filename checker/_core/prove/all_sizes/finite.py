@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import reduce
 from itertools import chain, groupby, product
 from typing import Any
 
 from tidegauge.checker._core.prove import circuit as c
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.lowering import HOLE, LENGTH, Key, Tree, limits
+from tidegauge.checker._core.prove.all_sizes.lowering import limits
 from tidegauge.checker._core.prove.all_sizes.system import Step, System
+from tidegauge.checker._core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tree, hole_above
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.normal_form import normal_form
 from tidegauge.checker._core.prove.sat import SatSolver
@@ -22,20 +24,21 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Cell, Protocol
 
 
-def _leaf(state: Tree, cell: Cell) -> tuple[Formula, Formula | None, Formula]:
-    """The formula of a cell in a state, the index to put for `HOLE` in it, and whether its slot is in use."""
-    index, is_used = None, f.TRUE
+def _leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
+    """The formula of a cell in a state, the index for each hole in it, and whether its slots are in use."""
+    indices, is_used = {}, f.TRUE
     for part in cell.path.parts:
         if isinstance(part, domains.Field | domains.Length):
             state = state[part.name if isinstance(part, domains.Field) else LENGTH]
         elif isinstance(part, domains.Slot):
-            index = f.constant(part.index)
-            state, is_used = state[HOLE], f.less(index, state[LENGTH])
+            state, is_used = state[HOLE], f.both(is_used, f.less(f.constant(part.index), state[LENGTH]))
+            indices[hole_above(state)] = part.index
         elif HOLE in state:
-            state, index = state[HOLE], f.constant(part.code)
+            state = state[HOLE]
+            indices[hole_above(state)] = part.code
         else:
             state = state[Key(part.domain.sort, part.code)]
-    return state, index, is_used
+    return state, indices, is_used
 
 
 def _differs(what: str, place: SourceLocation | None) -> ModelError:
@@ -56,14 +59,14 @@ class Circuits:
         self._circuit = self.now.circuit
         self._normal = self.now.holds(normal_form(cells))
         self._memo: dict[object, Any] = {}
-        self._cells: dict[f.Cell, dict[int | None, c.Integer]] = {}
+        self._cells: dict[f.Cell, dict[tuple[int, ...], c.Integer]] = {}
         for cell, value in zip(cells, self.now.values, strict=True):
             try:
-                leaf, index, _ = _leaf(before, cell)
+                leaf, indices, _ = _leaf(before, cell)
             except KeyError:
                 raise _differs(f"the variable {cell.path}", None) from None
             unknown = next(each.value for each in f.walk([leaf]) if each.kind is f.CELL)
-            self._cells.setdefault(unknown, {})[None if index is None else index.value] = value
+            self._cells.setdefault(unknown, {})[tuple(indices.values())] = value
 
     def __call__(self, formula: Formula, given: Mapping[Formula, int] | None = None) -> Any:
         """A literal or an integer of the circuit."""
@@ -81,16 +84,24 @@ class Circuits:
         if kind is f.CELL:
             if formula.value not in self._cells:  # an argument
                 return make.integer(-1, max(self.sizes.values()) + 1)
-            entries = self._cells[formula.value]
-            value = entries.get(None, c.constant(0))
-            for index in entries if args else ():
-                value = make.choose(make.within(args[0], index or 0, index or 0), entries[index], value)
+            value = self._read(self._cells[formula.value], (), args)
             return value.at_least(1) if formula.sort == BOOL else value
         if kind in (f.NOT, f.NEGATIVE):
             return -args[0] if kind is f.NOT else args[0].negated()
         if kind in (f.AND, f.LESS):
             return make.all_of(args) if kind is f.AND else -make.at_most(args[1], args[0])
         return make.choose(*args) if kind is f.IF else make.add(*args) if kind is f.ADD else make.equal(*args)
+
+    def _read(
+        self, entries: Mapping[tuple[int, ...], c.Integer], known: tuple[int, ...], indices: Sequence[c.Integer]
+    ) -> c.Integer:
+        """0 where there is no such entry."""
+        if not indices:
+            return entries.get(known, c.constant(0))
+        value = c.constant(0)
+        for index, is_reached in indices[0].rungs():
+            value = self._circuit.choose(is_reached, self._read(entries, (*known, index), indices[1:]), value)
+        return value
 
     def _bound(self, binder: Formula, given: Mapping[Formula, int]) -> Any:
         make, low, high = self._circuit, self(binder.args[0], given), self(binder.args[1], given)
@@ -101,6 +112,8 @@ class Circuits:
         bodies = {index: self(binder.args[2], {**given, binder.value: index}) for index in inside}
         if binder.kind is f.ALL:
             return make.all_of([make.implies(inside[index], body) for index, body in bodies.items()])
+        if binder.kind is f.COUNT:
+            return reduce(make.add, (c.zero_or_one(make.both(inside[index], body)) for index, body in bodies.items()))
         found = make.add(low, c.constant(-1))
         for index, body in bodies.items():
             fits = (
@@ -191,7 +204,6 @@ class Finite(Circuits):
 
     def _values(self, state: Tree) -> Iterator[c.Integer]:
         for cell in self.protocol.cells:
-            leaf, index, is_used = _leaf(state, cell)
-            leaf = leaf if index is None else f.put(leaf, HOLE, index)
-            value = self(f.choose(is_used, leaf, f.constant(cell.domain.low, cell.domain.sort)))
+            leaf, indices, is_used = _leaf(state, cell)
+            value = self(f.choose(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)
             yield c.zero_or_one(value) if leaf.sort == BOOL else value

@@ -1,4 +1,4 @@
-"""Hash-consed formulas over integers and functions of one integer, with three binders over `low <= i < high`."""
+"""Hash-consed formulas over integers and functions of integers, with four binders over `low <= i < high`."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import Any, Final, NamedTuple
 from weakref import WeakValueDictionary
 
 from tidegauge.model.errors import InternalError
+from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.domains import BOOL, INT
 
 
@@ -16,7 +17,7 @@ class Kind(enum.IntEnum):
     CONSTANT = enum.auto()
     BOUND = enum.auto()
     VARIABLE = enum.auto()
-    CELL = enum.auto()  # an unknown, or an unknown function of its one argument
+    CELL = enum.auto()  # an unknown, or an unknown function of its arguments
     NOT = enum.auto()
     AND = enum.auto()
     ADD = enum.auto()
@@ -28,17 +29,19 @@ class Kind(enum.IntEnum):
     ALL = enum.auto()
     LEAST = enum.auto()  # the first i for which the body holds, or low - 1
     BEST = enum.auto()  # an i for which the body is largest
+    COUNT = enum.auto()  # the number of i for which the body holds. The range is never empty
 
 
-CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST = Kind
+CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST, COUNT = Kind
+_NAME: Final = "a name"
 
 
 class Cell(NamedTuple):
-    """`indexed_by` and `up_to` name the bounds on its argument and on its value. With `distance`, which says how far an
-    auxiliary unknown is from the goal, they only guide the choice of instances."""
+    """`indexed_by` and `up_to` name the bounds on its arguments and on its value. With `distance`, which says how far
+    an auxiliary unknown is from the goal, they only guide the choice of instances."""
 
     path: tuple[Any, ...]
-    indexed_by: str = ""
+    indexed_by: tuple[str, ...] = ()
     up_to: str = ""
     distance: int | None = None
 
@@ -98,6 +101,21 @@ TRUE, FALSE, ZERO, ONE, MINUS_ONE = constant(1, BOOL), constant(0, BOOL), consta
 
 def fresh(up_to: str = "") -> Formula:
     return node(VARIABLE, INT, (), (-next(_numbers), up_to))
+
+
+def name(number: int) -> Formula:
+    """An unknown integer that differs from every other name (see `naming`)."""
+    return node(CELL, INT, (), Cell((_NAME, number), (), CROWD, 0))
+
+
+def is_name(a: Formula) -> bool:
+    return a.kind is CELL and a.value.path[0] == _NAME
+
+
+def sort_of(binder: Formula) -> str:
+    """The bound that its variable ranges up to."""
+    up_to: str = binder.value.value[1]
+    return up_to
 
 
 def negate(a: Formula) -> Formula:
@@ -163,7 +181,7 @@ def within(a: Formula, low: Formula, high: Formula) -> Formula:
 
 
 def equal(a: Formula, b: Formula) -> Formula:
-    if a is b or a.kind is b.kind is CONSTANT:
+    if a is b or a.kind is b.kind is CONSTANT or (is_name(a) and is_name(b)):
         return TRUE if a is b else FALSE
     if a.sort == BOOL:
         return choose(a, b, negate(b))
@@ -182,7 +200,11 @@ def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formu
         return both(*(bind(ALL, variable, low, high, part) for part in body.args))
     if kind is ALL and variable not in body.free:
         return implies(less(low, high), body)
-    closed = node(VARIABLE, INT, (), (max(low.level, high.level, body.level) + 1, variable.value[1]))
+    if kind is COUNT and variable not in body.free:
+        return choose(body, add(high, negative(low)), ZERO)
+    taken = {each.value[0] for each in low.free | high.free | body.free if each is not variable}
+    level = next(each for each in count(max(low.level, high.level, body.level) + 1) if each not in taken)
+    closed = node(VARIABLE, INT, (), (level, variable.value[1]))
     return node(kind, BOOL if kind is ALL else INT, (low, high, put(body, variable, closed)), closed)
 
 
@@ -212,7 +234,12 @@ def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
         kind, args = formula.kind, [put(arg, variable, value) for arg in formula.args]
         if kind >= ALL and (formula.value in value.free or formula.value is variable):
             raise InternalError("a binder would capture a variable")
-        made = _BUILD[kind](*args) if kind in _BUILD else node(kind, formula.sort, tuple(args), formula.value)
+        if kind in _BUILD:
+            made = _BUILD[kind](*args)
+        elif kind >= ALL and is_name(value):  # a name decides so much that inner binders may be gone
+            made = bind(kind, formula.value, *args)
+        else:
+            made = node(kind, formula.sort, tuple(args), formula.value)
         _results[formula, variable, value] = made
     return made
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
-from itertools import count
-from typing import Any
+from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.counting import Comparison
 from tidegauge.checker._core.prove.all_sizes.formulas import (
     ALL,
     AND,
@@ -20,24 +20,36 @@ from tidegauge.checker._core.prove.all_sizes.formulas import (
     NOT,
     Cell,
     Formula,
+    sort_of,
 )
-from tidegauge.checker._core.prove.all_sizes.lowering import LENGTH
+from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
+from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.domains import INT
 
+_FOLDS: Final = (f.LEAST, f.BEST)
 
-def sort_of(binder: Formula) -> str:
-    name: str = binder.value.value[1]
-    return name
+
+class Instance(NamedTuple):
+    quantifier: Formula
+    at: Formula
+
+
+#: What a proof is made of. Each is sound whatever its parts are.
+Move: TypeAlias = Instance | Comparison
 
 
 class Axioms:
-    """What is asserted of binders, which to it are constants. These three are all that is trusted here."""
+    """What is asserted of binders, which to it are constants. The first five are all that is trusted here."""
 
     def __init__(self) -> None:
-        self._numbers = count()
         self.instance = cache(self._instance)
         self.witness = cache(self._witness)
         self.definition = cache(self._definition)
+        self.nested_instance = cache(self._nested_instance)
+        self.counted = cache(Comparison.fact)
+        self.unknown_for = cache(self._unknown_for)
+        self.generation: Callable[[Formula], int] = cache(self._generation)
+        self.rank: Callable[[Formula], int] = cache(self._rank)
         self.depth: Callable[[Formula], int] = cache(self._depth)
         self.is_costly = cache(self._is_costly)
         self.points = cache(_points)
@@ -48,13 +60,13 @@ class Axioms:
 
     def _witness(self, quantifier: Formula) -> Formula:
         """It holds of a new unknown if the quantifier is false."""
-        name = "inner" if quantifier.height == 1 and sort_of(quantifier) == "epochs" else "outer"
-        cell = Cell((name, next(self._numbers)), "", sort_of(quantifier), self.depth(quantifier) + 1)
-        return f.negate(self.instance(quantifier, f.node(CELL, INT, (), cell)))
+        return f.negate(self.instance(quantifier, self.unknown_for(quantifier)))
 
     def _definition(self, choice: Formula) -> Formula:
         """A finite range has a first index with a property if it has any, and one where a number is largest."""
         low, high, _ = choice.args
+        if choice.kind is f.COUNT:
+            return f.both(f.at_most(f.ZERO, choice), f.at_most(f.add(low, choice), high))
         inside, there, sort = f.within(choice, low, high), f.body_at(choice, choice), sort_of(choice)
         if choice.kind is f.BEST:
             is_best = f.for_all(sort, low, high, lambda i: f.at_most(f.body_at(choice, i), there))
@@ -64,12 +76,41 @@ class Axioms:
         )
         return f.both(f.either(f.equal(choice, f.add(low, f.MINUS_ONE)), f.both(inside, there)), is_first)
 
+    def _nested_instance(self, holds: Formula, indices: tuple[Formula, ...]) -> Formula:
+        """An instance of quantifiers that stand directly inside each other."""
+        if holds.kind is not ALL or not indices:
+            return holds
+        inner: Formula = self.nested_instance(f.body_at(holds, indices[0]), indices[1:])
+        return f.implies(f.within(indices[0], *holds.args[:2]), inner)
+
+    def _unknown_for(self, quantifier: Formula) -> Formula:
+        """Its own. The first replica that is found is as near to the goal as a named one."""
+        sort = sort_of(quantifier)
+        if sort == CROWD:
+            role, distance = "found", 2 * self.generation(quantifier)
+        else:
+            role = "inner" if quantifier.height == 1 and sort == "epochs" else "outer"
+            distance = self.depth(quantifier) + 1
+        return f.node(CELL, INT, (), Cell((role, quantifier), (), sort, distance))
+
+    def _generation(self, formula: Formula) -> int:
+        """How many replicas had to be found, one after the other, to state it."""
+        if formula.kind is CELL and isinstance(origin := formula.value.path[-1], Formula):
+            return self.generation(origin) + 1 if sort_of(origin) == CROWD else self.generation(origin)
+        return max(map(self.generation, formula.args), default=0)
+
+    def _rank(self, formula: Formula) -> int:
+        """How deeply its quantifiers depend on each other, which a step rarely changes."""
+        inner = max((self.rank(each) for each in formula.args if each.free), default=0)
+        return inner + 1 if formula.kind is ALL else inner
+
     def _depth(self, formula: Formula) -> int:
         """How many lookups and witnesses lie between a formula and the goal."""
         below = max(map(self.depth, formula.args), default=0)
         if formula.kind is CELL:
-            return below + (not formula.free) if formula.args else formula.value.distance or 0
-        if formula.kind > ALL and not formula.free:  # steps search the epochs; instances of a lemma scan the log
+            is_lookup = not formula.free and any(each != CROWD for each in formula.value.indexed_by)
+            return below + is_lookup if formula.args else formula.value.distance or 0
+        if formula.kind in _FOLDS and not formula.free:  # steps search the epochs; instances of a lemma scan the log
             return 0 if sort_of(formula) == "epochs" else below + 1
         return below
 
@@ -77,8 +118,8 @@ class Axioms:
         """At every index it has a fold, or reads at a value that it has read, as the lemma about epoch caches does.
         Each instance then calls for another."""
         parts = [each for each in f.walk([premise]) if each.free]
-        indices = f.walk(each.args[0] for each in parts if each.kind is CELL)
-        return any(each.kind > ALL for each in parts) or any(each.kind is CELL and each.free for each in indices)
+        indices = f.walk(index for each in parts if each.kind is CELL for index in each.args)
+        return any(each.kind in _FOLDS for each in parts) or any(each.kind is CELL and each.free for each in indices)
 
 
 def _points(quantifier: Formula) -> list[Formula]:
@@ -97,14 +138,14 @@ def opened(goal: Formula, level: int = 0) -> Formula:
 
 
 def _arbitrary(quantifier: Formula, level: int) -> Formula:
-    return f.node(CELL, INT, (), Cell(("any", level), "", sort_of(quantifier), 0))
+    return f.node(CELL, INT, (), Cell(("any", level), (), sort_of(quantifier), 0))
 
 
-def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[tuple[Formula, Formula]]:
+def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[Instance]:
     """The instances at the indices of the opened goal. Most goals need no others."""
     for each in f.conjuncts(premise):
         if each.kind is ALL and (index := _arbitrary(each, level)) in unknowns:
-            yield each, index
+            yield Instance(each, index)
             yield from at_goal(f.body_at(each, index), unknowns, level + 1)
 
 
@@ -121,7 +162,7 @@ class Round:
     ) -> None:
         self._axioms, self._unknowns, self._model, self._used, self._unfolds = axioms, unknowns, model, used, unfolds
         self._values: dict[Formula, Any] = {}
-        self._tables: dict[Cell, dict[int, Formula]] = {}
+        self._tables: dict[Cell, dict[tuple[int, ...], Formula]] = {}
         self._visited: set[Formula] = set()
         self._active: dict[Formula, tuple[int, dict[int, Formula]]] = {}
         self._indices: dict[str, dict[int, tuple[int, Formula]]] = defaultdict(dict)
@@ -144,15 +185,14 @@ class Round:
         elif kind is CONSTANT:
             result = formula is f.TRUE if formula.sort == "bool" else formula.value
         elif kind is ALL:
-            instances = (self._axioms.instance(formula, index) for _, index in self._candidates(formula))
-            result = False if any(self._value(each) is False for each in instances) else None
+            result = False if self._has_exception(formula) else None
         elif kind < ALL and args and (a := self._value(args[0])) is not None:
             if kind is NOT:
                 result = not a
             elif kind is IF:
                 result = self._value(args[1] if a else args[2])
             elif kind is CELL:
-                result = self._applied(formula.value, a)
+                result = self._applied(formula.value, tuple(map(self._value, args)))
             elif kind is f.NEGATIVE:
                 result = -a
             elif (b := self._value(args[1])) is not None:
@@ -160,10 +200,14 @@ class Round:
         values[formula] = result
         return result
 
-    def _applied(self, cell: Cell, index: int) -> Any:
+    def _has_exception(self, quantifier: Formula) -> bool:
+        instances = (self._axioms.instance(quantifier, index) for _, index in self._candidates(quantifier))
+        return any(self._value(each) is False for each in instances)
+
+    def _applied(self, cell: Cell, index: tuple[int, ...]) -> Any:
         if cell not in self._tables:
             reads = (each for each in self._unknowns if each.value == cell)
-            self._tables[cell] = {self._value(each.args[0]): each for each in reads}
+            self._tables[cell] = {tuple(map(self._value, each.args)): each for each in reads}
         return self._value(self._tables[cell][index]) if index in self._tables[cell] else None
 
     def _offer(self, sort: str, index: Formula, cost: int) -> None:
@@ -188,16 +232,22 @@ class Round:
             for index in axioms.points(formula):
                 self._offer(sort_of(formula), index, distance + 1)
         elif kind >= ALL:
-            parts = [axioms.witness(formula)] if kind is ALL else [axioms.definition(formula)] if self._unfolds else []
+            parts = self._behind(formula)
         elif kind is CELL:
             self._offer_from(formula, distance)
         for part in parts:
             self.justify(part, distance)
 
+    def _behind(self, binder: Formula) -> list[Formula]:
+        """For any but a true quantifier."""
+        if binder.kind is ALL:
+            return [self._axioms.witness(binder)]
+        return [self._axioms.definition(binder)] if self._unfolds else []
+
     def _offer_from(self, read: Formula, distance: int) -> None:
         cell, depth = read.value, self._axioms.depth
-        if read.args:
-            self._offer(cell.indexed_by, read.args[0], depth(read.args[0]) + distance)
+        for sort, index in zip(cell.indexed_by, read.args, strict=True):
+            self._offer(sort, index, depth(index) + distance)
         if cell.up_to or cell.distance is not None:
             self._offer(cell.up_to, read, distance + (max(1, depth(read)) if cell.distance is None else cell.distance))
         if cell.path[-1] == LENGTH:
@@ -208,23 +258,37 @@ class Round:
         known = self._indices[sort_of(quantifier)].items() if None not in (low, high) else ()
         return [each for value, each in known if low <= value < high and not (done and value in done)]
 
-    def wanted(self) -> list[tuple[Formula, Formula]]:
+    def _priced(self, quantifier: Formula, done: Mapping[int, Formula]) -> Iterator[tuple[int, Formula]]:
+        for cost, index in self._candidates(quantifier, done):
+            yield max(cost + 2 if self._breeds(quantifier, index) else cost, self._least(quantifier)), index
+
+    def _breeds(self, quantifier: Formula, index: Formula) -> bool:
+        return quantifier.height > 1 and index.kind is CELL and index.value.path[0] == "inner"
+
+    def _least(self, quantifier: Formula) -> int:
+        return 0 if sort_of(quantifier) == CROWD else self._axioms.depth(quantifier)
+
+    def wanted(self) -> list[Move]:
         """The instances nearest to the goal that are false in this model, or open in it."""
         by_cost = defaultdict(list)
         for quantifier, (distance, done) in self._active.items():
-            for cost, index in self._candidates(quantifier, done):
-                breeds = quantifier.height > 1 and index.kind is CELL and index.value.path[0] == "inner"
-                price = cost + 2 if breeds else cost
-                by_cost[max(price, self._axioms.depth(quantifier)) + distance].append((quantifier, index))
-        false: list[tuple[Formula, Formula]] = []
-        undecided: dict[int, list[tuple[Formula, Formula]]] = {}
+            for price, index in self._priced(quantifier, done):
+                by_cost[price + distance].append((quantifier, index))
+        false: list[Move] = []
+        undecided: dict[int, list[Move]] = {}
         for cost, pairs in sorted(by_cost.items()):
             if (false and cost > 1) or cost > min(undecided, default=cost) + 1:
                 break
             for quantifier, index in pairs:
                 if (value := self._value(self._axioms.instance(quantifier, index))) is False:
-                    false.append((quantifier, index))
+                    false.append(Instance(quantifier, index))
                 elif value is None:
-                    price = cost + 2 if quantifier.args[2].kind is ALL else cost
-                    undecided.setdefault(price, []).append((quantifier, index))
-        return false + undecided.get(0 if false else min(undecided, default=0), [])
+                    nests = quantifier.args[2].kind is ALL and sort_of(quantifier) != CROWD
+                    undecided.setdefault(max(0, cost + 2 if nests else cost), []).append(Instance(quantifier, index))
+        if false:
+            return false + undecided.get(0, [])
+        return self._with_counts(undecided.get(min(undecided, default=0), []))
+
+    def _with_counts(self, instances: list[Move]) -> list[Move]:
+        """Adds the comparisons of sets that this model needs."""
+        return instances

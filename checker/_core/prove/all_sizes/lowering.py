@@ -1,62 +1,33 @@
-"""From terms of the symbolic form to formulas.
-
-A container becomes a tree of dictionaries with formulas for leaves. Fields, and keys of which there is a fixed number,
-have an entry each. Keys that range up to a bound share the entry `HOLE`, in which that variable stands for the key.
-"""
+"""From terms of the symbolic form to formulas, and to `trees` of them."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache, reduce
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.trees import (
+    HOLE,
+    LENGTH,
+    Key,
+    Tree,
+    choose,
+    entry,
+    hole_above,
+    mapped,
+    put,
+)
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, term_of
+from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Scalar, Sequence, Set
-
-Tree: TypeAlias = Any
-HOLE: Final = f.fresh()
-LENGTH: Final = "#"
-
-
-class Key(NamedTuple):
-    sort: str
-    code: int
-
-    @property
-    def formula(self) -> Formula:
-        return f.constant(self.code, self.sort)
 
 
 def unsupported(what: str) -> ModelError:
     instead = "Use a proof with bounds or, if this is custom code, write it differently"
     return ModelError(f"a proof for all sizes cannot handle {what}", instead=instead)
-
-
-def mapped(function: Callable[..., Formula], *trees: Tree) -> Tree:
-    if isinstance(trees[0], Formula):
-        return function(*trees)
-    return {key: mapped(function, *(each[key] for each in trees)) for key in trees[0]}
-
-
-def leaves(tree: Tree, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Formula]]:
-    if isinstance(tree, Formula):
-        yield path, tree
-    else:
-        for key, part in tree.items():
-            yield from leaves(part, (*path, key))
-
-
-def choose(test: Formula, then: Tree, otherwise: Tree) -> Tree:
-    if test.kind is f.CONSTANT or then is otherwise:
-        return otherwise if test is f.FALSE else then
-    return mapped(lambda a, b: f.choose(test, a, b), then, otherwise)
-
-
-def put(tree: Tree, variable: Formula, value: Formula) -> Tree:
-    return mapped(lambda leaf: f.put(leaf, variable, value), tree)
 
 
 def number(limit: Any) -> Formula:
@@ -71,7 +42,11 @@ def _limit(term: Term) -> Formula:
 
 
 def limits(domain: Scalar) -> tuple[Formula, Formula]:
-    return number(domain.low), number(domain.high + 1)
+    return number(domain.low), f.add(number(domain.high), f.ONE)
+
+
+def sort_in(domain: Scalar) -> str:
+    return INT if domain._is_crowd else domain.sort
 
 
 def bound_on(limit: Any) -> str:
@@ -86,7 +61,21 @@ def keys_of(domain: Scalar) -> list[Any]:
 def members_of(element: Scalar) -> list[Any]:
     """A computed set may hold none, or any number, whatever its domain."""
     first = 0 if element.sort == BOOL else -1
-    return [HOLE] if element.sort == INT else [Key(element.sort, code) for code in range(first, element.high + 1)]
+    return [HOLE] if sort_in(element) == INT else [Key(element.sort, code) for code in range(first, element.high + 1)]
+
+
+def set_of(element: Scalar, is_member: Formula) -> Tree:
+    """The numbers, or the members of a crowd, that make a formula true in the place of `HOLE`."""
+    if not element._is_crowd:
+        return {HOLE: is_member}
+    index, (low, high) = f.fresh(CROWD), limits(element)
+    counted = _given_range(f.put(is_member, HOLE, index), index, low, high)
+    return {HOLE: is_member, LENGTH: f.bind(f.COUNT, index, low, high, counted)}
+
+
+def _given_range(holds: Formula, index: Formula, low: Formula, high: Formula) -> Formula:
+    known = f.conjuncts(f.within(index, low, high))
+    return f.both(*(each for each in f.conjuncts(holds) if each not in known))
 
 
 def lowest(domain: Domain) -> Tree:
@@ -95,11 +84,13 @@ def lowest(domain: Domain) -> Tree:
             return {name: lowest(part) for name, part in fields.items()}
         case Map(key, value):
             return dict.fromkeys(keys_of(key), lowest(value))
+        case Set(element) if element._is_crowd:
+            return set_of(element, f.FALSE)
         case Set(element):
             return dict.fromkeys(members_of(element), f.FALSE)
         case Sequence(slot=slot):
             return {LENGTH: f.ZERO, HOLE: lowest(slot)}
-    return number(domain.low) if domain.sort == INT else f.constant(domain.low, domain.sort)
+    return number(domain.low) if sort_in(domain) == INT else f.constant(domain.low, domain.sort)
 
 
 def has(members: Tree, item: Formula) -> Formula:
@@ -116,16 +107,16 @@ def equal(domain: Domain, one: Tree, other: Tree) -> Formula:
     if isinstance(domain, Set) and HOLE not in one:
         return f.both(*(f.equal(one[key], other[key]) for key in one))
     if isinstance(domain, Sequence):
-        same = _each(bound_on(domain.capacity), f.ZERO, one[LENGTH], equal(domain.slot, one[HOLE], other[HOLE]))
+        same = each_key(one, bound_on(domain.capacity), f.ZERO, one[LENGTH], equal(domain.slot, one[HOLE], other[HOLE]))
         return f.both(f.equal(one[LENGTH], other[LENGTH]), same)
     if isinstance(domain, Set):
-        return _each(bound_on(domain.element.high), *limits(domain.element), f.equal(one[HOLE], other[HOLE]))
+        return each_key(one, bound_on(domain.element.high), *limits(domain.element), f.equal(one[HOLE], other[HOLE]))
     parts = f.both(*(equal(domain.value, one[key], other[key]) for key in one))
-    return _each(bound_on(domain.key.high), *limits(domain.key), parts) if HOLE in one else parts
+    return each_key(one, bound_on(domain.key.high), *limits(domain.key), parts) if HOLE in one else parts
 
 
-def _each(up_to: str, low: Formula, high: Formula, holds: Formula) -> Formula:
-    return f.for_all(up_to, low, high, lambda index: f.put(holds, HOLE, index))
+def each_key(whole: Tree, up_to: str, low: Formula, high: Formula, holds: Formula) -> Formula:
+    return f.for_all(up_to, low, high, lambda index: f.put(holds, hole_above(whole[HOLE]), index))
 
 
 def _total(flags: Iterator[Formula]) -> Formula:
@@ -171,10 +162,12 @@ class Lowering:
 
     def _plain(self, term: Term, given: Mapping[Any, Tree]) -> Tree:
         op, domain = term.op, term.domain
+        if op is Op.FIELD and term.args[0].op is Op.ENTRY and term.args[0].args[0].domain.key._is_crowd:
+            return self._field(term.value, term.args[0], given)
         args = [self(arg, given) for arg in term.args]
         match op:
             case Op.CONSTANT:
-                return f.constant(term.value, domain.sort)
+                return f.constant(term.value, sort_in(domain))
             case Op.BOUND:
                 return f.node(f.BOUND, INT, (), term.value)
             case Op.VARIABLE | Op.SO_FAR:
@@ -191,14 +184,36 @@ class Lowering:
             case Op.ENTRY | Op.ELEMENT:
                 return self._part(term.args[0].domain, *args)
             case Op.SIZE if HOLE in args[0]:
-                raise unsupported("the size of a set of numbers")
+                if LENGTH not in args[0]:
+                    raise unsupported("the size of a set of numbers")
+                return args[0][LENGTH]
+            case Op.SET | Op.RANGE | Op.UNION | Op.INTERSECTION | Op.MINUS if domain.element._is_crowd:
+                return set_of(domain.element, self._membership(term, args))
         return _SCALAR[op](*args) if op in _SCALAR else _container(term, args)
+
+    def _membership(self, term: Term, args: list[Tree]) -> Formula:
+        """No set of a crowd has a member outside it, which a count or a quantifier would miss."""
+        if term.op is Op.RANGE:
+            return f.within(HOLE, *args)
+        if term.op is not Op.SET:
+            combined: Formula = _SCALAR[term.op](*(each[HOLE] for each in args))
+            return combined
+        if any(self._inside(each, *limits(term.domain.element)) is not f.TRUE for each in args):
+            raise unsupported("a set of replicas that may hold None, unless their number is known")
+        return f.either(*(f.equal(each, HOLE) for each in args))
+
+    def _field(self, name: str, read: Term, given: Mapping[Any, Tree]) -> Tree:
+        """Of a map's entry. To lower the other fields would take ten times as long."""
+        table, key = read.args
+        record, at = self(table, given)[HOLE], self(key, given)
+        found, is_inside = put(record[name], hole_above(record), at), self._inside(at, *limits(table.domain.key))
+        return found if is_inside is f.TRUE else choose(is_inside, found, lowest(table.domain.value.fields[name]))
 
     def _part(self, domain: Map | Sequence, whole: Tree, key: Formula) -> Tree:
         if isinstance(domain, Sequence):
-            return choose(self._inside(key, f.ZERO, whole[LENGTH]), put(whole[HOLE], HOLE, key), lowest(domain.slot))
+            return choose(self._inside(key, f.ZERO, whole[LENGTH]), entry(whole, key), lowest(domain.slot))
         if HOLE in whole:
-            return choose(self._inside(key, *limits(domain.key)), put(whole[HOLE], HOLE, key), lowest(domain.value))
+            return choose(self._inside(key, *limits(domain.key)), entry(whole, key), lowest(domain.value))
         if key.kind is f.CONSTANT and (key.sort, key.value) in whole:
             return whole[key.sort, key.value]
         found = lowest(domain.value)
@@ -225,12 +240,14 @@ class Lowering:
         self.ranges[index] = low, high
         inner = {**given, variable: index}
         body, is_member = self(term.args[1], inner), has(members, index)
+        is_member = _given_range(is_member, index, low, high) if element._is_crowd else is_member
         if term.op in (Op.ALL, Op.ANY):
             sign = f.negate if term.op is Op.ANY else f.both
             return sign(f.bind(f.ALL, index, low, high, f.implies(is_member, sign(body))))
-        if term.op in (Op.MAPPED, Op.FILTER):
-            kept = body if term.op is Op.MAPPED else f.both(f.within(index, low, high), is_member, body)
-            return {HOLE: put(kept, index, HOLE)}
+        if term.op is Op.MAPPED:
+            return {HOLE: put(body, index, hole_above(body))}
+        if term.op is Op.FILTER:
+            return set_of(element, f.put(f.both(f.within(index, low, high), is_member, body), index, HOLE))
         if term.op is Op.FIRST:
             at = f.bind(f.LEAST, index, low, high, body)
             return choose(f.at_most(low, at), put(self(term.args[2], inner), index, at), self(term.args[3], given))
@@ -298,7 +315,19 @@ _SCALAR: Final[dict[Op, Callable[..., Tree]]] = {
 
 def _appended(sequence: Tree, element: Tree) -> Tree:
     length = sequence[LENGTH]
-    return {LENGTH: f.add(length, f.ONE), HOLE: choose(f.equal(HOLE, length), element, sequence[HOLE])}
+    return {LENGTH: f.add(length, f.ONE), HOLE: choose(f.equal(hole_above(element), length), element, sequence[HOLE])}
+
+
+def _with_entry(domain: Map, table: Tree, at: Formula, new: Tree) -> Tree:
+    if HOLE not in table:
+        return {key: choose(f.equal(key.formula, at), new, table[key]) for key in table}
+    hole = hole_above(new)
+
+    def leaf(now: Formula, old: Formula) -> Formula:
+        is_kept = domain.key._is_crowd and f.put(old, hole, at) is now  # so lemmas about it need no proof
+        return old if is_kept else f.choose(f.equal(hole, at), now, old)
+
+    return {HOLE: mapped(leaf, new, table[HOLE])}
 
 
 def _container(term: Term, args: list[Tree]) -> Tree:
@@ -313,8 +342,7 @@ def _container(term: Term, args: list[Tree]) -> Tree:
         case Op.WITH:
             return {**args[0], term.value: args[1]}
         case Op.PUT:
-            table, at, new = args
-            return {key: choose(f.equal(key if key is HOLE else key.formula, at), new, table[key]) for key in table}
+            return _with_entry(domain, *args)
         case Op.SET:
             return _set(domain, [(item, f.TRUE) for item in args])
         case Op.EVERY:
@@ -324,7 +352,7 @@ def _container(term: Term, args: list[Tree]) -> Tree:
         case Op.TAKE:
             return {**args[0], LENGTH: _SCALAR[Op.MINIMUM](args[0][LENGTH], args[1])}
         case Op.DROP:
-            length, at = args[0][LENGTH], f.add(HOLE, args[1])
-            slots = choose(f.less(at, length), put(args[0][HOLE], HOLE, at), lowest(domain.slot))
+            length, at = args[0][LENGTH], f.add(hole_above(args[0][HOLE]), args[1])
+            slots = choose(f.less(at, length), entry(args[0], at), lowest(domain.slot))
             return {LENGTH: _SCALAR[Op.MAXIMUM](f.add(length, f.negative(args[1])), f.ZERO), HOLE: slots}
     raise unsupported(term.op.name)

@@ -1,14 +1,14 @@
 """Refutes quantified formulas with z3's solver for linear integers and functions, which sees no quantifier.
 
-To z3 a binder is a constant. Besides the given formulas it gets only the `Axioms`, so `unsat` is sound whichever
-instances are picked. z3 is called through its C interface, which is several times faster than its classes.
+To z3 a binder is a constant. Besides the given formulas it gets only the `Axioms` and comparisons of sets, so
+`unsat` is sound whichever are picked. z3 is called through its C interface, several times faster than its classes.
 """
 
 from __future__ import annotations
 
 import gc
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any, Final
 
@@ -17,7 +17,7 @@ import z3
 from tidegauge.checker._base.limits import seconds_left, want_time
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import ALL, CELL, Formula
-from tidegauge.checker._core.prove.all_sizes.instances import Axioms, Round, at_goal
+from tidegauge.checker._core.prove.all_sizes.instances import Axioms, Instance, Move, Round, at_goal
 from tidegauge.model.language.domains import BOOL
 
 #: For one attempt at a goal: z3's resource units in each round, and instances in all. Neither depends on the machine.
@@ -97,7 +97,12 @@ class Solver:
         self._unknowns: dict[Formula, None] = {}
         self._ranges: dict[object, list[Formula]] = defaultdict(list)
         for part in (each for each in f.conjuncts(in_domains) if each.kind is ALL):
-            self._ranges[next(each.value for each in f.walk([part]) if each.kind is CELL)].append(part)
+            read = max((each for each in f.walk([part]) if each.kind is CELL), key=lambda each: len(each.args))
+            if len(read.args) == part.height:
+                self._ranges[read.value].append(part)
+        #: Those of the latest question, and the indices of its instances.
+        self.moves: dict[Move, None] = {}
+        self._used: dict[Formula, list[Formula]] = defaultdict(list)
         self._state(f.both(given, in_domains))
 
     def _state(self, formula: Formula, provided: Formula = f.TRUE) -> None:
@@ -125,41 +130,67 @@ class Solver:
             for arg in formula.args:
                 self._note(arg, not sign if kind is f.NOT else sign or kind is not f.AND)
             for quantifier in self._ranges.get(formula.value, ()) if kind is CELL else ():
-                self._state(self._axioms.instance(quantifier, formula.args[0]))
+                self._state(self._axioms.nested_instance(quantifier, formula.args))
 
     def refutes(
         self, question: Formula, near: Sequence[Formula], far: Formula, rounds: int, unfolds: bool = False
     ) -> bool:
         """Whether the question contradicts what is given. Only the parts `near`, and then `far`, are instantiated,
         and the definitions of folds only if one of them needs it or it `unfolds`."""
-        sizes = len(self._seen), len(self._unknowns)
-        used: dict[Formula, list[Formula]] = defaultdict(list)
-        unfolds, left = unfolds or any(map(self._axioms.is_costly, [*near, far])), INSTANCES
+        is_deep, unfolds, left = unfolds, unfolds or any(map(self._axioms.is_costly, [*near, far])), INSTANCES
+        with self._asking(question, near):
+            self._prepare(far, rounds)
+            while (answer := self._check()) == z3.Z3_L_TRUE and (rounds := rounds - 1) and left > 0:
+                found = self._round(unfolds, is_deep)
+                for distance, root in ((0, question), *((0, each) for each in near), (1, far), (2, self._plain)):
+                    found.justify(root, distance)
+                if not (wanted := found.wanted()):
+                    break
+                left -= len(wanted)
+                self._make(wanted)
+            return self._is_refuted(answer)
+
+    def refutes_by(
+        self, question: Formula, near: Sequence[Formula], moves: Callable[[Collection[Formula]], Iterable[Move]]
+    ) -> bool:
+        """The same in one round, with some moves that are chosen from the unknowns so far."""
+        with self._asking(question, near):
+            self._make(moves(self._unknowns))
+            return self._is_refuted(self._check())
+
+    @contextmanager
+    def _asking(self, question: Formula, near: Sequence[Formula]) -> Iterator[None]:
+        self._sizes, self.moves, self._used = (len(self._seen), len(self._unknowns)), {}, defaultdict(list)
         self._z3.push()
         self._state(question)
-        self._instantiate(at_goal(f.both(*near), self._unknowns), used)
-        while (answer := self._check()) == z3.Z3_L_TRUE and (rounds := rounds - 1) and left > 0:
-            found = Round(self._axioms, self._unknowns, self._model(), used, unfolds)
-            for distance, root in ((0, question), *((0, each) for each in near), (1, far), (2, self._plain)):
-                found.justify(root, distance)
-            if not (wanted := found.wanted()):
-                break
-            left -= len(wanted)
-            self._instantiate(wanted, used)
-        if answer == z3.Z3_L_FALSE and self._context.on_refuted:
-            self._context.on_refuted(f"(set-logic QF_UFLIA)\n{self._z3.sexpr()}(check-sat)\n")
+        self._make(at_goal(f.both(*near), self._unknowns))
+        yield
         self._z3.pop()
         tables: list[dict[Any, None]] = [self._seen, self._unknowns]
-        for table, size in zip(tables, sizes, strict=True):
+        for table, size in zip(tables, self._sizes, strict=True):
             while len(table) > size:
                 table.popitem()
+
+    def _prepare(self, far: Formula, rounds: int) -> None:
+        """Before the first round of a search."""
+
+    def _round(self, unfolds: bool, _is_deep: bool, /) -> Round:
+        return Round(self._axioms, self._unknowns, self._model(), self._used, unfolds)
+
+    def _is_refuted(self, answer: int) -> bool:
+        if answer == z3.Z3_L_FALSE and self._context.on_refuted:
+            self._context.on_refuted(f"(set-logic QF_UFLIA)\n{self._z3.sexpr()}(check-sat)\n")
         return bool(answer == z3.Z3_L_FALSE)
 
-    def _instantiate(self, wanted: Iterable[tuple[Formula, Formula]], used: dict[Formula, list[Formula]]) -> None:
-        for quantifier, index in wanted:
-            used[quantifier].append(index)
-            self._state(self._axioms.instance(quantifier, index), provided=quantifier)
-            self._note(index, True)
+    def _make(self, moves: Iterable[Move]) -> None:
+        for move in moves:
+            self.moves[move] = None
+            if isinstance(move, Instance):
+                self._used[move.quantifier].append(move.at)
+                self._state(self._axioms.instance(*move), provided=move.quantifier)
+                self._note(move.at, True)
+            else:
+                self._state(self._axioms.counted(move))
 
     def _check(self) -> int:
         want_time()

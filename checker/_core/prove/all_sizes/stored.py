@@ -7,30 +7,25 @@ from hashlib import sha256
 from typing import Any, Final, cast
 
 from tidegauge.checker._base.cache import Cache, code_hash, key_of, version_of
-from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.formulas import Cell, Formula
 from tidegauge.model.language.expr import Expr, walk
 
 _KIND: Final = "obligations"
 
 
-class Stored:
-    def __init__(self, cache: Cache) -> None:
-        self._cache, self._digests = cache, dict[Any, str]()
-        self._prover = key_of(code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat"))
+class Digests:
+    def __init__(self) -> None:
+        self._digests: dict[Any, str] = {}
 
-    def __contains__(self, key: str) -> bool:
-        return self._cache.load(_KIND, key) == key.encode()
-
-    def add(self, key: str) -> None:
-        self._cache.store(_KIND, key, key.encode())
-
-    def key(self, *parts: object) -> str:
+    def of(self, *parts: object) -> str:
         """Of formulas, expressions and plain values, also in lists and dictionaries."""
-        return key_of(self._prover, self._text([*parts])) if self._cache.directory else ""
+        return key_of(self._text([*parts]))
 
     def _text(self, part: object) -> str:
         if isinstance(part, Formula | Expr):
             return self._digests.get(part) or self._digest(part)
+        if isinstance(part, Cell):  # that of a witness has a formula in its path
+            part = [[*part.path], *part[1:]]
         if isinstance(part, dict):
             part = [*part, *part.values()]
         return f"[{','.join(map(self._text, part))}]" if isinstance(part, list) else repr(part)
@@ -41,4 +36,24 @@ class Stored:
             kind = node.kind.value if isinstance(node, Formula) else node.op.value
             text = f"{kind} {node.sort} {self._text(node.value)} {[digests[arg] for arg in node.args]}"
             digests[node] = sha256(text.encode()).hexdigest()[:32]
+            self._noted(node, digests[node])
         return digests[root]
+
+    def _noted(self, node: Any, digest: str) -> None:
+        """Is told of each node once."""
+
+
+class Stored(Digests):
+    def __init__(self, cache: Cache) -> None:
+        super().__init__()
+        self._cache = cache
+        self._prover = key_of(code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat"))
+
+    def __contains__(self, key: str) -> bool:
+        return self._cache.load(_KIND, key) == key.encode()
+
+    def add(self, key: str) -> None:
+        self._cache.store(_KIND, key, key.encode())
+
+    def key(self, *parts: object) -> str:
+        return self.of(self._prover, *parts) if self._cache.directory else ""

@@ -8,8 +8,8 @@ from typing import Any
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.lowering import Key, leaves
 from tidegauge.checker._core.prove.all_sizes.system import Step
+from tidegauge.checker._core.prove.all_sizes.trees import Key, leaves
 from tidegauge.model.language.domains import Scalarset
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import product
 from typing import Any, Final
 
@@ -12,22 +12,17 @@ from tidegauge.checker._base.cache import NO_CACHE, Cache
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes import lowering
 from tidegauge.checker._core.prove.all_sizes.formulas import Cell, Formula
-from tidegauge.checker._core.prove.all_sizes.lowering import (
-    HOLE,
-    LENGTH,
-    Key,
-    Lowering,
-    Tree,
-    bound_on,
-    keys_of,
-    limits,
-)
+from tidegauge.checker._core.prove.all_sizes.lowering import Lowering, bound_on, keys_of, limits, sort_in
+from tidegauge.checker._core.prove.all_sizes.naming import namings
 from tidegauge.checker._core.prove.all_sizes.stored import Stored
+from tidegauge.checker._core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tree, hole_above, leaves, put
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._internal.messages import Messages
 from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate
 from tidegauge.model.language._symbolic.draft import Presumed
 from tidegauge.model.language._symbolic.scalars import member
+from tidegauge.model.language._symbolic.staging import scalars_of
+from tidegauge.model.language._symbolic.terms import CROWD, QUORUM, Bound
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
 
 #: Any number at all. A set of numbers stays in its domain if it cannot hold this one outside it.
@@ -37,7 +32,8 @@ _STRAY: Final = f.node(f.CELL, INT, (), Cell(("any number",)))
 @dataclass(frozen=True, eq=False)
 class Step:
     """`arguments` has a code for each parameter, or a variable if it ranges up to a bound. `is_safe` rules out model
-    errors other than a value outside its domain, and has what the symbolic form presumes. `has_no_error` does not."""
+    errors other than a value outside its domain, and has what the symbolic form presumes. `has_no_error` does not.
+    Its arguments use so many names as are `named`."""
 
     action: Action
     arguments: tuple[int | Formula, ...]
@@ -45,6 +41,7 @@ class Step:
     is_safe: Formula
     after: Tree
     has_no_error: Formula
+    named: int = 0
 
     def __str__(self) -> str:
         pairs = zip(self.action.parameters, self.arguments, strict=True)
@@ -59,15 +56,22 @@ class Step:
         """With values for its variables."""
         parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
         for variable, value in values.items():
-            parts = lowering.put(parts, variable, value)
-        return Step(self.action, self.arguments, **parts)
+            parts = put(parts, variable, value)
+        arguments = (values.get(each, each) if isinstance(each, Formula) else each for each in self.arguments)
+        return Step(self.action, (*arguments,), **parts)
 
-    def closed(self) -> Step:
-        """With an unknown for each variable."""
-        named = ((at, each) for at, each in enumerate(self.arguments) if isinstance(each, Formula))
-        return self.given(
-            {each: f.node(f.CELL, INT, (), Cell(("argument", at), "", each.value[1], 0)) for at, each in named}
-        )
+    def cases(self) -> Iterator[Step]:
+        """With an unknown for each variable. The members of a crowd get names, in each way that is possible."""
+        variables = {at: each for at, each in enumerate(self.arguments) if isinstance(each, Formula)}
+        unknowns = {
+            each: f.node(f.CELL, INT, (), Cell(("argument", at), (), each.value[1], 0))
+            for at, each in variables.items()
+        }
+        members = [each for each in unknowns if each.value[1] == CROWD]
+        for numbers in namings(len(members), 0):
+            case = self.given(unknowns | dict(zip(members, map(f.name, numbers), strict=True)))
+            if not members or case.guard is not f.FALSE or case.is_safe is not f.TRUE:
+                yield replace(case, named=len({*numbers}))
 
 
 @contextmanager
@@ -84,7 +88,10 @@ class System:
 
     def __init__(self, form: Form, cache: Cache = NO_CACHE) -> None:
         self.form, self.record, self.stored = form, Record(**form.variables), Stored(cache)
-        self.before = _unknown(self.record, ())
+        #: For each unknown of the state, the limits of its values.
+        self.limits: dict[Cell, tuple[Formula, Formula]] = {}
+        self.before = _unknown(self.record, (), (), self.limits)
+        self.has_crowd = any(each._is_crowd for each in scalars_of(self.record))
         self._now = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}
         self._hints = form.hints()
@@ -130,27 +137,50 @@ class System:
     def hints(self, step: Step) -> Iterator[Formula]:
         """Those whose parameters the action has."""
         pairs = zip(step.action.parameters, step.arguments, strict=True)
-        named = {(each.name, each.domain.sort): code for each, code in pairs if isinstance(code, int)}
-        lowered = Lowering(self.before, step.after)
+        named, lowered = {}, Lowering(self.before, step.after)
+        for each, argument in pairs:
+            if isinstance(argument, int):
+                named[each.name, each.domain.sort] = f.constant(argument, each.domain.sort)
+            elif each.domain._is_crowd:
+                named[each.name, each.domain.sort], lowered.ranges[argument] = argument, limits(each.domain)
         for parameters, term in self._hints:
             wanted = {each: (each.value.text, each.domain.sort) for each in parameters}
             if named.keys() >= set(wanted.values()):
-                yield lowered(term, {each: f.constant(named[key], key[1]) for each, key in wanted.items()})
+                yield lowered(term, {each: named[key] for each, key in wanted.items()})
 
     def in_domains(self, state: Tree, strays: tuple[Formula, ...] = (_STRAY,)) -> Formula:
         """Sets of numbers are looked at only for the `strays`."""
         return _fits(self.record, state, strays)
 
+    def assumed(self) -> Formula:
+        """Of every state that a step starts from. In a crowd, min.insync.replicas is at most the number of replicas."""
+        if not self.has_crowd:
+            return self.in_domains(self.before)
+        quorum, crowd = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (QUORUM, CROWD))
+        return f.both(self.in_domains(self.before), f.at_most(quorum, crowd))
 
-def _unknown(domain: Domain, path: tuple[Any, ...], indexed_by: str | None = None) -> Tree:
+    def changes(self, step: Step) -> dict[tuple[Any, ...], Formula]:
+        """The leaves that may differ after it, by the paths of their unknowns."""
+        before = dict(leaves(self.before))
+        return {_path(path): leaf for path, leaf in leaves(step.after) if leaf is not before[path]}
+
+
+def _path(keys: tuple[Any, ...]) -> tuple[Any, ...]:
+    return tuple("*" if each is HOLE else each for each in keys)
+
+
+def _unknown(
+    domain: Domain,
+    path: tuple[Any, ...],
+    indices: tuple[tuple[Formula, str], ...],
+    noted: dict[Cell, tuple[Formula, Formula]],
+) -> Tree:
+    """`indices` has the hole of each container around it, with the bound on its keys."""
+
     def inner(part: Domain, key: Any, limit: Any = None) -> Tree:
         if key is not HOLE:
-            return _unknown(part, (*path, key), indexed_by)
-        if indexed_by is not None:
-            raise lowering.unsupported(
-                f"the variable {path[0]}, which nests two containers that are indexed by numbers"
-            )
-        return _unknown(part, (*path, "*"), bound_on(limit))
+            return _unknown(part, (*path, key), indices, noted)
+        return _unknown(part, (*path, key), (*indices, (hole_above(lowering.lowest(part)), bound_on(limit))), noted)
 
     match domain:
         case Record(fields=fields):
@@ -158,8 +188,8 @@ def _unknown(domain: Domain, path: tuple[Any, ...], indexed_by: str | None = Non
                 return {name: inner(part, name) for name, part in fields.items()}
         case Map(key, value):
             return {each: inner(value, each, key.high) for each in keys_of(key)}
-        case Set(element) if element.sort == INT:
-            return {HOLE: f.both(f.within(HOLE, *limits(element)), inner(Bool(), HOLE, element.high))}
+        case Set(element) if sort_in(element) == INT:
+            return lowering.set_of(element, f.both(f.within(HOLE, *limits(element)), inner(Bool(), HOLE, element.high)))
         case Set(element):
             return {
                 each: inner(Bool(), each) if each.code >= element.low else f.FALSE
@@ -167,20 +197,23 @@ def _unknown(domain: Domain, path: tuple[Any, ...], indexed_by: str | None = Non
             }
         case Sequence(capacity=capacity, slot=slot):
             return {LENGTH: inner(Range(0, capacity), LENGTH), HOLE: inner(slot, HOLE, capacity)}
-    cell = Cell(path, indexed_by or "", bound_on(domain.high))
-    return f.node(f.CELL, domain.sort, () if indexed_by is None else (HOLE,), cell)
+    cell = Cell(_path(path), tuple(up_to for _, up_to in indices), bound_on(domain.high))
+    noted[cell] = limits(domain)
+    return f.node(f.CELL, sort_in(domain), tuple(hole for hole, _ in indices), cell)
 
 
 def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
     def each(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
         fits, (low, high) = _fits(part, value[HOLE], strays), limits(keys)
-        return f.for_all(bound_on(keys.high), low, end or high, lambda index: f.put(fits, HOLE, index))
+        return lowering.each_key(value, bound_on(keys.high), low, end or high, fits)
 
     match domain:
         case Record(fields=fields):
             return f.both(*(_fits(part, value[name], strays) for name, part in fields.items()))
         case Map(key, part):
             return each(key, part) if HOLE in value else f.both(*(_fits(part, one, strays) for one in value.values()))
+        case Set(element) if element._is_crowd:  # lowering refuses one that may have a stray member
+            return f.TRUE
         case Set(element) if element.sort == INT:
             return f.both(*(f.implies(f.put(value[HOLE], HOLE, n), f.within(n, *limits(element))) for n in strays))
         case Set(element):
@@ -189,6 +222,6 @@ def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
             offsets = Range(0, capacity - 1)
             used = f.TRUE if slot == element else each(offsets, element, value[LENGTH])  # only unused slots hold none
             return f.both(_fits(Range(0, capacity), value[LENGTH], strays), each(offsets, slot), used)
-    if domain.sort in (BOOL, INT):
+    if sort_in(domain) in (BOOL, INT):
         return f.TRUE if domain.sort == BOOL else f.within(value, *limits(domain))
     return f.either(*(f.equal(value, Key(domain.sort, code).formula) for code in domain.codes()))

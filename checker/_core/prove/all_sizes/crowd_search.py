@@ -1,0 +1,119 @@
+"""The choice of moves where the number of replicas is unknown. Any choice is sound."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import combinations, islice, permutations, product
+from typing import Any, Final
+
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.counting import Comparison, Counted
+from tidegauge.checker._core.prove.all_sizes.formulas import ALL, Formula, sort_of
+from tidegauge.checker._core.prove.all_sizes.instances import Instance, Move, Round, at_goal
+from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
+from tidegauge.checker._core.prove.all_sizes.trees import HOLE
+from tidegauge.model.language._symbolic.terms import CROWD
+
+#: A quantifier over one of these is first tried at the witnesses of its *twins*: those of the same sort and rank. Most
+#: often it is a lemma's before the step, and the twin is the same after it.
+_TWINNED: Final = ("epochs", CROWD)
+_NESTING: Final = 3
+
+
+class CrowdRound(Round):
+    """Only a deep one compares the complements of sets. The moves that have been `made` are not wanted again."""
+
+    def __init__(self, *usual: Any, names: tuple[Formula, ...], made: Collection[Move], is_deep: bool) -> None:
+        super().__init__(*usual)
+        self._names, self._made, self._is_deep = names, made, is_deep
+        self._tallies: list[Formula] = []
+        self._twins: dict[tuple[str, int], dict[int, Formula]] = defaultdict(dict)
+
+    def _has_exception(self, quantifier: Formula) -> bool:
+        return self._axioms.rank(quantifier) == 1 and super()._has_exception(quantifier)  # others take too long
+
+    def _behind(self, binder: Formula) -> list[Formula]:
+        if binder.kind is f.COUNT:
+            self._tallies.append(binder)
+            return []
+        if binder.kind is ALL and sort_of(binder) in _TWINNED:
+            witness = self._axioms.unknown_for(binder)
+            if (value := self._value(witness)) is not None:
+                self._twins[sort_of(binder), self._axioms.rank(binder)].setdefault(value, witness)
+        return super()._behind(binder)
+
+    def _priced(self, quantifier: Formula, done: Mapping[int, Formula]) -> Iterator[tuple[int, Formula]]:
+        twins = self._twins[sort_of(quantifier), self._axioms.rank(quantifier)]
+        for value, witness in twins.items():
+            if value not in done:
+                yield 2 * max(0, self._axioms.generation(witness) - 1) - 1, witness
+        yield from super()._priced(quantifier, {**done, **twins})
+
+    def _breeds(self, quantifier: Formula, index: Formula) -> bool:
+        is_nested = self._axioms.rank(quantifier) > 1 and sort_of(quantifier) != CROWD
+        return super()._breeds(quantifier, index) or (is_nested and self._axioms.generation(index) > 0)
+
+    def wanted(self) -> list[Move]:
+        for move in self._made:
+            if isinstance(move, Comparison):
+                self.justify(self._axioms.counted(move), 1)
+        return super().wanted()
+
+    def _with_counts(self, instances: list[Move]) -> list[Move]:
+        """Each comparison brings in a further replica, so sets that read nothing in common come last."""
+        sets = [Counted(each.args[0], each.args[1], each) for each in self._tallies]
+        sets += [each._replace(is_complement=True) for each in sets] if self._is_deep else []
+        sets += [Counted(each.low, each.high, None, is_full) for each in sets[:1] for is_full in (False, True)]
+        pairs = [*permutations(sets, 2)]
+        related = [each for each in pairs if self._is_deep or _are_related(*each)]
+        return [*instances, *self._comparisons(related)] or [*self._comparisons(pairs)]
+
+    def _comparisons(self, pairs: Iterable[tuple[Counted, Counted]]) -> Iterator[Move]:
+        found = [index for _, index in self._indices[CROWD].values() if index not in self._names]
+        for one, other in pairs:
+            gained = [each for each in found if self._value(f.both(other.has(each), f.negate(one.has(each))))]
+            tried = (Comparison(one, other, listed) for listed in (self._names, (*self._names, *gained)))
+            move = next((each for each in tried if not self._value(self._axioms.counted(each))), None)
+            if move and move not in self._made:
+                yield move
+
+
+def _are_related(one: Counted, other: Counted) -> bool:
+    if one.tally is None or other.tally is None:
+        return True
+    ours, theirs = ({e for e in f.walk([each.has(HOLE)]) if e.kind is f.CELL and e.free} for each in (one, other))
+    return not ours.isdisjoint(theirs)
+
+
+class CrowdSolver(Solver):
+    """For questions that mention the first `named` names."""
+
+    def __init__(self, context: Context, given: Formula, in_domains: Formula, named: int) -> None:
+        self._names = tuple(map(f.name, range(named)))
+        differ = (f.negate(f.node(f.EQUAL, f.TRUE.sort, pair)) for pair in combinations(self._names, 2))
+        super().__init__(context, f.both(given, *differ), in_domains)
+
+    def _prepare(self, far: Formula, rounds: int) -> None:
+        """With the instances at twins, a claim that the step all but leaves alone needs only one round."""
+        self._state(far)
+        rank, witness = self._axioms.rank, self._axioms.unknown_for
+        for _ in range(_NESTING if rounds == 1 else 0):
+            new = [each for each in islice(self._seen, self._sizes[0], None) if each[0].kind is ALL]
+            true, false = ([q for q, sign in new if sign is each and sort_of(q) in _TWINNED] for each in (True, False))
+            twins = (
+                Instance(one, witness(other))
+                for one, other in product(true, false)
+                if one is not other and (sort_of(one), rank(one)) == (sort_of(other), rank(other))
+            )
+            self._make([each for each in twins if each not in self.moves])
+
+    def _round(self, unfolds: bool, is_deep: bool, /) -> Round:
+        usual = self._axioms, self._unknowns, self._model(), self._used, unfolds
+        return CrowdRound(*usual, names=self._names, made=self.moves, is_deep=is_deep)
+
+    def _make(self, moves: Iterable[Move]) -> None:
+        for move in moves:
+            super()._make([move])
+            if isinstance(move, Instance) and sort_of(move.quantifier) == CROWD:
+                self._make([*at_goal(f.body_at(*move), self._unknowns)])

@@ -1,0 +1,114 @@
+"""A machine in other clusters than its own: the proof for all of them, or else a search where a loss is likeliest."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._base.sliced import flags_text
+from tidegauge.checker._base.text import count_text, steps_text
+from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
+from tidegauge.checker._core.prove.induction import IN_DOMAINS
+from tidegauge.checker._decide.sizes import growth
+from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, BoundedPlan
+from tidegauge.checker._decide.sizes.liveness import resized
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.meaning import is_for_any_cluster
+from tidegauge.checker.spec.proof import CLUSTER, COUNTS
+from tidegauge.checker.spec.wording import checking
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
+    from tidegauge.checker._decide.sizes.machine import MachineCheck
+
+#: For when no failed proof leads to a loss. `len(isr) >= 2` fails in the first, and a leader that waits for two
+#: followers in the second.
+PROBES: Final = ({"replicas": 3, "min_insync": 3}, {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2})
+#: Induction starts from any state, so it needs less room than a search.
+_TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
+_ONE: Final = "The proof is for one cluster"
+
+
+def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
+    """Makes the proof, or notes why there is none."""
+    from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+    from tidegauge.checker._decide.sizes.attempt import attempt_at
+
+    spec, (replicas, quorum) = check.at(SMALL), (check.spec.all_bounds()[name] for name in CLUSTER)
+    edits = traits_of(spec.protocol_source).edits()
+    if not (edits and (crowd := edits.in_any_cluster()) and quorum <= replicas):
+        check.one_cluster = f"{_ONE}, as it always is for this machine." if quorum <= replicas else ""
+        return
+    try:
+        with tuned():
+            general = replace(spec, protocol_source=crowd)
+            attempt = attempt_at(general, check.lifted, check.options, check.clock, Context(), with_lemmas=False)
+            if next(attempt.failed_steps(), None):
+                _note_failure(check, attempt)
+                return
+    except growth.TOO_LARGE as error:
+        place = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
+        check.one_cluster = f"{_ONE}, because of {place}{error.what}."
+        return
+    left = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
+    check.one_cluster = " ".join(f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in left)
+    if attempt.certificate:
+        yield Inductive.for_all_sizes(attempt.certificate, spec)
+
+
+def _note_failure(check: MachineCheck, attempt: Attempt) -> None:
+    from tidegauge.checker._core.prove.all_sizes.audit import MOST_REPLICAS
+
+    claim, action = attempt.failure.name, attempt.failure.step.partition("(")[0]
+    harm = "meet a model error" if claim == IN_DOMAINS else f"break {claim}, which the proof needs"
+    with check.clock.phase("trying other clusters"):
+        cluster = attempt.induction.smallest_cluster(attempt.failure, MOST_REPLICAS)
+    if cluster is None:
+        check.one_cluster = f"{_ONE}: in others, {action} might {harm}."
+    else:
+        check.suspect = None if claim == IN_DOMAINS else _searched(check, *cluster)
+        check.one_cluster = f"{_ONE}: with {_cluster_text(*cluster)}, {action} may {harm}."
+
+
+def _searched(check: MachineCheck, replicas: int, quorum: int) -> dict[str, int]:
+    """Enough crashes to lose every copy, and the shorter logs the more replicas there are."""
+    bounds = {"replicas": replicas, "min_insync": quorum}
+    bounds |= {name: quorum - 1 for name in COUNTS if name in check.lifted and quorum - 1 > SMALL[name]}
+    if replicas > 5:
+        return bounds | {"log_size": 1, "records": 1, "epochs": 2}
+    return bounds | ({"log_size": 2, "records": 2} if replicas > 3 else {})
+
+
+def other_clusters(check: MachineCheck, plan: BoundedPlan) -> Iterator[Evidence]:
+    """Runs the plan where the proof has failed. Without a loss there, it tries each probe at which an edited action
+    breaks a lemma."""
+    if check.has_own_cluster or all(is_for_any_cluster(each._bounds) for each in check.verdicts):
+        return
+    with suppress(*growth.TOO_LARGE):
+        if check.suspect and _is_fruitless(check, check.suspect, plan):
+            check.one_cluster += " A short search there found no loss."
+    for bounds in PROBES if (edited := check.edits.actions()) else ():
+        with suppress(*growth.TOO_LARGE):
+            if not check.warnings and growth.fails(check, resized(check.spec, bounds | _TINY, check.safety), edited):
+                _is_fruitless(check, bounds, plan)
+    yield from ()
+
+
+def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: BoundedPlan) -> bool:
+    """Runs the plan. Only a counterexample gives a warning."""
+    other = check.bounded(replace(resized(check.spec, bounds, check.safety), reachable=()))
+    for trace in filter(None, map(other.trace_to, other.run_plan(plan(other)).refuted[:1])):
+        found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
+        command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
+        cluster = _cluster_text(*(bounds[name] for name in CLUSTER))
+        check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {found}: `{command}`."))
+    if other.limit:
+        raise other.limit
+    return not (other.refuted or other.has_fault)
+
+
+def _cluster_text(replicas: int, quorum: int) -> str:
+    return f"{count_text(replicas, 'replicas')} and min ISR {quorum}"

@@ -1,0 +1,44 @@
+"""Which actions of a copy an edit cannot have reached, at any bounds. This code is trusted.
+
+The tests audit the frozen originals. An action needs no audit of its own if it has the original's symbolic form and
+largest numbers, the variables have the original's types, and its ordinary staging equals the original's.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._base.cache import IN_USE, key_of, source_hash
+from tidegauge.checker._core.prove.all_sizes.outline import Outline
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+
+_KIND: Final = "outlines"
+
+
+def _of_the_original(spec: Spec, system: System, fixed: Collection[str], machine: str) -> Outline:
+    cache, names = IN_USE.get(), sorted(each.name for each in system.actions)  # these tell `on_fetch`
+    key = key_of(source_hash(), repr((machine, names, system.has_crowd, sorted(fixed), spec.all_bounds())))
+    if kept := cache.load(_KIND, key):
+        return Outline(*json.loads(kept))
+    source = traits_of(spec.protocol_source).without_code(spec.document)
+    assert source is not None
+    found = Outline.of(System(symbolic_form(replace(spec, protocol_source=source, user_invariants=None), fixed)[0]))
+    cache.store(_KIND, key, json.dumps(found).encode())
+    return found
+
+
+def unreached(spec: Spec, system: System, fixed: Collection[str]) -> set[str]:
+    """`system` is the spec's, with these bounds fixed."""
+    if not ((edits := traits_of(spec.protocol_source).edits()) and (alike := edits.like_the_original())):
+        return set()
+    ours, theirs = Outline.of(system), _of_the_original(spec, system, fixed, edits.sketch.name)
+    if not {*theirs.types} <= {*ours.types}:
+        return set()
+    start = system.actions[0].name  # every audit compares the initial states
+    return {name for name in (start, *alike) if name in ours.actions and ours.actions[name] == theirs.actions.get(name)}

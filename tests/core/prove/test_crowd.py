@@ -1,0 +1,276 @@
+"""The proof for any number of nodes: counting, the split by names, and containers inside each other."""
+
+import operator
+from itertools import combinations, product
+
+import pytest
+from tiny_protocols import distances, source
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.all_sizes import crowd_goals, goals, proof
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.audit import Audit
+from tidegauge.checker._core.prove.all_sizes.counting import Comparison, Counted
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.naming import namings
+from tidegauge.checker._core.prove.all_sizes.recorded import Names, Record, read_records
+from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language._symbolic import Form, bound
+
+SIZES = {"replicas": 3, "min_insync": 2, "log_size": 2}
+HEAD = """(replicas, min_insync, log_size):
+    Node, Slot = Scalarset("Node", replicas), Range(0, log_size - 1)"""
+
+
+def staged(text, sizes=None):
+    """Symbolically, unless sizes are given."""
+    names = {}
+    exec(compile(source(text).replace("(top=1):", HEAD), "own.py", "exec"), names)
+    if sizes is None:
+        names["protocol"] = lambda _, variables, initial, actions, invariants, lemmas, **__: Form(
+            variables, initial, actions, [*invariants, *lemmas], {}, {}
+        )
+    return names["tiny"](**{name: sizes[name] if sizes else bound(name, 1) for name in SIZES})
+
+
+def induction(text, **advice):
+    finite = Finite(system := System(staged(text)), staged(text, SIZES), SIZES)
+    finite.audit()
+    claims = [*map(system.form.predicate, system.form.functions)]
+    return proof.Induction(finite, Context(), claims, True, proof.Advice(**advice))
+
+
+@pytest.fixture
+def unadvised(monkeypatch):
+    """z3 gets every goal with every premise, even if SAT has refuted it."""
+
+    def every_premise(own, goal, _):
+        return [*f.conjuncts(f.both(own._given, own._own(goal, "Safe")))]
+
+    monkeypatch.setattr(goals, "ROUNDS", 12)
+    monkeypatch.setattr(crowd_goals.CrowdGoals, "_premises", every_premise)
+
+
+# Counting
+
+
+def value_of(formula, world, given=()):
+    """By plain Python. `world` has the number of nodes, the sets and the other unknowns."""
+    kind, given = formula.kind, dict(given)
+    if kind >= f.ALL:
+        low, high = (value_of(each, world, given) for each in formula.args[:2])
+        bodies = [value_of(formula.args[2], world, given | {formula.value: at}) for at in range(low, high)]
+        return all(bodies) if kind is f.ALL else sum(bodies)
+    args = [value_of(each, world, given) for each in formula.args]
+    if kind is f.CELL:
+        return args[0] in world[formula.value.path[0]] if args else world[formula.value.path[0]]
+    plain = {f.NOT: operator.not_, f.NEGATIVE: operator.neg, f.ADD: operator.add, f.LESS: operator.lt}
+    plain |= {f.EQUAL: operator.eq, f.AND: lambda *all_: all(all_), f.IF: lambda test, a, b: a if test else b}
+    return plain[kind](*args) if kind in plain else given[formula] if kind is f.VARIABLE else formula.value
+
+
+def unknown(name):
+    return f.node(f.CELL, "int", (), f.Cell((name,)))
+
+
+def counted(name, is_complement):
+    index = f.fresh("replicas")
+    tally = name and f.bind(f.COUNT, index, f.ZERO, unknown("n"), f.node(f.CELL, "bool", (index,), f.Cell((name,))))
+    return Counted(f.ZERO, unknown("n"), tally or None, is_complement)
+
+
+def worlds():
+    for n in (1, 2, 3):
+        subsets = [{*each} for size in range(n + 1) for each in combinations(range(n), size)]
+        for a, b, x, y in product(subsets, subsets, range(-1, n), range(n + 1)):
+            yield {"n": n, "a": a | {-1, n}, "b": b, "x": x, "y": y, "": set()}  # what lies outside must not count
+
+
+def members(name, is_complement, world):
+    return {each for each in range(world["n"]) if (each in world[name]) != is_complement}
+
+
+@pytest.mark.parametrize("sets", [("a", False, "b", False), ("a", True, "b", False), ("", True, "a", True)], ids=str)
+def test_the_counting_rule_agrees_with_enumeration(sets):
+    move, applies = Comparison(counted(*sets[:2]), counted(*sets[2:]), (unknown("x"), unknown("y"))), 0
+    size, conclusion, fact = move.one.size_without(move.listed), move.conclusion(), move.fact()
+    for world in worlds():
+        one, other = (members(*each, world) - {world["x"], world["y"]} for each in (sets[:2], sets[2:]))
+        assert (value_of(size, world), value_of(conclusion, world)) == (len(one), len(one) <= len(other))
+        assert value_of(fact, world)
+        applies += one <= other
+    assert applies
+
+
+def test_the_limits_of_a_count_agree_with_enumeration():
+    definition = Context().axioms.definition(counted("a", False).tally)
+    assert all(value_of(definition, world) for world in worlds())
+
+
+def test_sets_with_other_limits_are_not_compared():
+    assert Comparison(Counted(f.MINUS_ONE, unknown("n"), None, True), counted("a", False), ()).fact() is f.TRUE
+
+
+# Names
+
+
+@pytest.mark.parametrize(("replicas", "named"), [*product(range(4), range(3))])
+def test_every_way_to_be_equal_has_one_naming(replicas, named):
+    def pattern(values):
+        return tuple(a == b for a, b in combinations((*range(named), *values), 2))
+
+    every = {*map(pattern, product(range(replicas + named), repeat=replicas))}
+    assert sorted(map(pattern, namings(replicas, named))) == sorted(every)
+
+
+GROWS = "var a b: Set(Node)\naction join(n: Node): s.a.add(n)\n"
+#: Each with the smallest cluster in which a search violates it.
+WRONG = {
+    "sixth": (f"{GROWS}invariant safe: s.a.size < 6", (6, 1)),
+    "all": (f"{GROWS}invariant safe: s.a.size < replicas", (1, 1)),
+    "quorum": (f"{GROWS}invariant safe: min_insync < 4", (4, 4)),
+    "same-arguments": (
+        (
+            "var a b: Set(Node)\naction pick(x: Node, y: Node): s.a.is_empty -> s.a.add(x); s.b.add(y)\n"
+            "invariant safe: (s.a & s.b).is_empty & (s.b.is_empty | ~s.a.is_empty)"
+        ),
+        (1, 1),
+    ),
+    "other-arguments": (
+        "var a b: Set(Node)\naction pick(x: Node, y: Node): s.a.add(x); s.b.add(y)\ninvariant safe: s.a == s.b",
+        (2, 1),
+    ),
+    "two-further-nodes": (
+        (
+            "var on: Map(Node, Bool())\naction all_but(x: Node): s.on = s.on.mapped(lambda k, v: k != x)\n"
+            "invariant safe: all_of(implies(s.on[x] & s.on[y], x == y) for x in Node for y in Node)"
+        ),
+        (3, 1),
+    ),
+    "order": (
+        (
+            "var ok: Bool()\naction last(x: Node): s.ok = x != first(((n == n, n) for n in Node), otherwise=x)\n"
+            "invariant safe: ~s.ok"
+        ),
+        None,
+    ),
+    "half": (
+        (
+            "var a b: Set(Node)\naction left(n: Node): ~s.b.has(n) -> s.a.add(n)\n"
+            "action right(n: Node): ~s.a.has(n) -> s.b.add(n)\n"
+            "invariant safe: (s.a & s.b).is_empty & ((2 * s.a.size < replicas) | (2 * s.b.size < replicas))"
+        ),
+        (2, 1),
+    ),
+    "transposed": (
+        (
+            "var m: Map(Node, Set(Node))\naction tell(x: Node, y: Node): s.m[x].add(y)\n"
+            "invariant safe: all_of(s.m[x].has(y) == s.m[y].has(x) for x in Node for y in Node)"
+        ),
+        (2, 1),
+    ),
+}
+
+
+@pytest.mark.usefixtures("unadvised")
+@pytest.mark.parametrize("name", WRONG)
+def test_a_fault_in_some_cluster_is_not_proved(name):
+    text, cluster = WRONG[name]
+    failure = next((made := induction(text)).failures(SILENT))
+    if cluster:
+        assert made.smallest_cluster(failure, 7) == cluster
+    assert "Safe" in distances(staged(text, SIZES | dict(zip(SIZES, cluster or (2, 1), strict=False))))
+
+
+RIGHT = {
+    "subset": f"{GROWS}action move(n: Node): s.a.has(n) -> s.b.add(n)\n"
+    "invariant safe: (s.b - s.a).is_empty & (s.b.size <= s.a.size)",
+    "majorities": WRONG["half"][0].replace("<", "<="),
+    "quorum": f"{GROWS}invariant safe: min_insync <= replicas",
+    "two-numbers": "var m: Map(Slot, Map(Slot, Bool()))\naction mark(i: Slot, j: Slot): i < j -> s.m[i][j] = True\n"
+    f"{GROWS}invariant safe: all_of(implies(s.m[i][j], i < j) for i in Slot for j in Slot)",
+}
+
+
+@pytest.mark.parametrize("name", RIGHT)
+def test_a_right_protocol_is_proved(name):
+    assert not [*induction(RIGHT[name]).failures(SILENT)]
+
+
+def test_a_set_that_may_hold_none_is_refused():
+    with pytest.raises(ModelError):
+        System(staged("var a: Set(Node)\nvar n: Option(Node)\naction add(): s.a.add(s.n)"))
+
+
+def audited_clusters(text, theirs=None):
+    asked = []
+
+    def stager(bounds, _):
+        asked.append((bounds["replicas"], bounds["min_insync"]))
+        return staged(theirs or text, SIZES | bounds), SIZES | bounds
+
+    Audit(System(staged(text)), stager, {"log_size": 2}).clusters([])
+    return asked
+
+
+@pytest.mark.parametrize("guard", ["s.a.size < 5", "s.a.size - 3 < 2", "minimum(min_insync, 5) > s.a.size", "s.k < 5"])
+def test_one_audit_is_above_every_number_that_meets_a_number_of_nodes(guard):
+    text = "var a: Set(Node)\nvar k: Range(0, replicas)\naction join(n: Node): {} -> s.a.add(n)"
+    assert audited_clusters(text.format(guard)) == [(1, 1), (7, 1), (7, 7)]
+    with pytest.raises(ModelError):
+        audited_clusters(text.format(guard), text.format(f"({guard}) & (s.a.size != 4) & (s.k != 4)"))
+
+
+def test_a_number_that_is_too_large_to_audit_is_refused():
+    with pytest.raises(ModelError):
+        audited_clusters("var a: Set(Node)\naction join(n: Node): s.a.size < 7 -> s.a.add(n)")
+
+
+# Records
+
+
+def every_move(text):
+    """Names every formula of a search as a premise, and joins them in every way."""
+    made = induction(text)
+    expected = [*made.failures(SILENT)]
+    name, asked = Names().name, [each for each in f.walk(made._prover.context._made) if not each.free]
+    quantifiers, counts = ([name(each) for each in asked if each.kind is kind] for kind in (f.ALL, f.COUNT))
+    indices = [name(each) for each in asked if each.kind is f.CELL]
+    moves = [[one, index, 0] for one in (*quantifiers[:20], *counts, "gone") for index in indices[:10]]
+    moves += [[[*pair], [False, False], indices[:2]] for pair in product([*counts[:3], "", indices[0]], repeat=2)]
+    record = Record([*map(name, asked)], moves)
+    return expected, {str(step): {"Safe": record} for step in (*made.steps, *made._starts)}
+
+
+RECORDED = {
+    "sixth": WRONG["sixth"][0],
+    "half": WRONG["half"][0],
+    "right": RIGHT["subset"],
+    "second-goal": f"{GROWS}invariant safe: (s.a.size >= 0) & (s.a.size < 6)",
+}
+
+
+@pytest.mark.parametrize("name", RECORDED)
+def test_records_change_no_result(name):
+    text = RECORDED[name]
+    expected, records = every_move(text)
+    for given in (records, {step: {} for step in records}):
+        assert [*induction(text, records=given).failures(SILENT)] == expected
+
+
+def test_a_record_names_only_sound_moves():
+    names, tally, index = Names(), counted("a", False).tally, unknown("x")
+    every = f.for_all("replicas", *tally.args[:2], lambda at: f.body_at(tally, at))
+    count, quantifier, at = map(names.name, (tally, every, index))
+    wrong = [[count, at, 0], [quantifier, quantifier, 0], [[quantifier, ""], [False, False], []]]
+    right = [[quantifier, at, 0], [[count, ""], [False, True], [at]]]
+    found = [*names.moves(Record((), wrong + right), ())]
+    assert found == [(every, index), Comparison(counted("a", False), counted("", True), (index,))]
+
+
+@pytest.mark.parametrize("content", [b"", b"[]", b'{"a": 1}', b'{"a": {"b": [1, 2, 3]}}', b"\xff"])
+def test_a_damaged_file_has_no_records(content, tmp_path):
+    (path := tmp_path / "records.json").write_bytes(content)
+    assert read_records(path) == {}

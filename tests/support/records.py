@@ -1,0 +1,147 @@
+"""Searches each machine's proofs for all sizes from nothing. `make records` stores what their unsat cores need."""
+
+import json
+import sys
+from collections import defaultdict
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from unittest.mock import patch
+
+import z3
+
+from tidegauge.checker._base.limits import room_for_depth
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes import proof
+from tidegauge.checker._core.prove.all_sizes.goals import Goals
+from tidegauge.checker._core.prove.all_sizes.instances import Instance, opened
+from tidegauge.checker._core.prove.all_sizes.recorded import CONSEQUENCES, Names, Record
+from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver, tuned
+from tidegauge.checker._decide.sizes.all_sizes_check import SMALL as SIZES
+from tidegauge.checker._decide.sizes.attempt import attempt_at
+from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
+
+#: Each original, and whether its cluster is unknown.
+PROOFS = {"any-cluster": (SMALL, True), "small": (SMALL, False), "messages": (MESSAGES, False)}
+
+
+def unedited(proof_name, folder):
+    """The spec of a copy."""
+    original, any_cluster = PROOFS[proof_name]
+    (copy := Path(folder, "machine.py")).write_bytes(original.path.read_bytes())
+    spec = replace(load_spec(copy), invariants=("Durability", "Agreement"))
+    return (
+        replace(spec, protocol_source=traits_of(spec.protocol_source).edits().in_any_cluster()) if any_cluster else spec
+    )
+
+
+def attempt_for(spec, cache=False):
+    options = Options(workers=1, cache=cache)
+    return attempt_at(spec, tuple(SIZES), options, options.clock(SILENT), Context(), with_lemmas=False)
+
+
+def core(solver, question, own, parts):
+    """Those of the premises and moves that z3 needs."""
+    context = solver._context
+    with solver._asking(question, own):
+        left = {}
+        for number, part in enumerate(each for each in parts if each not in solver.moves):
+            switch = f.node(f.CELL, "bool", (), f.Cell(("switch", number)))
+            if isinstance(part, Instance):
+                solver._state(context.axioms.instance(*part), provided=f.both(switch, part.quantifier))
+                solver._note(part.at, True)
+            else:
+                solver._state(part if isinstance(part, f.Formula) else part.fact(), provided=switch)
+            left[part] = z3.BoolRef(context.lowered(switch), context.z3)
+        for _ in range(4):  # each order drops a few more
+            if solver._z3.check(*left.values()) != z3.unsat:
+                return parts
+            needed = {each.get_id() for each in solver._z3.unsat_core()}
+            left = {part: switch for part, switch in reversed(left.items()) if switch.get_id() in needed}
+    return [each for each in parts if each in left]
+
+
+def written(move, name):
+    if isinstance(move, Instance):
+        index, shift = f.split(move.at)
+        return [name(move.quantifier), name(index), shift]
+    sets = move.one, move.other
+    tallies = [name(each.tally) if each.tally else "" for each in sets]
+    return [tallies, [each.is_complement for each in sets], [*map(name, move.listed)]]
+
+
+def is_enough(solver, question, own, parts, name, names):
+    """A move that is not needed itself may bring in the index of one that is. `names` has seen only what is kept."""
+    premises = [each for each in parts if isinstance(each, f.Formula)]
+    record = Record((), [written(each, name) for each in parts if each not in premises])
+    return solver.refutes_by(f.both(question, *premises), own, partial(names.moves, record))
+
+
+def searched(attempt):
+    """By step and by claim or hint, the premises and the moves."""
+    found, latest = {CONSEQUENCES: defaultdict(lambda: ({}, {}))}, {"step": CONSEQUENCES}
+    failures, follows, refutes = proof._Prover.failures, Goals._follows, Solver.refutes
+
+    def on_step(prover, task):
+        latest["step"] = task.step
+        found.setdefault(task.step, defaultdict(lambda: ({}, {})))
+        return failures(prover, task)
+
+    def on_question(solver, question, near, far, *rest, **named):
+        latest["premises"] = [*near, *f.conjuncts(far)]
+        return refutes(solver, question, near, far, *rest, **named)
+
+    def on_goal(goals, goal, claim):
+        if not follows(goals, goal, claim):
+            return False
+        solver, own, name = goals._solver(goal), goals._before([goal], claim), goals._shared.names.name
+        available = goals._available(goal)
+        parts = [*dict.fromkeys(e for e in latest["premises"] if e in available and e not in own), *solver.moves]
+        premises, moves = found[latest["step"]][claim or name(goal)]
+        question = f.both(goals._condition, f.negate(opened(goal)), *own)
+        fewer = core(solver, question, own, parts)
+        if latest.get("named") != latest["step"]:
+            latest.update(named=latest["step"], names=Names())
+        for part in fewer if is_enough(solver, question, own, fewer, name, latest["names"]) else parts:
+            if isinstance(part, f.Formula):
+                premises[name(part)] = None
+            else:
+                moves[json.dumps(written(part, name), separators=",:")] = None
+        latest.setdefault("hints", set()).update(() if claim else [name(goal)])
+        return True
+
+    attempt.advice = proof.Advice()
+    with (
+        patch.object(proof._Prover, "failures", on_step),
+        patch.object(Goals, "_follows", on_goal),
+        patch.object(Solver, "refutes", on_question),
+    ):
+        assert not list(attempt.failed_steps())
+    return found, latest["hints"]
+
+
+def text_of(found, hints):
+    """With a line for each step and claim, so that a change can be reviewed."""
+    steps = []
+    for step, records in found.items():
+        used = {each for premises, _ in records.values() for each in premises}
+        lines = (
+            f'\n "{name}": [{json.dumps([*premises], separators=",:")},[{",".join(moves)}]]'
+            for name, (premises, moves) in records.items()
+            if (name in used if name in hints else premises or moves)
+        )
+        steps.append(f'"{step}": {{{",".join(lines)}}}')
+    return "{\n" + ",\n".join(steps) + "\n}\n"
+
+
+if __name__ == "__main__":
+    for each in sys.argv[1:] or PROOFS:
+        with TemporaryDirectory() as temporary, tuned(), room_for_depth():
+            text = text_of(*searched(attempt_for(unedited(each, temporary))))
+        original, any_cluster = PROOFS[each]
+        original.records(any_cluster).write_text(text, encoding="utf-8")
