@@ -47,6 +47,8 @@ def test_what_was_found_is_reported_even_if_it_cannot_be_stored(monkeypatch: pyt
         assert "tidegauge explain" not in ended.out
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize("arguments", [HOLDS, (*HOLDS, "--json", "-"), ("list",), ("--help",)])
 def test_a_full_disk_is_reported(arguments: tuple[str, ...]) -> None:

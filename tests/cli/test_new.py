@@ -68,6 +68,7 @@ def test_the_rule_is_todays(project: Path) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     policy = project / "policy.py"
     text = policy.read_text(encoding="utf-8")

@@ -125,6 +125,7 @@ def is_of_the_model(value):
 
 @pytest.mark.parametrize("kind", KINDS)
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 def test_every_called_name_is_defined_and_no_feature_is_tested(kind):
     _, text, found = listed(kind)
     trees = [(file, ast.parse(source)) for file, source in found]

@@ -107,6 +107,7 @@ def row_of(spec):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_whole_catalogue_is_tables_at_80_columns():
     for section in sections([row_of(spec) for spec in load_shipped(is_trusted=True)]):
         assert fitting_form(section, 80) is not Form.LISTED

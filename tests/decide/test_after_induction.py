@@ -49,6 +49,7 @@ def test_a_width_search_whose_memory_was_freed_finds_the_same():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_cause_is_a_custom_step_and_the_false_lemmas_are_named():
     spec, options = load_spec(ROOT / "tests/data/learning/sealed-handoff/spec.toml"), Options(workers=1)
     inquiry = for_proof(spec, options, options.clock(SILENT))

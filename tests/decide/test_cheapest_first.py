@@ -55,6 +55,8 @@ def test_the_last_counterexample_is_replayed_after_an_edit_and_only_then():
         assert not {"compiling", "searching", "proving"} & again.phases.keys()
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("how", [{"cache": False}, {"command": plans.GATE}, {"depth": 3}])
 def test_other_questions_do_not_replay_it(how):
     checked(*COMMIT_BELOW_MIN_ISR)
@@ -70,6 +72,7 @@ def test_it_must_fit_the_bounds_and_the_edit():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_last_stall_is_decided_anew():
     first = checked(*STALLS)
     assert (verdicts(first), first.reasons) == ([HOLDS, HOLDS, VIOLATED], ())
@@ -81,6 +84,7 @@ def test_the_last_stall_is_decided_anew():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_proof_assumes_no_step_that_only_the_last_version_needed():
     def assumed(*edits):
         found = checked(*FLAG, *new_action("own.flag = True", name="warm_up"), *edits, spec="").invariants[-1]
@@ -122,6 +126,7 @@ def test_a_policy_replays_its_last_counterexample_too():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(("command", "expected"), [(plans.CHECK, OPEN), (plans.EXACT, HOLDS)])
 def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
     never_ready = (*FLAG, *after("own.truncating = not cut.finished", "own.flag = len(own.log) > 5"))
@@ -132,6 +137,7 @@ def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
     monkeypatch.delattr(Engine, "sketch")
     marks = f"pass{NEXT}if state.next_epoch == epochs: own.flag = True"

@@ -259,6 +259,8 @@ def test_an_action_without_a_choice_at_the_bounds_is_no_idle_action() -> None:
 # Shortest, and in the replicas' own names
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "bounds"),
     [

@@ -103,6 +103,7 @@ def test_width_search_sees_a_deep_action():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
     rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
     assert gated(written(rare), "--strict") == (1, {"deep": IDLE}, {})
@@ -170,6 +171,7 @@ def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, stateme
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("action", "statement", "method"),
     [("controller_accepts_late_copy", "require(state.seen)", "auto"), ("propose_shrink", "require(False)", "search")],

@@ -102,6 +102,7 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("method", ["auto", "all-sizes"])
 def test_a_gate_takes_options_with_several_workers(method):
     Path("own.toml").write_text(

@@ -48,6 +48,8 @@ def test_every_policy_row_of_the_overview_is_a_name():
     assert rows == {name: policy_spec(name).name for name in POLICIES}
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("policy", "name", "steps"),
     [
@@ -77,6 +79,7 @@ def test_the_long_verdicts(policy, code):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
     monkeypatch.setattr("tidegauge.checker._decide.sizes.attempt.attempt_at", lambda *_: failing)
@@ -87,6 +90,7 @@ def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch)
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("policy", "bound"), [("five_epochs.py", "--replicas=3"), ("at_most_five.py", "--min-insync=2")]
 )
@@ -134,6 +138,7 @@ def test_a_threshold_is_taken_from_the_staged_code():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
     monkeypatch.setitem(plans.LIVENESS, "epochs", 3)
     code, found = checked("at_most_two.py", "--epochs", "3", "--log-size", "2")
@@ -141,8 +146,8 @@ def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("policy", ["at_most_two.py", "asks_forever.py"])
-@pytest.mark.sampled(1)
 def test_the_gate_of_a_new_project_makes_the_same_demands(policy):
     assert tidegauge("new", "mine").code == 0
     shutil.copy(policy, "mine/policy.py")
@@ -214,6 +219,8 @@ def test_unreleased_fixes_are_known_from_the_rules():
     assert not any(fixes[name] for name in (*released, "current/kafka"))
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
 def test_the_summary_of_list_fits_one_screen():
     specs = (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))
     lines = [each.text for each in list_report(specs, 80, _is_summary=True)]

@@ -124,6 +124,7 @@ verdict: Verdict = outcome  # type: ignore[assignment]  # a strict check fails i
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("installed", ["wheel", "editable"])
 @pytest.mark.parametrize("checker", ["mypy", "pyright"])
 def test_type_checkers_agree_on_the_names(python: Path, project: Path, installed: str, checker: str) -> None:

@@ -294,6 +294,7 @@ def test_windows_gets_a_clear_error(runner: Runner) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_real_installation(runner: Runner) -> None:
     """The versions of constraints.txt, and one command on the path."""
     names = ("PIP_INDEX_URL", "PIP_EXTRA_INDEX_URL", "PIP_CONFIG_FILE", "PIP_FIND_LINKS", "PIP_CERT")

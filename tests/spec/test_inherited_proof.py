@@ -28,6 +28,8 @@ def extending(text=""):
     return load_spec("own.toml")
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("text", "bounds", "is_lifted", "warnings"),
     [

@@ -77,6 +77,7 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
     ],
 )
 @pytest.mark.slow
+@pytest.mark.sampled(3)
 def test_a_mechanism_keeps_the_messages_that_do_not_bypass_it(mechanism, kept):
     spec = extending(mechanism=mechanism)
     assert messages_of(spec) == kept

@@ -129,6 +129,7 @@ PUBLISHED: Final = [name for name in shipped_specs() if name.startswith("publish
     [pytest.param(*pair, marks=slow_unless(pair[1] == "published/kip-320")) for pair in pairwise(PUBLISHED)],
 )
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 def test_published_models_differ_where_a_plain_search_says(one: str, other: str) -> None:
     bounds = {**SMALL, "epochs": 3}
     first, second = load_spec(one).changed(bounds=bounds), load_spec(other).changed(bounds=bounds)

@@ -82,6 +82,7 @@ def test_several_invariants_stay_violated_together() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_variants_called_safe_satisfy_every_property() -> None:
     for name in SAFE:
         specs = [load_spec(each) for each in shipped_specs() if not each.startswith(("examples/", "slow/"))]

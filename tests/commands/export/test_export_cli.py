@@ -43,6 +43,7 @@ def _elsewhere(
 @pytest.mark.parametrize("name", FORMATS)
 @pytest.mark.parametrize("states", LENGTHS)
 @pytest.mark.slow
+@pytest.mark.sampled(7)
 def test_traces_of_any_length_and_with_any_names_can_be_written(name: str, states: int) -> None:
     text = FORMATS[name].write(stored(states), ExportOptions())
     assert len(text) > 100

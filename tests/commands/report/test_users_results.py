@@ -103,6 +103,7 @@ def test_a_users_text_is_no_markup_on_the_page():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
     assert tidegauge("new", "mine").code == 0
     shutil.copy("policy.py", "mine")
@@ -136,6 +137,7 @@ def test_in_plain_python_the_line_is_the_return_that_is_taken():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_deep_trace_loses_its_idle_steps_and_keeps_its_cause():
     long, clock = replayed("bug.toml", Path("long-run.txt").read_text().splitlines()), DEFAULTS.clock(SILENT)
     short = Width(compiled(long.protocol, None, DEFAULTS, clock), DEFAULTS, clock).shrunk(long)
@@ -203,6 +205,7 @@ def test_the_clock_runs_across_phases(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
     observer, plans = Observer(), []
     observer._planned = plans.append
@@ -213,8 +216,8 @@ def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("options", [(), ("--machine",), ("--mechanism",)])
-@pytest.mark.sampled(1)
 def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options):
     assert tidegauge("new", "mine", *options).code == 0
     file = "mine/machine.toml" if "--machine" in options else "mine/mine.toml"
@@ -233,6 +236,7 @@ def test_a_gate_has_the_notes_of_a_spec_that_holds():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_certify_shows_its_plan():
     observer, plans = Observer(), []
     observer._planned = plans.append
@@ -241,6 +245,7 @@ def test_certify_shows_its_plan():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_gate_says_that_a_sampled_trace_may_not_be_a_shortest_one():
     project("quorum.eligible = set() if", "quorum.eligible = quorum.eligible - isr if")
     gate = tidegauge("gate", "mine", "--workers=1")

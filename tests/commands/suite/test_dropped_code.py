@@ -85,6 +85,7 @@ def test_a_mechanisms_variables_count_too(value):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_constant_fails_only_the_strict_gate():
     project(*READS, spec=f'restricts = ["advance_high_watermark"]\n{TINY}')
     code, kinds = strict_failures()

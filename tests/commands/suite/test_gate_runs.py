@@ -128,6 +128,7 @@ def test_what_is_inconclusive_is_not_kept() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
     written("mine.toml", HOLDS)
@@ -262,6 +263,7 @@ def test_nothing_has_changed() -> None:
     ],
 )
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 def test_a_spec_differs_if_one_of_its_files_does(file: str, text: str, specs: list[str]) -> None:
     written(file, text)
     assert differing() == specs
@@ -405,6 +407,7 @@ def test_a_process_that_dies_is_inconclusive_and_named() -> None:
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
 @pytest.mark.parametrize("to_all", [False, True])
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 def test_interrupted_reports_are_whole(number: signal.Signals, to_all: bool) -> None:
     """To the process alone, as `kill` does, or to its group, as a terminal and some runners do."""
     _endless("b", "c", "d", "e", "f", "g")

@@ -143,6 +143,7 @@ def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_fallback_at_the_bounds_of_the_proof_fails_strict():
     spec = Path(written(USELESS.replace("    model.before", "    if model.bounds.epochs > 2:\n        model.before")))
     spec.write_text(spec.read_text() + "certify.bounds.epochs = 3\n")

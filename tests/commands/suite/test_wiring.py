@@ -59,6 +59,8 @@ def slips(file):
     return [place.line for place in traits_of(load_spec(file).protocol_source).slips()]
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", ["truncation", "policies/truncation"])
 def test_a_project_is_not_replaced_by_a_shipped_spec(name):
     counter(f"{name}/specs/mine.toml", "Low")
@@ -143,6 +145,7 @@ def test_an_event_may_be_missing_for_a_feature_or_for_a_bound(crashes, missing):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_strict_fails_a_handler_unless_some_spec_has_its_event():
     code, kind = 'model.on("crash", lambda state, replica: None)', "handler never runs"
     assert named(gated(design(code))[1], "notices", kind) == ["crash"]

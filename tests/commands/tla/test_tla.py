@@ -65,6 +65,7 @@ def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     ids=["kip-966", "awkward", "kafka-4.3"],
 )
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 def test_rewriting_keeps_the_meaning_and_reads_nothing_undefined(name, bounds):
     walk_together(load_spec(name).changed(bounds), steps=25)
 

@@ -70,6 +70,7 @@ def export(spec):
     return module, set(files.properties.values()), (ours.explored.distinct, ours.explored.depth), lengths
 
 
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(("name", "bounds", "invariants"), CASES, ids=[Path(name).name for name, _, _ in CASES])
 def test_states_depth_and_counterexample_lengths_are_equal(name, bounds, invariants):
     module, names, counts, lengths = export(load_spec(str(name)).changed(bounds, invariants=invariants))
@@ -106,6 +107,7 @@ def test_tlc_makes_no_network_connection():
     assert ("execve" in calls, "AF_INET" in calls) == (True, False), calls
 
 
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     ("name", "edit", "bounds"), [("", "right-flush", TWO_EPOCHS), ("messages", "right-log-end", ONE_EPOCH)]
 )

@@ -152,6 +152,8 @@ def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
     assert ELECTED_AGAIN in story.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("width", [390, *(pytest.param(width, marks=pytest.mark.slow) for width in (1000, 1280))])
 def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> None:
     page.look(width, scheme="dark")

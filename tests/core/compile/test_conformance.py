@@ -79,12 +79,12 @@ def test_a_walk_with_three_replicas(model: Model) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("model", "bounds"),
     [*each_model((3, 2, 2, 3)), *product(FEW, [(2, 3, 3, 3), (4, 2, 2, 2)])],
     ids=str,
 )
-@pytest.mark.sampled(10)
 def test_a_long_walk_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:
     agree_on_a_walk(model.at(*bounds, crashes=2), model.name, MANY_STEPS)
 
@@ -151,12 +151,12 @@ def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("model", "bounds"),
     [*each_model((2, 1, 1, 2)), *product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])],
     ids=str,
 )
-@pytest.mark.sampled(10)
 def test_the_searches_find_the_same_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:
     agree_on_all_states(model.at(*bounds), 10 * ENOUGH, model.is_symmetric)
 
@@ -237,6 +237,8 @@ MORE_ORBITS = [
 ]
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(("model", "bounds"), ORBITS, ids=str)
 def test_the_orbits_found_are_all_states(model: Model, bounds: tuple[int, int, int, int]) -> None:
     """Each exactly once: so their sizes add up to the number of states."""

@@ -137,6 +137,7 @@ def test_ties_are_broken_and_nothing_is_rewritten_twice(is_rewritten, monkeypatc
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("replicas", range(1, 9))
 def test_representatives_on_every_processor(replicas, monkeypatch):
     check(replicas, 1, PROCESSORS, monkeypatch)

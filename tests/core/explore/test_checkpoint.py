@@ -95,6 +95,7 @@ def in_a_child(work: Callable[[], object]) -> int:
     ],
 )
 @pytest.mark.slow
+@pytest.mark.sampled(5)
 def test_killed_at_any_moment(
     place: Any, method: str, times: int, system: System, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -216,6 +217,8 @@ def _size(mark: Mark, name: str) -> int:
     )
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("lost", [1, 400, 10_000])
 @pytest.mark.parametrize("name", ["marks", "parents", "states-1", "frontier"])
 def test_a_torn_file_costs_levels_and_no_more(name: str, lost: int, ended_early: Path, system: System) -> None:
@@ -347,6 +350,7 @@ def test_what_ends_before_the_search_leaves_nothing_to_go_on_with(monkeypatch: p
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.usefixtures("at_home")
 @pytest.mark.parametrize(
     ("options", "sentence"),

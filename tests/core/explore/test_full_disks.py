@@ -128,6 +128,7 @@ def test_where_nobody_may_write_there_is_a_sentence(place: str, option: str, tmp
 
 @pytest.mark.parametrize("mode", [0o000, 0o500])
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 def test_a_locked_folder_is_a_mistake_and_goes_on_once_it_is_open(mode: int, whole: str, tmp_path: Path) -> None:
     as_if_large("--checkpoint", "kept", "--max-states", "2000")
     assert (tmp_path / "kept" / "marks").read_bytes()

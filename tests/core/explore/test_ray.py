@@ -163,6 +163,7 @@ def findings(found: Outcome) -> tuple[Any, ...]:
 
 
 class TestOneMachine(WithRay):
+    @pytest.mark.sampled(2)
     @pytest.mark.parametrize("members", ["1", "2", "4", "local"])
     def test_finds_what_one_core_finds(
         self, members: str, whole: tuple[int, str, dict[str, str]], tmp_path: Path
@@ -175,6 +176,7 @@ class TestOneMachine(WithRay):
         assert set(Path(tempfile.gettempdir()).glob("tidegauge-*")) <= before
         assert not list(Path.home().glob(".ray"))
 
+    @pytest.mark.thorough
     def test_goes_on_from_a_checkpoint_as_large_as_before(
         self, whole: tuple[int, str, dict[str, str]], tmp_path: Path
     ) -> None:
@@ -188,6 +190,7 @@ class TestOneMachine(WithRay):
         ended = driven(AS_IF_LARGE, *VIOLATES, "--cluster", "2", "--resume", "kept", "--json", "-")
         assert results(ended, tmp_path) == whole
 
+    @pytest.mark.thorough
     def test_loses_nothing_with_members_killed_at_ten_moments(self) -> None:
         def strike() -> None:
             members = [pid for pid, command in descendants().items() if command.startswith("ray::_Host")]
@@ -198,6 +201,7 @@ class TestOneMachine(WithRay):
         assert not accidents.left
         assert findings(found) == findings(check(SPEC))
 
+    @pytest.mark.sampled(1)
     @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGTERM])
     def test_ends_cleanly_when_asked(self, end: signal.Signals) -> None:
         """With what was found, and with no process left."""
@@ -307,6 +311,7 @@ class TestSeveralMachines(WithRay):
     def test_find_what_one_core_finds(self, machines: Any) -> None:
         assert findings(check(SPEC, Options(cluster=machines.address))) == findings(check(SPEC))
 
+    @pytest.mark.thorough
     def test_lose_nothing_when_three_of_four_go_down(
         self, machines: Any, tmp_path: Path, capfd: pytest.CaptureFixture[str]
     ) -> None:

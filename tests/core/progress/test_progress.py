@@ -259,9 +259,9 @@ def test_random_protocols(compare: Callable[[int], None], first: int) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @every_comparison
 @pytest.mark.parametrize("first", range(0, 1_000, 100))
-@pytest.mark.sampled(4)
 def test_a_thousand_random_protocols(compare: Callable[[int], None], first: int) -> None:
     for seed in range(first, first + 100):
         compare(seed)

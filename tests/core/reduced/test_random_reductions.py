@@ -83,7 +83,9 @@ def explored(protocol):
     return found, taken, len(depth)
 
 
-@pytest.mark.parametrize("seeds", [range(60), pytest.param(range(60, 1500), marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "seeds", [range(60), pytest.param(range(60, 1500), marks=[pytest.mark.slow, pytest.mark.thorough])]
+)
 def test_proved_reductions_keep_every_distance(seeds):
     tally = Counter()
     for seed in seeds:

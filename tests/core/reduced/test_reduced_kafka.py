@@ -68,8 +68,9 @@ def _mutants():
     return random.Random(1).sample([(each, mutant) for each in protocols for mutant in mutants.mutants_of(each)], 100)
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("number", [pytest.param(n, marks=pytest.mark.slow if n < 8 else THOROUGH) for n in range(100)])
-@pytest.mark.sampled(3)
 def test_seeded_mutants(number):
     original, mutant = _mutants()[number]
     spots = {(mutant.place, mutant.change, mutant.part): TRUE}
@@ -94,6 +95,7 @@ def test_the_normaliser_that_would_hide_a_stale_high_watermark_is_dropped():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_production_size():
     outcome = check(sized("kraft/kafka-4", 3, 2, 2, 3, 1))
     assert (outcome.verdict, outcome.explored.distinct) == (Verdict.HOLDS, 1_938_800)

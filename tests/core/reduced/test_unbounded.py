@@ -33,6 +33,7 @@ def test_any_number_of_elections():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_counterexample_is_shortest_and_stored_with_the_bounds_it_needs():
     name = "kraft/last-known-leader-broken"
     ended = tidegauge("check", name, *FLAGS, "--invariant", LOSS, "--json", "-")
@@ -98,6 +99,7 @@ def test_what_cannot_be_unbounded_is_refused(arguments):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_kip_966_holds_for_any_number_of_elections_and_crashes():
     outcome = check(load_spec("kraft/kip-966").changed({"replicas": 3, "log_size": 2, "records": 2, **BOTH}))
     assert (outcome.verdict, outcome.explored.distinct) == (Verdict.HOLDS, 3_667_031)

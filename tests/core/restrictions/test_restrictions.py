@@ -118,6 +118,7 @@ def test_every_verdict_names_the_line(command):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(("key", "code"), [("", 0), ("restricts = []", 1), ('restricts = ["become_leader"]', 0)])
 def test_the_strict_gate_fails_on_what_the_key_leaves_out(key, code):
     reports = ("--junit", "j.xml", "--sarif", "s.sarif", "--summary", "s.md", "--report", "pages")
@@ -155,6 +156,8 @@ EITHER = f"""def install(model):
 WRAPPED = '    model.wrap("producer.committed", lambda usual: lambda *given: usual(*given))\n'
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     "mechanism",
     [
@@ -223,6 +226,7 @@ def install(model):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "more",
     [

@@ -27,6 +27,8 @@ def stored(name):
     return load(ROOT / "counterexamples" / f"{name}.json")
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("name", "step"),
     [
@@ -48,6 +50,7 @@ def test_stored_traces(name, step):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("spec", "bug", "step", "action"),
     [
@@ -71,6 +74,8 @@ def test_each_known_loss_is_blamed_on_its_own_bug(spec, bug, step, action):
     assert action in trace.steps[step - 1].action
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("invariant", ["Durability", "Agreement"])
 @pytest.mark.parametrize(
     ("policy", "action"),
@@ -91,6 +96,7 @@ DESIGNS = ROOT / "tests/data/designs"
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
     ("design", "action"),

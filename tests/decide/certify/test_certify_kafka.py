@@ -65,10 +65,10 @@ def test_every_lemma_of_kip_966_is_proved_and_stated_in_one_sentence():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "rules", "size"), [ROWS[0], *((name, rules, small(size)) for name, rules, size in ROWS[2:])]
 )
-@pytest.mark.sampled(5)
 def test_both_invariants_are_proved(name, rules, size):
     assert certified(name, rules, size).proved
 

@@ -279,6 +279,7 @@ def leased(guard):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_doubt_is_inconclusive_and_names_the_step():
     outcome = check(leased("state.quorum.lease == replica, own.leader != replica"), Options(workers=1))
     assert outcome.verdict is Verdict.INCONCLUSIVE
@@ -286,6 +287,7 @@ def test_a_doubt_is_inconclusive_and_names_the_step():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     ("guard", "verdict"),
     [
@@ -394,6 +396,7 @@ def test_an_edit_that_starts_an_epoch_gets_a_spare_one(line):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_design_with_an_epoch_for_each_shrink_recovers():
     assert recovery(machine(*EPOCH_ON_SHRINK)).verdict is Verdict.HOLDS
 

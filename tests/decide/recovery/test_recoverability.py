@@ -233,8 +233,8 @@ DESIGNS = {
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("name", DESIGNS)
-@pytest.mark.sampled(1)
 def test_a_known_stall_is_found_and_its_fix_is_proved(name):
     spec, (variable, fix) = load_spec(DATA / f"{name}.toml").changed(invariants=[NAME]), DESIGNS[name]
     if name.startswith("lazy"):

@@ -23,6 +23,8 @@ def checked(*arguments):
     return ended.code, document
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("method", ["search", "auto", "quick"])
 def test_any_method_decides_it_beside_an_invariant(method):
     design(pardon(), top=f'invariants = ["LeaderInIsr"]\nprogress = ["{NAME}"]')
@@ -59,6 +61,8 @@ def test_a_strict_gate_warns_an_older_spec():
     assert f'progress = ["{NAME}"]' in ended.unwrapped
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_policy_that_stalls_only_warns_if_less_is_asked():
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy, "--invariant", "LeaderInIsr", "--replicas=2", "--records=3", "--epochs=4")

@@ -37,12 +37,16 @@ def test_a_custom_invariant_that_needs_a_spare_lemma():
     assert tidegauge.certify(ROOT / "tests/data/learning/monotonic-offsets/spec.toml").proved
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("twin", ["no", "yes"])
 def test_a_custom_offset_that_is_known_to_be_committed(twin):
     spec = ROOT / "tests/data/learning/share-offsets/spec.toml"
     assert tidegauge.certify(spec, features={"twin": twin}).proved == (twin == "no")
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("twin", ["no", "yes"])
 @pytest.mark.parametrize(
     "name",

@@ -16,12 +16,14 @@ def by_earlier_sketch(check):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("original", [UNSTAMPED, SMALL, MESSAGES], ids=lambda each: each.path.stem)
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize("original", [SMALL, MESSAGES, UNSTAMPED], ids=lambda each: each.path.stem)
 def test_they_prove_an_unedited_copy(original, tmp_path):
     assert by_earlier_sketch(recovery_check(original, tmp_path)) is Verdict.HOLDS, "run make sketches"
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
     stored = Sketch.read(SMALL.sketch)
     monkeypatch.setattr(Sketch, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
@@ -31,6 +33,7 @@ def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_plans_from_nothing_are_read_as_they_were_written(tmp_path):
     sketch = planned(recovery_check(SMALL, tmp_path))
     (file := tmp_path / "sketch.json").write_text(text_of(sketch), encoding="utf-8")

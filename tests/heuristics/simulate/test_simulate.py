@@ -61,6 +61,7 @@ def test_a_violation_is_real_and_is_shortened_as_far_as_it_can_be(model: Twice, 
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @given(written_twice(), conditions(), st.integers(0, 2**63 - 1))
 @settings(max_examples=300)
 def test_hundreds_of_times(model: Twice, text: str, seed: int) -> None:

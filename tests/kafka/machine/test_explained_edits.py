@@ -249,6 +249,7 @@ def test_the_cause_comes_last():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", ["majority-tails-bug", "witness-fix-stalls", "flush-before-ack-bug"])
 def test_the_last_screen_has_the_failure_the_cause_and_the_command(name):
     ended = tidegauge("check", str(project("", redesign(name))), "--workers=1")
@@ -264,6 +265,7 @@ def test_the_last_screen_has_the_failure_the_cause_and_the_command(name):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_pass_has_each_caveat_once():
     ended = tidegauge(
         "check", str(project("", (JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL))

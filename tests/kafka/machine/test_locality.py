@@ -37,7 +37,8 @@ def test_a_cheat_is_named(case):
     assert name in found if name else not found
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("case", every(12, ALL_HONEST))
 def test_an_honest_edit_is_not(case):
     assert bool(named(case, ALL_HONEST[case])) == (case in FALSE_ALARMS)
@@ -97,6 +98,7 @@ def test_a_late_copy_is_a_request_like_another(name):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(
     "case", ["messages-new-controller-action", "messages-new-partition-epoch-in-an-edit", "messages-new-election"]
 )

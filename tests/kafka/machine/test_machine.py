@@ -43,6 +43,7 @@ def gate(*options):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_new_project_passes():
     assert tidegauge("new", "mine", "--machine").code == 0
     assert load_spec(FILE).invariants == ("Durability", "Agreement", "Recoverability")
@@ -74,6 +75,7 @@ def test_lemmas_about_a_new_variable_are_learned():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_update_writes_an_expectation_that_was_a_default():
     project(*COMMIT_BELOW_MIN_ISR, spec=SMALL)
     early = tidegauge("gate", "mine", "--invariant=Durability", "--workers=1")
@@ -138,6 +140,8 @@ def test_the_assumption_names_a_variable_that_survives_a_crash(is_reset):
     assert ("replicas.flag" in load_spec(FILE).protocol()._assumes) != is_reset
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("limit", [1, 5])
 @pytest.mark.parametrize(
     "start",
@@ -176,6 +180,7 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("edit", "is_threshold"),
     [
@@ -193,6 +198,7 @@ def test_an_unedited_comparison_is_a_threshold_only_if_it_reads_an_edit(edit, is
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_folder_with_only_a_copy_is_gated_and_its_page_quotes_the_edit():
     project(*COMMIT_BELOW_MIN_ISR)
     Path("mine/machine.toml").unlink()

@@ -271,6 +271,8 @@ def test_an_action_keeps_its_fairness():
     assert own == usual
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("named", "edit"),
     [

@@ -66,6 +66,8 @@ def beside_the_full_model(bounds):
     return definition_of(MESSAGES)(policy=load_policy("kip-279"), **spec.all_bounds()), spec.protocol()
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("bounds", every(4, SIZES))
 def test_the_one_with_messages_is_the_full_model_with_two_wider_actions(bounds):
     assert differences(*beside_the_full_model(bounds), WIDENED) == set()
@@ -93,6 +95,7 @@ def test_messages_need_a_machine():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_mypy_and_ruff_accept_both_outside_the_checkout():
     for options in ((), ("--messages",)):
         assert tidegauge("new", f"mine{len(options)}", "--machine", *options).code == 0
@@ -121,7 +124,7 @@ def check(*options):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(1)
+@pytest.mark.thorough
 @pytest.mark.parametrize("bug", WITHOUT_FIX)
 def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     file = project("messages", WITHOUT_FIX[bug])
@@ -161,6 +164,7 @@ def test_a_faulty_design_with_messages_is_not(edit, options, violated):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_a_trace_with_new_messages_serves_every_command():
     project("messages", (*probes(), "len(own.isr) >= min_insync, offset <", "offset <"), SMALL)
     assert check("--replicas=2")[0] == 1

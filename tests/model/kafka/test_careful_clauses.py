@@ -71,6 +71,7 @@ def by_path(state):
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_assumption_is_its_clauses():
     spec = load_spec("current/kafka-fixed").changed({"log_size": 1, "records": 1, "epochs": 3})
     careful, free = (

@@ -110,6 +110,7 @@ def after(spec, *calls):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("spec", "feature", "rule", "violated"),
     [

@@ -88,6 +88,7 @@ def test_a_timed_out_request_loses_a_record_only_if_the_leader_reverts_its_isr()
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_every_command_works_with_a_mechanism():
     spec(TIMEOUT, features='on_timeout = "revert"')
     Path("fixed.toml").write_text(

@@ -75,6 +75,8 @@ def expected(case: Row, quorum: dict[str, Any]) -> dict[str, Any]:
     return {name: whole[name] for name in quorum}
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("min_insync", [1, 2, 3])
 @pytest.mark.parametrize("rule", every(2, RULES))
 def test_the_model_does_what_kafka_does(rule: str, min_insync: int) -> None:

@@ -36,6 +36,7 @@ def counterexample(bug):
 
 @pytest.mark.parametrize("bug", CAUSES)
 @pytest.mark.slow
+@pytest.mark.sampled(5)
 def test_a_counterexample_follows_the_reported_cause(bug):
     trace = counterexample(bug)
     actions = iter(step.action for step in trace.steps)

@@ -145,6 +145,7 @@ def test_the_whole_cluster_stops_cleanly():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("bug", BUGS)
 def test_the_counterexample_of_a_loss_is_no_loss_with_its_fix(bug):
     trace = load(ROOT / f"counterexamples/{bug.spec.replace('/', '-')}-NoAcknowledgedLoss.json").trace

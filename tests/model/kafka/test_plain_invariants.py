@@ -197,6 +197,7 @@ def install(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("line", ['own_invariants = "own.py"', 'mechanisms = ["own.py"]'])
 def test_a_custom_property_of_the_same_name_wins(line):
     Path("own.py").write_text(OWN)

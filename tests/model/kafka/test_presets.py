@@ -64,6 +64,7 @@ def test_the_exercising_specs_pass_a_strict_gate():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize(("label", "steps"), [("kip-101", 13), ("kip-279-unfenced", 12)])
 def test_a_fourth_epoch_turns_divergence_into_loss(label, steps):
     (spec,) = next(entry.specs for entry in pinned_entries([LOSS]) if entry.label == label)
@@ -124,6 +125,7 @@ def test_rows_appear_in_order_once_their_checks_are_done():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_bounds_apply_to_every_cell_and_the_overview_ends_with_the_command_that_draws():
     bounds = ("--replicas=2", "--log-size=1", "--epochs=2", "--crashes=0", "--losses=0")
     ended, results = overview(*bounds, "--invariant", DIVERGENCE)

@@ -22,6 +22,8 @@ def small_model(spec, make=replication):
     return make(load_policy(features["truncation"]), **switches, **spec.all_bounds())
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", ROWS)
 def test_each_policy_row_is_the_small_model(name):
     spec = load_spec(name)

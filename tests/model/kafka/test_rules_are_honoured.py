@@ -251,8 +251,8 @@ def test_a_custom_protocol_can_borrow_the_actions_without_hooks():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize("feature", MECHANISMS)
-@pytest.mark.sampled(1)
 def test_a_new_rule_passes_the_gate(feature):
     assert tidegauge("new", "ours", "--rule", feature).code == 0
     ended = tidegauge("gate", "ours")

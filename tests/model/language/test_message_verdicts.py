@@ -46,6 +46,8 @@ def test_a_normaliser_cannot_hide_a_second_payload():
         check_protocol(staged, Options(reduce_above=3, workers=1))
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
 @pytest.mark.parametrize(
     "slip", ["none", *(pytest.param(each, marks=pytest.mark.thorough) for each in ("second-payload", "false-claim"))]
 )

@@ -56,6 +56,8 @@ def steps(made: Protocol, walks: int = 40) -> list[tuple[Step, State, State]]:
     return found
 
 
+@pytest.mark.slow
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("name", every(3, VARIANTS))
 def test_every_step_of_kafka_can_be_drawn(name: str) -> None:
     made = kafka(VARIANTS[name], Bounds(2, 2, 2, 3, crashes=1))
