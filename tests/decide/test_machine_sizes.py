@@ -425,7 +425,8 @@ def test_a_right_design_passes_the_strict_gate(name):
         code,
         result["invariants"]["Durability"]["scope"]["log_size"],
     ) == (0, RIGHT[name])
-    assert result["invariants"]["Durability"].get("any_cluster", False) == (RIGHT[name] == "unbounded")
+    is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
+    assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
     assert gate("") == 0
 
 
