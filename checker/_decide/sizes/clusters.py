@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Final
 from tidegauge.checker._base.sliced import flags_text
 from tidegauge.checker._base.text import count_text, steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
-from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.checker._decide.sizes import growth
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, BoundedPlan
 from tidegauge.checker._decide.sizes.liveness import resized
@@ -61,6 +60,7 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
 
 def _note_failure(check: MachineCheck, attempt: Attempt) -> None:
     from tidegauge.checker._core.prove.all_sizes.audit import MOST_REPLICAS
+    from tidegauge.checker._core.prove.induction import IN_DOMAINS
 
     claim, action = attempt.failure.name, attempt.failure.step.partition("(")[0]
     harm = "meet a model error" if claim == IN_DOMAINS else f"break {claim}, which the proof needs"
