@@ -83,8 +83,10 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
     is_silent = (
         check.has_own_cluster or check.warnings or all(is_for_any_cluster(e._bounds) for e in outcome.invariants)
     )
-    notes = unaudited if number > LARGEST_CONSTANT else "", "" if is_silent else check.one_cluster
-    return check.noted(outcome, " ".join(filter(None, notes)))
+    notes = [unaudited] if number > LARGEST_CONSTANT else []
+    if check.one_cluster and not is_silent:
+        notes.append(check.one_cluster)
+    return check.noted(outcome, " ".join(notes))
 
 
 def _with_own_liveness(

@@ -33,7 +33,8 @@ def attempt_at(
             Finite(system, spec.full_protocol(), bounds), (*unknown,), spec.invariants, options, clock, context
         )
         above = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in lifted})
-        above.stops, above.unreached = bool(edits), unreached(spec, system, fixed)  # a machine's verdict says so
+        above.stops = bool(edits)  # a machine's verdict says where the audit stopped
+        above.unreached = unreached(spec, system, fixed)
     if edits:
         suspects = {each.name for each in system.actions[1:]} - above.unreached
         attempt.advice = Advice(read_records(edits.records(system.has_crowd)), suspects)

@@ -76,7 +76,7 @@ class Goals(ExitStack):
     def __init__(self, shared: Shared, claims: Mapping[str, Formula], situation: Situation) -> None:
         super().__init__()
         self._shared, self._claims, self._situation = shared, claims, situation
-        self._condition, self._hints, self._records = situation[:3]
+        self._condition, self._hints, self._records = situation.condition, situation.hints, situation.records
         self._given, self._is_costly = f.both(*claims.values()), shared.context.axioms.is_costly
         self._known = {*f.conjuncts(self._given), *f.conjuncts(shared.in_domains)} if claims else set()
         self._proved: list[Formula] = []
@@ -102,11 +102,8 @@ class Goals(ExitStack):
         if self._records is None or not name:
             return False
         record, names, own = self._records.get(name, Record()), self._shared.names, self._before(goals, name)
-        premises = (
-            [each for each in self._available(goals[0]) if names.name(each) in record.premises]
-            if record.premises
-            else []
-        )
+        available = self._available(goals[0]) if record.premises else ()
+        premises = [each for each in available if names.name(each) in record.premises]
         question = f.both(self._condition, f.negate(opened(f.both(*goals))), *own, *premises)
         if is_proved := self._solver(goals[0]).refutes_by(question, own, partial(names.moves, record)):
             self._proved += goals

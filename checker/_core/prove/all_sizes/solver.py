@@ -137,11 +137,12 @@ class Solver:
     ) -> bool:
         """Whether the question contradicts what is given. Only the parts `near`, and then `far`, are instantiated,
         and the definitions of folds only if one of them needs it or it `unfolds`."""
-        is_deep, unfolds, left = unfolds, unfolds or any(map(self._axioms.is_costly, [*near, far])), INSTANCES
+        needs_folds = unfolds or any(map(self._axioms.is_costly, [*near, far]))
+        left = INSTANCES
         with self._asking(question, near):
             self._prepare(far, rounds)
             while (answer := self._check()) == z3.Z3_L_TRUE and (rounds := rounds - 1) and left > 0:
-                found = self._round(unfolds, is_deep)
+                found = self._round(needs_folds, unfolds)
                 for distance, root in ((0, question), *((0, each) for each in near), (1, far), (2, self._plain)):
                     found.justify(root, distance)
                 if not (wanted := found.wanted()):

@@ -40,7 +40,7 @@ class Digests:
         return digests[root]
 
     def _noted(self, node: Any, digest: str) -> None:
-        """Is told of each node once."""
+        """Called once for each node, so that a subclass can index it."""
 
 
 class Stored(Digests):
