@@ -26,8 +26,6 @@ if TYPE_CHECKING:
 #: For when no failed proof leads to a loss. `len(isr) >= 2` fails in the first, and a leader that waits for two
 #: followers in the second.
 PROBES: Final = ({"replicas": 3, "min_insync": 3}, {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2})
-#: Induction starts from any state, so it needs less room than a search.
-_TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
 _ONE: Final = "The proof is for one cluster"
 
 
@@ -85,6 +83,8 @@ def _searched(check: MachineCheck, replicas: int, quorum: int) -> dict[str, int]
 def other_clusters(check: MachineCheck, plan: BoundedPlan) -> Iterator[Evidence]:
     """Runs the plan where the proof has failed. Without a loss there, it tries each probe at which an edited action
     breaks a lemma."""
+    from tidegauge.checker._core.prove.all_sizes.goals import TINY
+
     if check.has_own_cluster or all(is_for_any_cluster(each._bounds) for each in check.verdicts):
         return
     with suppress(*growth.TOO_LARGE):
@@ -92,7 +92,7 @@ def other_clusters(check: MachineCheck, plan: BoundedPlan) -> Iterator[Evidence]
             check.one_cluster += " A short search there found no loss."
     for bounds in PROBES if (edited := check.edits.actions()) else ():
         with suppress(*growth.TOO_LARGE):
-            if not check.warnings and growth.fails(check, resized(check.spec, bounds | _TINY, check.safety), edited):
+            if not check.warnings and growth.fails(check, resized(check.spec, bounds | TINY, check.safety), edited):
                 _is_fruitless(check, bounds, plan)
     yield from ()
 
