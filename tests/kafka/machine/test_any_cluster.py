@@ -180,6 +180,7 @@ STALE = """
 WITHOUT_A_FORM = {
     "three-brokers": (("count=replicas", "count=3"), True),
     "replaced-reference": (action("drop(leader: Replica)", f"require(replicas > 4){STALE}"), True),
+    "pairs": (after(JOINS, "require(all(a != b for a, b in permutations(Replica, 2)))"), True),
     "seven": (after(JOINS, "require(len(own.isr) < 7)"), False),
 }
 
