@@ -29,7 +29,17 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
         if spec.code:  # to compare that with Kafka's may take longer than a stopped process is given
             tell_decided(observer, outcome)
         outcome = with_unused_runs(spec, outcome, options, clock)
-        return unless_saved(spec, replace(outcome, _found=outcome._about(spec)) if command.tests_vacuity else outcome)
+        if command.tests_vacuity:
+            outcome = replace(outcome, _found=outcome._about(spec))
+        if command.finds_threats:
+            from tidegauge.checker._decide.threats import with_threats
+
+            outcome = with_threats(spec, outcome, options, observer)
+        if command.finds_endings:
+            from tidegauge.checker._decide.endings import with_endings
+
+            outcome = with_endings(outcome, options, observer)
+        return unless_saved(spec, outcome)
 
 
 def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:

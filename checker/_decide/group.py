@@ -32,6 +32,8 @@ class Command:
     tests_vacuity: bool = True  # whether a proved invariant must be exercised, and actions be seen to run
     has_searched: bool = False  # whether the caller has looked for a counterexample already
     replays_last: bool = False  # whether to try the project's last counterexample first
+    finds_threats: bool = False  # which invariants a mutant violates
+    finds_endings: bool = False  # all shortest counterexamples
     stalls: Stalls | None = None  # without it, none is looked for unasked
 
 

@@ -149,7 +149,7 @@ ALIASES: Final = {
         "MutantResult.finding=status MutantResult.is_caught=is_killed MutationReport.fates=results "
         "MutationReport.caught=killed"
     ),
-    "checker._commands.analysis.endings": "MOST_TOLD=MAX_SHOWN",
+    "checker._decide.endings": "MOST_TOLD=MAX_SHOWN",
     "checker._core.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
     "checker._core.explore.core.random_walks": "Ground.walk.told=progress",
     "checker._commands.export.labels": "told=edge_sentence",

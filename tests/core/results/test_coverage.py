@@ -27,7 +27,6 @@ from tidegauge.checker._base.cache import NO_CACHE
 from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
-from tidegauge.checker._commands.analysis.vacuity import with_threats
 from tidegauge.checker._commands.report.coverage import coverage_report, threats_report
 from tidegauge.checker._core.compile.coverage import compile_coverage
 from tidegauge.checker._core.compile.packing import Packing
@@ -35,6 +34,7 @@ from tidegauge.checker._core.explore import reference
 from tidegauge.checker._core.explore.core import coverage_counts as covering
 from tidegauge.checker._core.results.coverage import Coverage, counters_of, coverage_of, guards_of
 from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._decide.threats import with_threats
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

@@ -2,8 +2,8 @@
 interchangeable.
 
 There are often hundreds, most of which take the same steps in another order. So they are grouped by final state: one
-trace for each, and the number of traces that lead there. The states on shortest counterexamples are found as in
-`shortest.py`, then traversed forwards under their own names.
+trace for each, and the number of traces that lead there. The states on shortest counterexamples come from
+`levels.py`, and are then traversed forwards under their own names.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ from typing import TYPE_CHECKING, Final, TypeAlias
 from tidegauge.checker._base.limits import LimitReached, reason_of
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
-from tidegauge.checker._commands.analysis.shortest import MOST_STORED, first_level, kept_levels
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.results.outcome import Ending, Endings, Outcome
 from tidegauge.checker._core.search import Prepared, compiled, symmetry_report
 from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._decide.levels import MOST_STORED, first_level, kept_levels
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.step_invariants import StepInvariant

@@ -18,10 +18,10 @@ from toy_traces import shortest
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.analysis import endings as under_test
-from tidegauge.checker._commands.analysis.endings import endings, with_endings
 from tidegauge.checker._core.search import symmetry_report
 from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._decide import endings as under_test
+from tidegauge.checker._decide.endings import endings, with_endings
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
