@@ -27,12 +27,18 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 .DELETE_ON_ERROR:
 # Two installations must not write to .venv at once.
 .NOTPARALLEL:
-.PHONY: help install check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records clean
+.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
 
 install: $(INSTALLED) ## set up .venv with tidegauge, its tests and its tools
+
+install-extras: $(VENV)/.with-ray $(VENV)/.with-peers ## add what test-cluster and test-peers would install
+
+$(VENV)/.with-%: $(INSTALLED)
+	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[$*]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
+	@touch $@
 
 # A check needs no test tools, and imports too little of its libraries to compile them all beforehand.
 $(RUNNABLE): BYTECODE := $(if $(PYTHONDONTWRITEBYTECODE),,--no-compile)
@@ -78,7 +84,7 @@ test-thorough: $(INSTALLED) ## what CI leaves out: all mutants, all feature pair
 # Ray is 70 MB, so who does not want it does not get it.
 test-cluster: $(INSTALLED) ## installs Ray, and searches on it in a network namespace with only loopback (needs Linux)
 	@bash .ci/loopback true
-	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[ray]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
+	@$(MAKE) --no-print-directory --silent $(VENV)/.with-ray
 	bash .ci/loopback $(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
 
 test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
@@ -87,8 +93,7 @@ test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (M
 test-fixes: $(INSTALLED) ## the patches for Kafka under git apply and Kafka's own tests (needs what test-kafka needs)
 	$(SERIAL_PYTEST) -m "not thorough" $(UPSTREAM) -r s $(ARGS)
 
-test-peers: $(INSTALLED) ## other checkers repeat our work: TLC searches exported specs (needs a JDK; TLA2TOOLS names a jar)
-	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[peers]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
+test-peers: $(VENV)/.with-peers ## other checkers repeat our work: TLC searches exported specs (needs a JDK; TLA2TOOLS names a jar)
 	$(PYTEST) -n $(WORKERS) -m "peers and not thorough" -r s $(ARGS)
 
 test-pythons: $(INSTALLED) ## the language and a proof for all sizes on the oldest and newest Python (needs micromamba)

@@ -22,16 +22,17 @@ JOBS = [
     "test-peers",
     "test-pythons",
 ]
+TARGETS = [*JOBS, "install-extras"]
 
 
-@pytest.mark.parametrize("failing", [None, *JOBS])
+@pytest.mark.parametrize("failing", [None, *TARGETS])
 def test_every_job_runs_and_decides_the_exit_code(tmp_path, failing):
     shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
     (tmp_path / ".ci/install").write_text("")
-    (tmp_path / "Makefile").write_text(f"{' '.join(JOBS)}:\n\techo $@ $(ARGS) >>log; test $@ != {failing}\n")
+    (tmp_path / "Makefile").write_text(f"{' '.join(TARGETS)}:\n\techo $@ $(ARGS) >>log; test $@ != {failing}\n")
     ended = subprocess.run(["bash", tmp_path / ".ci/run"], capture_output=True)
     assert ended.returncode == (1 if failing else 0)
-    assert (tmp_path / "log").read_text().splitlines() == [f"{job} --forbid-skips" for job in JOBS]
+    assert sorted((tmp_path / "log").read_text().splitlines()) == sorted(f"{job} --forbid-skips" for job in TARGETS)
 
 
 @pytest.mark.parametrize(
