@@ -15,7 +15,8 @@ def command_cost(words: Sequence[str], cache: str, code: int = 0, python: str = 
     """CPU seconds, child processes included, and peak MiB. Ends the benchmark on another exit code."""
     environment = {**os.environ, DIRECTORY_VARIABLE: cache}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
-    child = os.posix_spawn(python, [python, "-m", "tidegauge.checker.cli", *words], environment)
+    silent = [(os.POSIX_SPAWN_OPEN, 1, os.devnull, os.O_WRONLY, 0)]
+    child = os.posix_spawn(python, [python, "-m", "tidegauge.checker.cli", *words], environment, file_actions=silent)
     _, status, usage = os.wait4(child, 0)
     if os.waitstatus_to_exitcode(status) != code:
         sys.exit(f"exit code {os.waitstatus_to_exitcode(status)}: tidegauge {' '.join(words)}")

@@ -1,21 +1,23 @@
 """A round of `lemmas`, a deep bug and a proof by learned lemmas, beside a first check of the unedited machine.
 
-python benchmarks/redesigns.py [NAME…]
+python benchmarks/redesigns.py [--beside CHECKOUT] [NAME…]
 
 Times are CPU seconds with one worker and an empty cache.
 """
 
 from __future__ import annotations
 
+import argparse
 import sys
 from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from command_cost import command_cost
+from command_cost import command_cost, pythons_from
 
 ROOT = Path(__file__).resolve().parents[1]
 WITNESS = ROOT / "specs/examples/logless-witness.toml"
+ROUND = "round"  # not timed in the other checkout, which may lack `lemmas`
 #: The diff under `tests/data/redesigns`, and the exit code.
 CHECKS = {
     "unedited": ("", 0),
@@ -27,25 +29,32 @@ CHECKS = {
 def _edited(text: str, diff: str) -> str:
     for hunk in (ROOT / f"tests/data/redesigns/{diff}.diff").read_text(encoding="utf-8").split("@@\n")[1:]:
         old, new = ("".join(line[1:] for line in hunk.splitlines(True) if line[0] != sign) for sign in "+-")
+        if old not in text:
+            sys.exit(f"{diff} does not apply to this machine")
         text = text.replace(old, new)
     return text
 
 
-def seconds(name: str) -> float:
+def seconds(name: str, python: str) -> float:
     with TemporaryDirectory(prefix="tidegauge-bench-") as folder, chdir(folder):
         cache, file = f"{folder}/cache", Path("mine/machine.py")
-        if name == "round":
+        if name == ROUND:
             return command_cost(["lemmas", str(WITNESS), "--workers=1", "--quiet"], cache)[0]
         diff, code = CHECKS[name]
-        command_cost(["new", "mine", "--machine", *(["--messages"] if diff else [])], cache)
+        command_cost(["new", "mine", "--machine", *(["--messages"] if diff else [])], cache, python=python)
         if diff:
             file.write_text(_edited(file.read_text(encoding="utf-8"), diff), encoding="utf-8")
-        return command_cost(["check", str(file), "--workers=1", "--quiet"], cache, code=code)[0]
+        return command_cost(["check", str(file), "--workers=1", "--quiet"], cache, code, python)[0]
 
 
 def main() -> None:
-    for name in sys.argv[1:] or ("round", *CHECKS):
-        print(f"{name:10}{seconds(name):8.1f}", flush=True)
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("names", nargs="*", default=[ROUND, *CHECKS], metavar="NAME")
+    given, pythons = pythons_from(parser)
+    print(f"{'':10}{'seconds':>8}" + (f"{'other':>8}{'speed-up':>10}" if given.beside else ""))
+    for name in given.names:
+        ours, *others = (seconds(name, each) for each in (pythons[:1] if name == ROUND else pythons))
+        print(f"{name:10}{ours:8.1f}" + "".join(f"{each:8.1f}{each / ours:10.2f}" for each in others), flush=True)
 
 
 if __name__ == "__main__":

@@ -71,6 +71,7 @@ class Lookout:
     is_over: bool = field(default=False, init=False)
     _reason_since: float | None = field(default=None, init=False)
     _is_container_full: bool = field(default=False, init=False)
+    _has_memory_until: float = field(default=0.0, init=False)
 
     current: ClassVar[Lookout | None] = None
 
@@ -80,8 +81,16 @@ class Lookout:
             return Stopped.INTERRUPTED
         if self.deadline is not None and time.monotonic() >= self.deadline:
             return Stopped.TIME_LIMIT
-        over = self.most_memory is not None and resident_memory() > self.most_memory
-        return Stopped.MEMORY_LIMIT if over or self._is_container_full else None
+        return Stopped.MEMORY_LIMIT if self._lacks_memory() or self._is_container_full else None
+
+    def _lacks_memory(self) -> bool:
+        """Most of a prover's questions take less time than this one, so a good answer lasts for a moment."""
+        if self.most_memory is None or (now := time.monotonic()) < self._has_memory_until:
+            return False
+        if resident_memory() > self.most_memory:
+            return True
+        self._has_memory_until = now + AGAIN_SECONDS
+        return False
 
     def look_up(self, _signal: int, frame: FrameType | None) -> None:
         """Called by the signal: raises `LimitReached` once there has been a reason for a while."""

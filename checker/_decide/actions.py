@@ -15,7 +15,7 @@ from typing import Final
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted
-from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.restrictions.design import changes_effects
 from tidegauge.checker._core.search import by_action
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.known_runs import stored_actions
@@ -115,7 +115,7 @@ def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
     names = [each.name for each in protocol.actions if each.name not in {*spec.never_enabled, *check.taken}]
     with check.clock.phase("staging"), prints_aside():
         # A changed variable of Kafka can disable an action that has no custom code.
-        watches_all = names and RESTRICTS in spec.document.data and bool(design_of(spec).effects)
+        watches_all = names and RESTRICTS in spec.document.data and changes_effects(spec)
         usual = {each.name for each in protocol.actions if each.possible and watches_all}
         wanted = usual.union(custom_actions(protocol, {*names} - usual))
     return [name for name in names if name in wanted]

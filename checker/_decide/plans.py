@@ -280,16 +280,18 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
     else:
         yield check.more_elections(partial(deep_bugs, states=LONG_TURN))
         yield check.few_sizes(deep_bugs) if check.is_open else ()
-        yield check.wider_proof(by_learning) if check.is_open and not own.undecided else ()
+        again = partial(by_learning, guesses=bool(own.account.guesses))
+        yield check.wider_proof(again) if check.is_open and not own.undecided else ()
     if not own.undecided:
         yield check.later_actions(lambda wider: [actions.actions(wider, BRIEFLY)])
         yield clusters.other_clusters(check, other_cluster)
 
 
-def by_learning(check: BoundedCheck) -> Plan:
+def by_learning(check: BoundedCheck, guesses: bool) -> Plan:
+    """Guesses that were too weak at the first bounds are not tried at larger ones."""
     yield induction.induction(check)
     yield learning.recalled_lemmas(check)
-    yield guessing.guessing(check)
+    yield guessing.guessing(check) if guesses else ()
     yield learning.learning(check, 60_000)
 
 

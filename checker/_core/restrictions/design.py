@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -135,6 +136,18 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
     except TidegaugeError as error:
         found = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
     return Findings(found, spec.document.data.get(RESTRICTS, ()))
+
+
+def changes_effects(spec: Spec) -> bool:
+    """Whether `design_of` finds any `effects`. It spares the rules for a machine's new steps, which take longer."""
+    from tidegauge.checker._core.restrictions.steps import differences
+
+    traits = traits_of(spec.window().protocol_source)
+    with suppress(TidegaugeError), prints_aside(), sized_for_proofs(), room_for_depth():
+        if plain := traits.without_code(spec.document):
+            found = differences(spec.window().full_protocol(), plain.protocol(), traits.bookkeeping)
+            return any(each.kind == CHANGES for each in found)
+    return False
 
 
 def _above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:

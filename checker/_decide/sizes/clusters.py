@@ -82,7 +82,7 @@ def _searched(check: MachineCheck, replicas: int, quorum: int) -> dict[str, int]
 
 def other_clusters(check: MachineCheck, plan: BoundedPlan) -> Iterator[Evidence]:
     """Runs the plan where the proof has failed. Without a loss there, it tries each probe at which an edited action
-    breaks a lemma."""
+    breaks a written lemma. If the proof needed learned ones, that is every probe."""
     from tidegauge.checker._core.prove.all_sizes.goals import TINY
 
     if check.has_own_cluster or all(is_for_any_cluster(each._bounds) for each in check.verdicts):
@@ -92,14 +92,17 @@ def other_clusters(check: MachineCheck, plan: BoundedPlan) -> Iterator[Evidence]
             check.one_cluster += " A short search there found no loss."
     for bounds in PROBES if (edited := check.edits.actions()) else ():
         with suppress(*growth.TOO_LARGE):
-            if not check.warnings and growth.fails(check, resized(check.spec, bounds | TINY, check.safety), edited):
+            tiny = resized(check.spec, bounds | TINY, check.safety)
+            if not check.warnings and (not check.is_written or growth.fails(check, tiny, edited)):
                 _is_fruitless(check, bounds, plan)
     yield from ()
 
 
 def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: BoundedPlan) -> bool:
     """Runs the plan. Only a counterexample gives a warning."""
-    other = check.bounded(replace(resized(check.spec, bounds, check.safety), reachable=()))
+    spec = resized(check.spec, bounds, check.safety)
+    bare = traits_of(spec.protocol_source).for_induction(None)  # no trace is shown, so the original is not needed
+    other = check.bounded(replace(spec, protocol_source=bare, reachable=()))
     for trace in filter(None, map(other.trace_to, other.run_plan(plan(other)).refuted[:1])):
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"

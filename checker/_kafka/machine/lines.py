@@ -7,6 +7,7 @@ import builtins
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
+from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
@@ -107,6 +108,7 @@ class Lines:
         self._hunks: dict[_Statement, tuple[list[_Statement], list[_Statement]]] = {}  # the old and the new ones
         #: For each unchanged line of the original, the copy's statement.
         self._same: dict[SourceLocation | None, _Statement] = {}
+        self.involves_edit = cache(self._involves_edit)  # each staging asks about the same calls
         for owner in dict.fromkeys(each.owner for each in self._own):
             self._compare([e for e in usual if e.owner == owner], [e for e in self._own if e.owner == owner])
 
@@ -182,7 +184,7 @@ class Lines:
         first = {each.lines: each for each in reversed(chosen)}  # of the statements that share a line
         return [f"+ {each.code(body[0].column)}" for each in reversed(first.values())]
 
-    def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
+    def _involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""
         found = new = {each for each in self._own if any(e == each.file and n in each.lines for e, n, _ in calls)}
         callers = {each.owner for each in found}  # of these, only the lines that lead to the comparison count

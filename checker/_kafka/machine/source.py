@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from functools import cache, lru_cache, partial
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Final
 
@@ -64,7 +64,7 @@ class MachineSource(UserSource):
         if self.only is not None:
             return in_part(partial(self.called, {}), self.only)
         copy = self._called_with(self._policy())
-        is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
+        is_users = self.lines().involves_edit  # the original's own thresholds are not reported
         margins = {owner: {at: sites[at] for at in sites if is_users(at[1])} for owner, sites in copy._margins.items()}
         return replace(with_losses(copy, self.losing) if self.losing else copy, _margins=margins)
 

@@ -47,7 +47,7 @@ def every_line():
 def is_users(lines, start):
     """Whether a comparison on the line that starts so may be a threshold."""
     place = next(each for each in every_line() if each.source().startswith(start))
-    return lines.involves_edit([(place.file, place.line, 0)])
+    return lines.involves_edit(((place.file, place.line, 0),))
 
 
 def test_a_refactoring_alone_has_no_edited_line():
