@@ -143,8 +143,8 @@ def protocol(
     `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
     if form := UNSTAGED.get():
-        claims = [*invariants, *lemmas]
-        return cast("Protocol", form(variables, initial, actions, claims, domains, mechanisms, witnesses))
+        claims = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
+        return cast("Protocol", form(variables, initial, actions, claims, domains, mechanisms))
     stage = _new_stage(variables := listable(variables, MOST_LEAVES), domains or {}, mechanisms or {}, _only)
     actions, invariants, witnesses = [*actions, *network_actions(variables)], list(invariants), list(witnesses)
     progress, terminal, (terms, lemmas) = list(progress), list(terminal), terms_and_lemmas(list(lemmas))

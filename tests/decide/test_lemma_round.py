@@ -13,6 +13,7 @@ from typed_edits import COMMITS, field, project, redesign
 
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.symbolic import for_induction
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
 
@@ -111,6 +112,13 @@ def test_a_term_changes_lemmas_and_nothing_else(name):
     assert usual[1] != restated[1]
 
 
+def test_staging_some_actions_keeps_the_terms_and_lemmas():
+    spec = load_spec(project("", listing(term("counts", False) + lemma("idle", "state.next_record == 0")), TINY))
+    whole, part = spec.full_protocol(), for_induction(spec, ["write"])
+    assert part.invariant_names == whole.invariant_names
+    assert {each.expr for each in part.lemmas} == {each.expr for each in whole.lemmas}
+
+
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_a_term_has_a_form_for_all_sizes():
@@ -201,3 +209,16 @@ def test_the_bug_of_a_redesign_is_found(name):
 def test_the_fix_of_a_redesign_is_proved(name):
     project(name, redesign(f"{name}-proved"), REDESIGNS[name])
     assert lemmas()[0] == 0
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "recovery"),
+    [("messages-late-diverging", "holds"), ("quorum-failover", "violated")],  # a dead broker's report blocks promotion
+)
+def test_recoverability_is_decided_for_a_proved_redesign(name, recovery):
+    project(name, redesign(f"{name}-proved"), REDESIGNS[name])
+    result = json.loads(tidegauge("check", FILE, "--workers=1", "--memory-limit=5G", "--json=-").out)
+    verdicts = {goal: each["verdict"] for goal, each in result["invariants"].items()}
+    assert verdicts == {"Durability": "holds", "Agreement": "holds", "Recoverability": recovery}

@@ -11,7 +11,6 @@ from typing import Any, Final, cast
 from tidegauge.checker._base.cache import IN_USE, key_of, source_hash
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.model._internal.switches import UNSTAGED, switched
-from tidegauge.model.language.marks import Role
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.staging import protocol
 
@@ -32,7 +31,7 @@ def in_part(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
 
 
 def _staged(
-    only: _StepsOf, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any, witnesses: Any
+    only: _StepsOf, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any
 ) -> Protocol:
     """Takes the place of `protocol`."""
     with switched(UNSTAGED, None):
@@ -41,9 +40,7 @@ def _staged(
             variables=variables,
             initial=start,
             actions=actions,
-            invariants=[each for each in claims if each.role is Role.INVARIANT],
-            witnesses=witnesses,
-            lemmas=[each for each in claims if each.role is not Role.INVARIANT],
+            **claims,
             domains=domains,
             mechanisms=rules,
             _only=only,

@@ -25,9 +25,10 @@ from tidegauge.model.language.domains import Map
 from tidegauge.model.language.marks import PredicateFunction, Role
 
 
-def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any, _: Any) -> Form:
+def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
     """Takes the place of `protocol`."""
-    return Form(variables_of(variables), start, [*actions], claims, domains or {}, rules or {})
+    functions = [*claims["invariants"], *claims["lemmas"]]
+    return Form(variables_of(variables), start, [*actions], functions, domains or {}, rules or {})
 
 
 def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
