@@ -2,6 +2,7 @@
 is not audited in a check, so the audits of the originals here are part of every proof."""
 
 import json
+import shlex
 from dataclasses import replace
 
 import pytest
@@ -169,6 +170,32 @@ def test_waiting_for_six_followers_loses_a_record_with_eight_replicas():
 def test_a_stated_cluster_gets_no_warning_about_others(edit, is_general):
     code, result = check(edit, f"{SAFETY}\nbounds = {{ min_insync = 2 }}")
     assert (code, result["warnings"], "any_cluster" in result["invariants"]["Durability"]) == (0, [], is_general)
+
+
+ENOUGH = "len(own.isr) >= min_insync, offset"
+#: Each is the original in the default cluster, and has the cluster in which it loses a record.
+LOSES_ELSEWHERE = {
+    "capped-min-isr": ((ENOUGH, ENOUGH.replace("min_insync", "min(min_insync, 3)")), "--replicas 4 --min-insync 4"),
+    "one-may-crash": (("len(state.recovering) < min_insync", "len(state.recovering) < 2"), "--min-insync 1"),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", LOSES_ELSEWHERE)
+def test_a_number_in_place_of_min_isr_gets_a_warning_whose_command_fails(name):
+    edit, cluster = LOSES_ELSEWHERE[name]
+    code, result = check(edit)
+    command = next(each for each in result["warnings"] if cluster in each).split("`")[1]
+    assert (code, "any_cluster" in result["invariants"]["Durability"]) == (0, False)
+    assert tidegauge(*shlex.split(command)[1:], "--workers=1").code == 1
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_requiring_a_majority_too_is_proved_for_any_cluster():
+    code, result = check(after(COMMITS, "require(2 * len(own.isr) > replicas)"))
+    assert (code, result["invariants"]["Durability"]["any_cluster"]) == (0, True)
 
 
 STALE = """
