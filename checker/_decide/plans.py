@@ -14,7 +14,7 @@ under `quick`, and expects every property to hold. Budgets count states and work
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from itertools import chain
 from typing import TYPE_CHECKING, Final
@@ -82,8 +82,9 @@ LIVENESS: Final = {"replicas": 2, "min_insync": 1, "log_size": 2, "records": 3, 
 # Invariants within bounds
 
 
-def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
-    """Decides the invariants, witnesses and idle actions of a spec at its own bounds."""
+def bounded(check: BoundedCheck, later: RecoveryCheck | None = None, elsewhere: Iterable[Evidence] = ()) -> Plan:
+    """Decides the invariants, witnesses and idle actions of a spec at its own bounds. `elsewhere` is a search at other
+    bounds, which comes before the longest turns of learning."""
     if check.options.method == SEARCH:
         yield searches.full_search(check)
         return
@@ -103,7 +104,7 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
         is_left = check.is_large and check.undecided and (check.is_quick or not check.account.learned)
         if is_left and affordable(check) > 2 * SECOND_SEARCH:
             yield searches.trial_search(check, affordable(check))
-        yield from long_turns(check)
+        yield from long_turns(check, elsewhere)
         yield causes.diagnosis(check)
         yield ruled_out.smaller_search(check, LAST_SEARCH)  # only for a machine
         yield learning.idle_learning(check, IDLE_LESSON)
@@ -173,9 +174,10 @@ def short_turns(check: BoundedCheck) -> Plan:
     yield deep.width(check, SHORT_TURN) if check.is_large else ()
 
 
-def long_turns(check: BoundedCheck) -> Plan:
+def long_turns(check: BoundedCheck, elsewhere: Iterable[Evidence] = ()) -> Plan:
     yield learning.learning(check, 20_000)
     yield deep.width(check, LONG_TURN) if check.is_large else ()
+    yield elsewhere if check.is_large and check.provable and not (check.refuted or check.has_fault) else ()
     yield learning.learning(check, 60_000)
     yield from (deep.smaller_bounds(check, BRIEFLY), deep.width(check, MOST_SAMPLED)) if check.is_large else ()
     yield learning.learning(check, 120_000)
@@ -264,7 +266,8 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
     it is decided at bounds above the numbers of its edit."""
     if (last := last_run(check.spec, check.options, check.command)) and not last.is_stall and last.bounds:
         yield check.run_bounded(check.bounded(check.at(SMALL | last.bounds)), lambda own: [last_counterexample(own)])
-    yield check.run_bounded(own := check.own, partial(bounded, later=later))
+    own, unwritten = check.own, without_written_lemmas(check)  # a generator, so these searches run only once
+    yield check.run_bounded(own, partial(bounded, later=later, elsewhere=check.meanwhile(unwritten)))
     own.stages.next(not own.undecided)
     if not own.undecided:
         check.announce("all sizes" if check.is_written else "larger bounds")
@@ -278,13 +281,18 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
         yield check.wider_proof(lambda wider: [induction.induction(wider)]) if check.is_open else ()
         yield growth.larger_bounds(check, deep_bugs) if check.is_open and not check.is_widened else ()
     else:
-        yield check.more_elections(partial(deep_bugs, states=LONG_TURN))
-        yield check.few_sizes(deep_bugs) if check.is_open else ()
+        yield from unwritten
         again = partial(by_learning, guesses=bool(own.account.guesses))
         yield check.wider_proof(again) if check.is_open and not own.undecided else ()
     if not own.undecided:
         yield check.later_actions(lambda wider: [actions.actions(wider, BRIEFLY)])
         yield clusters.other_clusters(check, other_cluster)
+
+
+def without_written_lemmas(check: MachineCheck) -> Plan:
+    """Searches at larger bounds. A design that is right only at the first ones is the hardest to prove there."""
+    yield check.more_elections(partial(deep_bugs, states=LONG_TURN))
+    yield check.few_sizes(deep_bugs)
 
 
 def by_learning(check: BoundedCheck, guesses: bool) -> Plan:

@@ -66,6 +66,35 @@ def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("is_wrong", [True, pytest.param(False, marks=pytest.mark.thorough)])
+def test_larger_bounds_are_searched_once_and_before_the_longest_lessons(is_wrong, monkeypatch):
+    events, few_sizes = [], MachineCheck.few_sizes
+
+    def in_vain(check, work):
+        events.append(work)
+        yield from ()
+
+    def noted(check, plan):
+        events.append("larger")
+        yield from few_sizes(check, plan) if is_wrong else ()
+
+    monkeypatch.setattr(plans.learning, "learning", in_vain)
+    monkeypatch.setattr(MachineCheck, "few_sizes", noted)
+    for method in ("expected_proof", "induction"):
+        monkeypatch.setattr(plans.induction, method, lambda *_: ())
+    for budget in ("SHORT_TURN", "LONG_TURN", "MOST_SAMPLED", "SECOND_SEARCH", "LAST_SEARCH"):
+        monkeypatch.setattr(plans, budget, 1_000)
+    monkeypatch.setattr(plans, "affordable", lambda _: 0)
+    project("", (COMMITS, f"require(offset > 2 or {COMMITS[8:]}"), TWO)
+    ended = tidegauge("check", FILE, "--workers=1", "--no-cache", "--json=-")
+    if is_wrong:
+        assert (ended.code, events) == (1, [plans.FIRST_LESSON, 20_000, "larger"])
+        assert json.loads(ended.out)["bounds"]["log_size"] > 3
+    else:
+        assert (ended.code, events[2:]) == (3, ["larger", 60_000, 120_000])
+
+
+@pytest.mark.slow
 @pytest.mark.thorough
 def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkeypatch):
     def ended(*_):

@@ -143,9 +143,11 @@ class AllSizesCheck(Group):
         return check if tests_vacuity else replace(check, command=replace(check.command, tests_vacuity=False))
 
     def run_bounded(self, check: BoundedCheck, plan: BoundedPlan) -> Iterator[Evidence]:
-        self.checks.append(check.run_plan(plan(check)))
-        yield from check.evidence
-        self._pass_on_end(check)
+        check.run_plan(plan(check))
+        if not self.is_refuted:  # meanwhile, at other bounds
+            self.checks.append(check)
+            yield from check.evidence
+            self._pass_on_end(check)
 
     def from_fewest_replicas(self, spec: Spec, plan: BoundedPlan, method: str = QUICK) -> Iterator[Evidence]:
         """Runs a search that is far cheaper, and counts only if its traces replay with all replicas."""
