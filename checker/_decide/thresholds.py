@@ -34,11 +34,11 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     own, sizes = {site: distance for site, distance in own.items() if distance}, used | lower
 
     @cache
-    def nearer(*names: str) -> Collection[tuple[str, Site]] | None:
+    def nearer(*names: str, at: Site | None = None) -> Collection[tuple[str, Site]] | None:
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for more in (step, step + 1):  # a bound may have to stay odd
             raised = {name: sizes[name] + (1 if is_kafka and name == "replicas" else more) for name in names}
-            if larger := _margins(spec, lower | raised):
+            if larger := _margins(spec, lower | raised, at):
                 return {site for site, distance in own.items() if larger[0].get(site, distance) < distance}
         return None
 
@@ -48,7 +48,8 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
         if (together := nearer(*bounds)) is not None and is_kafka and (owner, site) not in together:
             continue
         singly = sorted(bounds, key=lambda name: name not in partners.values())  # a partner alone may be enough
-        bound = next((name for name in singly if (owner, site) in (nearer(name) or ())), "")
+        at = site if (owner, site) in (together or ()) else None  # then only the advice depends on what is staged
+        bound = next((name for name in singly if (owner, site) in (nearer(name, at=at) or ())), "")
         if bound or (owner, site) in (together or ()):
             names = [bound, *(name for name in bounds if partners[name] == bound and used[name] <= used.get(bound, 0))]
             place = SourceLocation(*site[1][0][:2]).portable
@@ -58,14 +59,19 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     return found
 
 
-def _margins(spec: Spec, bounds: Mapping[str, int]) -> tuple[dict[tuple[str, Site], float], int] | None:
+def _margins(
+    spec: Spec, bounds: Mapping[str, int], at: Site | None = None
+) -> tuple[dict[tuple[str, Site], float], int] | None:
     """Of the actions and the selected properties, and how far a bound must rise to move every quotient. None if the
-    code does not take these bounds."""
+    code does not take these bounds. With a site, a machine's other actions are left out."""
     try:
         with sized_for_proofs():
             sized = spec._resized(bounds) if bounds else spec.window()
             edits = None if spec.user_invariants or spec.queries else traits_of(sized.protocol_source).edits()
-            protocol = edits.as_written() if edits else sized.full_protocol()
+            if edits and at:
+                protocol = edits.with_action_at(SourceLocation(*at[1][-1][:2]))
+            else:
+                protocol = edits.as_written() if edits else sized.full_protocol()
     except (ModelError, ModelFault, SpecError, UsageError):
         return None
     owners, optional = (ACTIONS, *spec.invariants), (each for each in protocol.cells if isinstance(each.domain, Option))

@@ -146,6 +146,9 @@ class Lines:
         updates = (*step.updates, *(twin.updates if twin else ()))
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
 
+    def owner(self, place: SourceLocation) -> str:
+        return self._at[place].owner if place in self._at else ""
+
     def reaches_edit(self, function: str) -> bool:
         return bool(self._used_by({function}))
 

@@ -29,7 +29,7 @@ from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language.protocol import Protocol, State, Step
 
 _WITH_MESSAGES = (
     "a fetch and its response, which is lost or comes at once",
@@ -131,6 +131,9 @@ class MachineEdits:
         pair = self._source.pair()
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
         return pair.original.action_named.keys() - pair.edited - differing if pair.base.is_typed else ()
+
+    def with_action_at(self, place: SourceLocation) -> Protocol:
+        return replace(self._source, only=frozenset([self._lines.owner(place)])).as_written()
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))

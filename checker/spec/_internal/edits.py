@@ -78,6 +78,9 @@ class Edits(Interface):
     def as_written(self) -> Protocol:
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""
 
+    def with_action_at(self, place: SourceLocation) -> Protocol:
+        """`as_written`, with the steps of only the action that has this line."""
+
     def variables(self) -> Collection[str]:
         """Those that a weakening can name."""
 
