@@ -11,9 +11,12 @@ from command_line import tidegauge
 from source_tree import ROOT
 from typed_edits import COMMITS, field, project, redesign
 
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._internal.symbolic import for_induction
+from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
+from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
 
@@ -135,6 +138,26 @@ AS_IN_THE_MANUAL = {
     "starts_waiting_for": "follower in state.requests[epoch].isr",
     "counts": "True",
 }
+
+
+def test_terms_that_read_at_their_epoch_or_offset_leave_every_lemma_a_form_for_all_sizes():
+    log = "state.replicas[replica].log"
+    reads = AS_IN_THE_MANUAL | {"counts": f"offset < len({log}) and {log}[offset].epoch >= 0"}
+    spec = load_spec(project("", listing("".join(map(term, reads, reads.values()))), TINY))
+    system, whole = System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol()
+    finite, marked = Finite(system, whole, spec.all_bounds()), {each.name: each for each in system.form.functions}
+    for each in whole.lemmas:  # raises unless both stagings agree
+        finite.audit_claim(each.name, each.place, system.holds(system.form.predicate(marked[each.name])), each.expr)
+    assert "SuccessorsGetEveryCommit" in {each.name for each in whole.lemmas}
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_term_without_a_form_for_all_sizes_is_named_with_its_line():
+    file = project("", listing(term("counts", "offset % 2 < 2")), "progress = []\nbounds = { replicas = 2 }")
+    line = file.read_text().splitlines().index("    return offset % 2 < 2") + 1
+    result = json.loads(tidegauge("check", FILE, "--workers=1", "--json=-").out)
+    assert f"machine.py:{line}" in result["sizes"]
 
 
 @pytest.mark.slow

@@ -38,6 +38,8 @@ def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evi
     try:
         with tuned():
             attempt = attempt_at(spec, check.lifted, check.options, check.clock, Context(), with_lemmas=False)
+            for name in attempt.formless_lemmas[:1]:
+                check.obstacle = f"There is no proof for all sizes: {name} {attempt.failures[name]}."
             for step in attempt.failed_steps():
                 check.has_failed_step = True
                 yield from larger_bounds(check, plan, step.partition("(")[0])

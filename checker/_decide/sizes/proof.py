@@ -79,7 +79,7 @@ def certify_all_sizes(
         if check and found.is_proved:
             found = with_actions(found, check)
         elif check and not is_safe:
-            found = found if attempt.lacks_lemmas else diagnosed(found, check, first)
+            found = found if attempt.formless_lemmas else diagnosed(found, check, first)
             found = found if is_hopeless(found) else with_refutations(found, check.run_plan(refute(check)))
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))

@@ -25,7 +25,7 @@ from tidegauge.model.language._symbolic.loops import listed
 from tidegauge.model.language._symbolic.scalars import PYTHON, Refused, every, member, term_of, want_plain_none, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set
-from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
+from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 from tidegauge.model.language.parts import Parameter
 from tidegauge.model.language.signature import compares_states, mechanisms_for, parameters_of
 
@@ -107,7 +107,7 @@ class Form:
         function = marked.function
         after = [wrap(self._state(Op.NEXT))] if compares_states(function) else []
         draft = Draft(self._state(Op.STATE), self.mechanisms, set())
-        while not (found := self._run(function, draft, after)):
+        while not (found := self._run(function, draft, after, marked.role is Role.LEMMA)):
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
         source = inspect.getdoc(function) or "", definition(function)
         checks = [each.holds for each in draft.checks if is_rewritten(function)]
@@ -177,16 +177,19 @@ class Form:
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
         return tuple(cases), largest, most_members
 
-    def _run(self, function: Function, draft: Any, arguments: list[Any]) -> tuple[Term] | None:
-        """The result, or none after adding to what is unrolled."""
+    def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> tuple[Term] | None:
+        """The result, or none after adding to what is unrolled. A lemma serves a proof even where it is undefined, so
+        if a check in it depends on a quantifier's variable, that check is just taken to fail."""
         result = t.TRUE
         try:
             with located(function), being_staged(draft), suppress(Impossible):
                 rules = mechanisms_for(function, self.mechanisms)
                 given = function(RecordValue(Place(draft, self._record)), *arguments, **rules)
                 result = result if given is None else term_of(given, t.BOOLEAN)
+            if is_lemma:
+                draft.checks = [e._replace(holds=t.FALSE) if _escaped(e.holds) else e for e in draft.checks]
             left = [result, draft.state, *draft.guard, *(each.holds for each in draft.checks)]
-            if escaped := [each for term in left for each in term.free if each.value.level]:
+            if escaped := [each for term in left for each in _escaped(term)]:
                 draft.refusal = Refused("a loop's variable is used after the loop", "Use a quantifier", *escaped)
                 draft.refusal.where = definition(function)
         except ModelError:
@@ -199,6 +202,11 @@ class Form:
             raise draft.refusal
         draft.unrolled |= more
         return None
+
+
+def _escaped(term: Term) -> list[Term]:
+    """The variables of loops in it that no quantifier binds."""
+    return [each for each in term.free if each.value.level]
 
 
 def _argument(parameter: Parameter, term: Term) -> Any:

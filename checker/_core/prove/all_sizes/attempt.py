@@ -79,7 +79,7 @@ class Attempt:
         self._audited: set[str] = set()
         for each in (*protocol.lemmas, *protocol.invariants):
             self._has_form(each)
-        self.lacks_lemmas = any(each.name in self.failures for each in protocol.lemmas)
+        self.formless_lemmas = [each.name for each in protocol.lemmas if each.name in self.failures]
 
     def _has_form(self, claim: Staged) -> bool:
         try:
