@@ -10,11 +10,13 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Final
 
 import pytest
 from command_line import started, tidegauge, without_progress
 
+from tidegauge.checker._base import limits
 from tidegauge.checker._base.limits import LimitReached, Lookout, limited, resident_memory
 from tidegauge.checker._base.observer import SILENT, Clock
 from tidegauge.checker._base.verdict import Stopped, Verdict
@@ -249,3 +251,14 @@ def test_a_phase_within_another_is_counted_once(monkeypatch):
         with clock.phase("inner"):
             now[0] += 2
     assert clock.seconds == {"outer": 1, "inner": 2}
+
+
+def test_memory_is_read_again_after_a_moment(monkeypatch):
+    now, used, lookout = [1.0], [1], Lookout(most_memory=5)
+    monkeypatch.setattr(limits, "time", SimpleNamespace(monotonic=lambda: now[0]))
+    monkeypatch.setattr(limits, "resident_memory", lambda: used[0])
+    assert lookout.reason() is None
+    used[0] = 9
+    assert lookout.reason() is None
+    now[0] += 2 * limits.AGAIN_SECONDS
+    assert [lookout.reason(), lookout.reason()] == [Stopped.MEMORY_LIMIT] * 2

@@ -70,7 +70,7 @@ def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
 def test_larger_bounds_are_searched_once_and_before_the_longest_lessons(is_wrong, monkeypatch):
     events, few_sizes = [], MachineCheck.few_sizes
 
-    def in_vain(check, work):
+    def in_vain(_check, work):
         events.append(work)
         yield from ()
 

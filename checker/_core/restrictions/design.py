@@ -139,7 +139,7 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
 
 
 def changes_effects(spec: Spec) -> bool:
-    """Whether `design_of` finds any `effects`. It spares the rules for a machine's new steps, which take longer."""
+    """Whether custom code changes what one of Kafka's steps does, at the spec's bounds. `design_of` asks far more."""
     from tidegauge.checker._core.restrictions.steps import differences
 
     traits = traits_of(spec.window().protocol_source)
