@@ -177,7 +177,8 @@ def short_turns(check: BoundedCheck) -> Plan:
 def long_turns(check: BoundedCheck, elsewhere: Iterable[Evidence] = ()) -> Plan:
     yield learning.learning(check, 20_000)
     yield deep.width(check, LONG_TURN) if check.is_large else ()
-    yield elsewhere if check.is_large and check.provable and not (check.refuted or check.has_fault) else ()
+    if check.is_large and check.provable and not (check.expected_violated or check.refuted or check.has_fault):
+        yield elsewhere
     yield learning.learning(check, 60_000)
     yield from (deep.smaller_bounds(check, BRIEFLY), deep.width(check, MOST_SAMPLED)) if check.is_large else ()
     yield learning.learning(check, 120_000)
@@ -267,7 +268,7 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
     if (last := last_run(check.spec, check.options, check.command)) and not last.is_stall and last.bounds:
         yield check.run_bounded(check.bounded(check.at(SMALL | last.bounds)), lambda own: [last_counterexample(own)])
     own, unwritten = check.own, without_written_lemmas(check)  # a generator, so these searches run only once
-    yield check.run_bounded(own, partial(bounded, later=later, elsewhere=check.meanwhile(unwritten)))
+    yield check.run_bounded(own, partial(bounded, later=later, elsewhere=check.interjected(unwritten)))
     own.stages.next(not own.undecided)
     if not own.undecided:
         check.announce("all sizes" if check.is_written else "larger bounds")

@@ -79,7 +79,7 @@ class Edits(Interface):
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""
 
     def with_action_at(self, place: SourceLocation) -> Protocol:
-        """`as_written`, with the steps of only the action that has this line."""
+        """`as_written`, with the steps of only the action whose own function has this line, if one does."""
 
     def variables(self) -> Collection[str]:
         """Those that a weakening can name."""

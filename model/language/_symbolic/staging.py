@@ -179,14 +179,14 @@ class Form:
 
     def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> tuple[Term] | None:
         """The result, or none after adding to what is unrolled. A lemma serves a proof even where it is undefined, so
-        if a check in it depends on a quantifier's variable, that check is just taken to fail."""
+        a check in it is just taken to fail if it depends on a quantifier that cannot be unrolled."""
         result = t.TRUE
         try:
             with located(function), being_staged(draft), suppress(Impossible):
                 rules = mechanisms_for(function, self.mechanisms)
                 given = function(RecordValue(Place(draft, self._record)), *arguments, **rules)
                 result = result if given is None else term_of(given, t.BOOLEAN)
-            if is_lemma:
+            if is_lemma and not any(each in draft.sites for check in draft.checks for each in _escaped(check.holds)):
                 draft.checks = [e._replace(holds=t.FALSE) if _escaped(e.holds) else e for e in draft.checks]
             left = [result, draft.state, *draft.guard, *(each.holds for each in draft.checks)]
             if escaped := [each for term in left for each in _escaped(term)]:

@@ -3,6 +3,7 @@
 import ast
 import json
 import os
+import re
 import subprocess
 import sys
 from hashlib import sha256
@@ -22,6 +23,7 @@ from tidegauge.checker._kafka.machine.stamps import MESSAGES, STAMPED
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._internal.switches import switched
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._extension.loader import load_policy
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -130,13 +132,8 @@ def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
     file = project("messages", WITHOUT_FIX[bug])
     code, text = check()
     assert (code, "Durability" in text.partition("violated")[0]) == (1, True)
-    line, lines = (
-        int(text.partition("edit at machine.py:")[2].partition(".")[0]),
-        load_spec(file).protocol_source.lines(),
-    )
-    assert (
-        any(each.line == line and each.file.endswith("mine/machine.py") for each in lines._edits) or "deletes" in text
-    )
+    line, lines = int(re.findall(r"edit at machine\.py:(\d+)", text)[0]), load_spec(file).protocol_source.lines()
+    assert [*lines.diff(SourceLocation(lines._file, line))]
 
 
 @pytest.mark.slow
