@@ -9,7 +9,7 @@ import jsonschema
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
-from typed_edits import COMMITS, field, project, redesign
+from typed_edits import COMMITS, field, net, project, redesign
 
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.system import System
@@ -19,6 +19,7 @@ from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_fo
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
+from tidegauge.model.language._symbolic.terms import FALSE
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -149,6 +150,14 @@ def test_terms_that_read_at_their_epoch_or_offset_leave_every_lemma_a_form_for_a
     for each in whole.lemmas:  # raises unless both stagings agree
         finite.audit_claim(each.name, each.place, system.holds(system.form.predicate(marked[each.name])), each.expr)
     assert "SuccessorsGetEveryCommit" in {each.name for each in whole.lemmas}
+
+
+def test_a_lemma_that_indexes_by_a_messages_sender_may_be_defined():
+    log = "state.replicas[m.sender].log"
+    claim = lemma("of_sender", f"state.net.ping.all(lambda m: len({log}) == 0 or {log}[0].epoch >= 0)")
+    ping = net("class Ping(Struct):\n    sender: Replica\n    receiver: Replica", "Messages(ping=Ping)")
+    form = symbolic_form(load_spec(project("", (*ping, *listing(claim)), TINY)), CLUSTER)[0]
+    assert form.predicate(next(each for each in form.functions if each.name == "OfSender")).is_defined is not FALSE
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from typed_edits import COMMITS, action, project
+from typed_edits import COMMITS, action, field, project
 
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
@@ -65,33 +65,66 @@ def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
     assert min(sizes[0][name] for name in ("log_size", "records", "epochs", "crashes")) > 4
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("is_wrong", [True, pytest.param(False, marks=pytest.mark.thorough)])
-def test_larger_bounds_are_searched_once_and_before_the_longest_lessons(is_wrong, monkeypatch):
-    events, few_sizes = [], MachineCheck.few_sizes
+@pytest.fixture
+def events(monkeypatch):
+    """The turns of learning and the searches at larger bounds. Only the third turn can prove anything."""
+    found, few_sizes, induction = [], MachineCheck.few_sizes, plans.induction.induction
 
-    def in_vain(_check, work):
-        events.append(work)
-        yield from ()
+    def learning(check, work):
+        found.append(work)
+        yield from induction(check) if work >= 60_000 else ()
 
     def noted(check, plan):
-        events.append("larger")
-        yield from few_sizes(check, plan) if is_wrong else ()
+        found.append("larger")
+        yield from few_sizes(check, plan)
 
-    monkeypatch.setattr(plans.learning, "learning", in_vain)
+    monkeypatch.setattr(plans.learning, "learning", learning)
     monkeypatch.setattr(MachineCheck, "few_sizes", noted)
+    monkeypatch.setattr(MachineCheck, "is_written", False)
     for method in ("expected_proof", "induction"):
         monkeypatch.setattr(plans.induction, method, lambda *_: ())
-    for budget in ("SHORT_TURN", "LONG_TURN", "MOST_SAMPLED", "SECOND_SEARCH", "LAST_SEARCH"):
+    for budget in ("SHORT_TURN", "LONG_TURN", "SECOND_SEARCH"):
         monkeypatch.setattr(plans, budget, 1_000)
     monkeypatch.setattr(plans, "affordable", lambda _: 0)
-    project("", (COMMITS, f"require(offset > 2 or {COMMITS[8:]}"), TWO)
-    ended = tidegauge("check", FILE, "--workers=1", "--no-cache", "--json=-")
-    if is_wrong:
-        assert (ended.code, events) == (1, [plans.FIRST_LESSON, 20_000, "larger"])
-        assert json.loads(ended.out)["bounds"]["log_size"] > 3
-    else:
-        assert (ended.code, events[2:]) == (3, ["larger", 60_000, 120_000])
+    return found
+
+
+def checked(edit):
+    ended = tidegauge("check", str(project("", edit, TWO)), "--workers=1", "--no-cache", "--json=-")
+    return ended.code, json.loads(ended.out)
+
+
+@pytest.mark.slow
+def test_a_loss_at_larger_bounds_is_found_before_the_longest_lessons(events):
+    code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
+    assert (code, events) == (1, [plans.FIRST_LESSON, 20_000, "larger"])
+    assert result["bounds"]["log_size"] > 3
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_larger_bounds_are_searched_only_once(events):
+    assert (checked(())[0], events.count("larger")) == (0, 1)
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_model_error_at_larger_bounds_leaves_the_first_ones_their_proof(events, monkeypatch):
+    monkeypatch.setattr(plans.searches, "trial_search", lambda *_: ())  # so that the error has no trace
+    looks = action("look(replica: Replica)", "own.seen = len(own.log)")
+    code, result = checked((*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks))
+    assert events[2:4] == ["larger", 60_000]
+    assert (code, result["invariants"]["Durability"]["verdict"]) == (3, "holds")
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_larger_bounds_do_not_overtake_an_expected_violation(events):
+    late = "len(state.acknowledged) < 3 or state.next_epoch < 4 or state.crashes_left > 0"
+    own = "\nactions = [", f"\n@invariant\ndef few_acks(state: State) -> bool:\n    return {late}\n\n\nactions = ["
+    project("", (*own, "agreement]", "agreement, few_acks]"), f"{TWO}\nexpect.FewAcks = {{ violated = 16 }}")
+    assert tidegauge("gate", "mine", "--workers=1", "--no-cache").code == 0
+    assert "larger" not in events
 
 
 @pytest.mark.slow
