@@ -38,8 +38,6 @@ def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evi
     try:
         with tuned():
             attempt = attempt_at(spec, check.lifted, check.options, check.clock, Context(), with_lemmas=False)
-            for name in attempt.formless_lemmas[:1]:
-                check.obstacle = f"There is no proof for all sizes: {name} {attempt.failures[name]}."
             for step in attempt.failed_steps():
                 check.has_failed_step = True
                 yield from larger_bounds(check, plan, step.partition("(")[0])
@@ -48,6 +46,9 @@ def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evi
     except ModelError as error:  # the code needs the value of a bound, which a search can give it
         check.obstacle = f"There is no proof for all sizes: {error}"
     else:
+        if attempt.formless_lemmas and not check.has_failed_step:
+            name = attempt.formless_lemmas[0]
+            check.obstacle = f"There is no proof for all sizes: {name} {attempt.failures[name]}."
         yield from [Inductive.for_all_sizes(attempt.certificate, spec)] if attempt.certificate else ()
 
 
