@@ -283,7 +283,8 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
         yield growth.larger_bounds(check, deep_bugs) if check.is_open and not check.is_widened else ()
     else:
         yield from unwritten
-        again = partial(by_learning, guesses=bool(own.account.guesses) or not own.account.learned)
+        needed_learner = own.account.learned and not own.account.guesses
+        again = partial(by_learning, guesses=not needed_learner)
         yield check.wider_proof(again) if check.is_open and not own.undecided else ()
     if not own.undecided:
         yield check.later_actions(lambda wider: [actions.actions(wider, BRIEFLY)])
