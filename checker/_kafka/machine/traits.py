@@ -133,8 +133,9 @@ class MachineEdits:
         return pair.original.action_named.keys() - pair.edited - differing if pair.base.is_typed else ()
 
     def with_action_at(self, place: SourceLocation) -> Protocol:
-        part = replace(self._source, only=frozenset([self._lines.owner(place)])).as_written()
-        return part if part.steps else self.as_written()
+        owner = self._lines.owner(place)
+        part = replace(self._source, only=frozenset([owner])).as_written()
+        return part if owner in part.action_named else self.as_written()
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
