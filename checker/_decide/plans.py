@@ -147,7 +147,7 @@ def deep_bugs_first(check: BoundedCheck) -> Iterator[Evidence]:
 def before_any_lemma(check: BoundedCheck) -> Plan:
     """A machine's proof costs more to review, to guess at or to learn than most of its deep bugs do to find."""
     yield () if (is_machine := causes.is_machine(check)) else causes.failed_step(check)
-    yield from search_if_affordable(check)
+    yield from () if is_machine and check.widens_fast else search_if_affordable(check)
     if is_machine:
         yield from deep_bugs(check, LONG_TURN) if check.is_large and check.refutable else ()
         yield causes.failed_step(check)
