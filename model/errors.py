@@ -20,6 +20,7 @@ __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "U
 
 _TIDEGAUGE: Final = Path(__file__).parent.parent
 _is_ours = cache(lambda file: Path(file).is_relative_to(_TIDEGAUGE))
+_portable = cache(lambda file: Path(file).relative_to(_TIDEGAUGE).as_posix() if _is_ours(file) else Path(file).name)
 
 #: An error lists up to `MOST_NAMED` known names. If there are more, it lists the few nearest to what was written.
 MOST_NAMED: Final = 24
@@ -57,8 +58,7 @@ class SourceLocation:
     @property
     def portable_file(self) -> str:
         """The file as `portable` names it."""
-        path = Path(self.file)
-        return path.relative_to(_TIDEGAUGE).as_posix() if self.is_ours else path.name
+        return _portable(self.file)
 
     @property
     def is_ours(self) -> bool:

@@ -6,6 +6,7 @@ import os
 import tokenize
 from contextlib import suppress
 from contextvars import ContextVar
+from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
@@ -28,10 +29,15 @@ def read_once(path: Path, limit: int = 2**26) -> bytes:
 def source_text(file: str | Path) -> str:
     """Decode a file as Python does, with `\\n` for each line end. Empty if it cannot be read."""
     with suppress(OSError, ValueError):
-        content, encoding = read_once(Path(file)), "utf-8-sig"
-        if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_BE)):
-            encoding = "utf-32" if b"\0\0" in content[:4] else "utf-16"
-        with suppress(SyntaxError):  # UTF-16, or a stray byte in a comment
-            encoding = tokenize.detect_encoding(iter(content.splitlines(keepends=True)).__next__)[0]
-        return io.TextIOWrapper(io.BytesIO(content), encoding, "replace").read()
+        return _decoded(read_once(Path(file)))
     return ""
+
+
+@lru_cache(maxsize=64)  # a report quotes many lines of few files
+def _decoded(content: bytes) -> str:
+    encoding = "utf-8-sig"
+    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_BE)):
+        encoding = "utf-32" if b"\0\0" in content[:4] else "utf-16"
+    with suppress(SyntaxError):  # UTF-16, or a stray byte in a comment
+        encoding = tokenize.detect_encoding(iter(content.splitlines(keepends=True)).__next__)[0]
+    return io.TextIOWrapper(io.BytesIO(content), encoding, "replace").read()

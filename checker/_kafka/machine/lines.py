@@ -108,7 +108,7 @@ class Lines:
         self._hunks: dict[_Statement, tuple[list[_Statement], list[_Statement]]] = {}  # the old and the new ones
         #: For each unchanged line of the original, the copy's statement.
         self._same: dict[SourceLocation | None, _Statement] = {}
-        self.involves_edit = cache(self._involves_edit)  # each staging asks about the same calls
+        self._lines_involve_edit = cache(self._any_involves_edit)  # each staging asks about the same lines
         for owner in dict.fromkeys(each.owner for each in self._own):
             self._compare([e for e in usual if e.owner == owner], [e for e in self._own if e.owner == owner])
 
@@ -187,16 +187,19 @@ class Lines:
         first = {each.lines: each for each in reversed(chosen)}  # of the statements that share a line
         return [f"+ {each.code(body[0].column)}" for each in reversed(first.values())]
 
-    def _involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
+    def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""
-        found = new = {each for each in self._own if any(e == each.file and n in each.lines for e, n, _ in calls)}
+        return self._lines_involve_edit(frozenset((file, line) for file, line, _ in calls))
+
+    def _any_involves_edit(self, lines: frozenset[tuple[str, int]]) -> bool:
+        found = new = {each for each in self._own if any(e == each.file and n in each.lines for e, n in lines)}
         callers = {each.owner for each in found}  # of these, only the lines that lead to the comparison count
         while new:
             names = {name for each in new for name in each.names} - callers
             scopes = {each.owner for each in new} | self._outside
             new = {e for e in self._own if e.owner in names or (e.owner in scopes and e.binds & names)} - found
             found = found | new
-        is_elsewhere = any(file != self._file and SourceLocation(file, n) not in self._at for file, n, _ in calls)
+        is_elsewhere = any(file != self._file and SourceLocation(file, n) not in self._at for file, n in lines)
         return is_elsewhere or any(self.is_edited(each.places[0]) for each in found)
 
     def _reached(self, names: frozenset[str]) -> frozenset[str]:

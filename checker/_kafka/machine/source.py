@@ -104,8 +104,7 @@ def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, 
 
 @lru_cache(maxsize=2)
 def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
-    _, *imported = source._syntax_of_files().items()
-    return Lines(source.path, source._syntax(), imported)
+    return Lines(source.path, source._syntax(), [*source._syntax_of_files(first=1).items()])
 
 
 def _defaults(function: Callable[..., Any]) -> dict[str, Any]:

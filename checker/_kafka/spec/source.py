@@ -85,7 +85,8 @@ class KafkaSource:
     @property
     def _own_rules(self) -> dict[str, Path]:
         """The files of the user's own rules, by feature."""
-        return {name: self.folder / user_file(rule) for name, rule in asdict(self.rules).items() if is_user_rule(rule)}
+        rules = ((each.name, getattr(self.rules, each.name)) for each in fields(self.rules))  # `asdict` is slow
+        return {name: self.folder / user_file(rule) for name, rule in rules if is_user_rule(rule)}
 
     @property
     def variant(self) -> Variant:
@@ -129,8 +130,8 @@ class KafkaSource:
         return {**self.used_bounds(), **HELPERS}
 
     def _require_size(self) -> None:
-        problems = estimate(self.variant, self.size, self.mechanisms).problems
-        if problems:
+        size = estimate(self.variant, self.size, self.mechanisms) if self.code else _estimate(self.rules, self.size)
+        if problems := size.problems:
             bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
             what = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
             raise UsageError(what, instead="Choose smaller bounds")
@@ -276,6 +277,9 @@ class KafkaSource:
 
     def rephrase(self, fault: ModelFault) -> ModelFault:
         return rephrase(fault, self.variant.truncation)
+
+
+_estimate = lru_cache(maxsize=500)(estimate)  # only for shipped rules, since a user's files may change
 
 
 @lru_cache(maxsize=MOST_KEPT)
