@@ -161,8 +161,8 @@ class BoundedCheck(Group):
 
     @property
     def widens_fast(self) -> bool:
-        """Whether the short search has spent its budget within a few levels, so that no trial will be complete."""
-        return self.is_large and (found := self.short_search) is not None and found.counts.explored.depth < _FEW_LEVELS
+        """Whether the short search has spent its budget within a few levels."""
+        return (found := self.short_search) is not None and found.counts.explored.depth < _FEW_LEVELS
 
     @property
     def has_fault(self) -> bool:

@@ -147,7 +147,7 @@ def deep_bugs_first(check: BoundedCheck) -> Iterator[Evidence]:
 def before_any_lemma(check: BoundedCheck) -> Plan:
     """A machine's proof costs more to review, to guess at or to learn than most of its deep bugs do to find."""
     yield () if (is_machine := causes.is_machine(check)) else causes.failed_step(check)
-    yield from () if is_machine and check.widens_fast else search_if_affordable(check)
+    yield from search_if_affordable(check)
     if is_machine:
         yield from deep_bugs(check, LONG_TURN) if check.is_large and check.refutable else ()
         yield causes.failed_step(check)
@@ -155,10 +155,15 @@ def before_any_lemma(check: BoundedCheck) -> Plan:
 
 def search_if_affordable(check: BoundedCheck) -> Plan:
     """Searches a model completely if it is small enough, or is forecast to be."""
-    if check.is_large and check.undecided and not check.account.learned:
+    if is_worth_a_trial(check) and check.undecided and not check.account.learned:
         yield searches.trial_search(check, SECOND_SEARCH)
         if check.refutable and SECOND_SEARCH < affordable(check) >= searches.forecast(check):
             yield searches.trial_search(check, affordable(check))
+
+
+def is_worth_a_trial(check: BoundedCheck) -> bool:
+    """In a machine that widens fast, a million states are only two more levels."""
+    return check.is_large and not (check.widens_fast and causes.is_machine(check))
 
 
 def affordable(check: BoundedCheck) -> int:
@@ -191,7 +196,7 @@ def witnesses(check: BoundedCheck) -> Plan:
     if len(stored := known_runs.stored_witnesses(check)) == len(check.unreached):
         yield stored
     elif check.is_large:
-        yield searches.trial_search(check, SECOND_SEARCH)
+        yield searches.trial_search(check, SECOND_SEARCH) if is_worth_a_trial(check) else ()
         yield stored
         yield deep.sampled_witnesses(check, MOST_SAMPLED)
 
