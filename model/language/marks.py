@@ -6,6 +6,7 @@ import enum
 import inspect
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any, ClassVar, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
@@ -78,10 +79,15 @@ class PredicateFunction:
 
     @property
     def name(self) -> str:
-        return "".join(word[:1].upper() + word[1:] for word in self.function.__name__.split("_"))
+        return _camel_case(self.function.__name__)
 
     def __call__(self, *arguments: Any, **keywords: Any) -> Any:
         return self.function(*arguments, **keywords)
+
+
+@lru_cache(maxsize=1_000)  # assembling a model asks each part for its name many times
+def _camel_case(name: str) -> str:
+    return "".join(word[:1].upper() + word[1:] for word in name.split("_"))
 
 
 @overload
