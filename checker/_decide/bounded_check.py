@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
 from math import inf
-from typing import TYPE_CHECKING, Any, Final, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from tidegauge.checker._base.cache import code_hash, key_of
 from tidegauge.checker._base.limits import resident_memory
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.certificate import SymmetryCertificate
 
 _Shared = TypeVar("_Shared")
-_FEW_LEVELS: Final = 10
 
 
 def fits_a_search(protocol: Protocol) -> bool:
@@ -158,11 +157,6 @@ class BoundedCheck(Group):
         found = self.short_search
         is_cut = found is not None and found.counts.explored.stopped is Stopped.MAX_STATES
         return is_cut and found is not None and found.budget <= (self.options.max_states or found.budget)
-
-    @property
-    def widens_fast(self) -> bool:
-        """Whether the short search has spent its budget within a few levels."""
-        return (found := self.short_search) is not None and found.counts.explored.depth < _FEW_LEVELS
 
     @property
     def has_fault(self) -> bool:

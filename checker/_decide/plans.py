@@ -155,15 +155,10 @@ def before_any_lemma(check: BoundedCheck) -> Plan:
 
 def search_if_affordable(check: BoundedCheck) -> Plan:
     """Searches a model completely if it is small enough, or is forecast to be."""
-    if is_worth_a_trial(check) and check.undecided and not check.account.learned:
+    if check.is_large and check.undecided and not check.account.learned:
         yield searches.trial_search(check, SECOND_SEARCH)
         if check.refutable and SECOND_SEARCH < affordable(check) >= searches.forecast(check):
             yield searches.trial_search(check, affordable(check))
-
-
-def is_worth_a_trial(check: BoundedCheck) -> bool:
-    """In a machine that widens fast, a million states are only two more levels."""
-    return check.is_large and not (check.widens_fast and causes.is_machine(check))
 
 
 def affordable(check: BoundedCheck) -> int:
@@ -196,7 +191,7 @@ def witnesses(check: BoundedCheck) -> Plan:
     if len(stored := known_runs.stored_witnesses(check)) == len(check.unreached):
         yield stored
     elif check.is_large:
-        yield searches.trial_search(check, SECOND_SEARCH) if is_worth_a_trial(check) else ()
+        yield searches.trial_search(check, SECOND_SEARCH)
         yield stored
         yield deep.sampled_witnesses(check, MOST_SAMPLED)
 
