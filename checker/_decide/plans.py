@@ -102,7 +102,7 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None, elsewhere: 
         yield from before_any_lemma(check)  # this and what follows do nothing once all is proved
         yield from short_turns(check)
         is_left = check.is_large and check.undecided and (check.is_quick or not check.account.learned)
-        if is_left and is_worth_a_long_trial(check):
+        if is_left and affordable(check) > 2 * SECOND_SEARCH:
             yield searches.trial_search(check, affordable(check))
         yield from long_turns(check, elsewhere)
         yield causes.diagnosis(check)
@@ -159,12 +159,6 @@ def search_if_affordable(check: BoundedCheck) -> Plan:
         yield searches.trial_search(check, SECOND_SEARCH)
         if check.refutable and SECOND_SEARCH < affordable(check) >= searches.forecast(check):
             yield searches.trial_search(check, affordable(check))
-
-
-def is_worth_a_long_trial(check: BoundedCheck) -> bool:
-    """A machine has had a long width search by now, so a trial is only of use if it may be complete."""
-    is_hopeless = causes.is_machine(check) and searches.outgrows(check, affordable(check))
-    return affordable(check) > 2 * SECOND_SEARCH and not is_hopeless
 
 
 def affordable(check: BoundedCheck) -> int:

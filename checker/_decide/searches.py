@@ -45,14 +45,6 @@ def forecast(check: BoundedCheck) -> float:
     return expected[1] if expected else inf
 
 
-def outgrows(check: BoundedCheck, states: int) -> bool:
-    """Whether the levels of the last search, which was a long one, grow too fast to end within this many states."""
-    from tidegauge.checker._core.explore.core.forecast import least_states
-
-    last = check.counted[0]
-    return bool(last.levels and not last.budget and least_states(last.levels) > states)
-
-
 def if_complete(check: BoundedCheck, states: int | None) -> Iterator[Evidence]:
     """Searches every state, which ends the plan only if that takes no more than this many."""
     counted, found = _searched(check, check.with_coverage_goals, replace(check.options, max_states=states))

@@ -12,12 +12,11 @@ from command_line import tidegauge
 from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, new_action, project
 from source_tree import ROOT
 
-from tidegauge.checker._base.observer import SILENT, Clock
+from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._core.results.account import LAST
-from tidegauge.checker._decide import plans, searches
-from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._heuristics.recovery.engine import Engine
@@ -178,12 +177,3 @@ def test_the_advice_on_a_threshold_stages_only_its_action_even_if_that_has_no_st
     monkeypatch.setattr(staging, "_stage_actions", counted)
     assert out_of_reach(spec)["Durability"].bound == "replicas"
     assert is_whole.count(True) == 1  # with every bound raised
-
-
-@pytest.mark.parametrize(("bounds", "is_tried"), [(typed_edits.SMALL, True), ("", False)])
-def test_a_machine_has_a_long_trial_search_only_if_that_may_be_complete(bounds, is_tried):
-    spec = load_spec(typed_edits.project("small", spec=f'invariants = ["Durability"]\n{bounds}'))
-    check = BoundedCheck.of(spec, replace(DEFAULTS, method="quick", workers=1), Clock(SILENT))
-    check.run_plan([searches.first_states(check, plans.SHORT), searches.trial_search(check, plans.SECOND_SEARCH)])
-    assert check.undecided
-    assert plans.is_worth_a_long_trial(check) == is_tried

@@ -39,12 +39,7 @@ def expected_states(levels: Sequence[int]) -> tuple[int, int] | None:
     share, growing = levels[-1] / known, levels[-1] > levels[-2]
     if share > EARLY or (growing and share < SLOW):
         return None
-    return least_states(levels), round(known * exp(2 * share + 18 * share**2))
-
-
-def least_states(levels: Sequence[int]) -> int:
-    """The lower bound of the forecast. Beyond `EARLY`, it is an extrapolation."""
-    return round((known := sum(levels)) * exp(9 * (levels[-1] / known) ** 2))
+    return round(known * exp(9 * share**2)), round(known * exp(2 * share + 18 * share**2))
 
 
 def forecast(
