@@ -177,3 +177,27 @@ def test_the_advice_on_a_threshold_stages_only_its_action_even_if_that_has_no_st
     monkeypatch.setattr(staging, "_stage_actions", counted)
     assert out_of_reach(spec)["Durability"].bound == "replicas"
     assert is_whole.count(True) == 1  # with every bound raised
+
+
+@pytest.mark.thorough
+def test_a_machine_that_widens_early_is_still_searched_to_its_end():
+    """Its first levels suggest five times as many states as it has, and the learner does not find the checksum."""
+    edits = [*typed_edits.field("Controller", *(f"{name}: Annotated[int, Range(0, 22)]" for name in (*"abc", "total")))]
+    for name in "abc":
+        edits += typed_edits.action(
+            f"set_{name}(value: Annotated[int, Range(1, 22)])",
+            f"require(state.quorum.{name} == 0)",
+            f"state.quorum.{name} = value",
+            "state.quorum.total = (state.quorum.total + value) % 23",
+            by="by=Controller",
+        )
+    checksum = """
+@invariant
+def adds_up(state: State) -> bool:
+    q = state.quorum
+    return not (q.a > 0 and q.b > 0 and q.c > 0 and state.acknowledged) or q.total == (q.a + q.b + q.c) % 23
+"""
+    edits += ["\nactions = [", f"{checksum}\n\nactions = [", "agreement],", "agreement, adds_up],"]
+    bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 0, losses = 0 }"
+    spec = load_spec(typed_edits.project("small", edits, f"progress = []\n{bounds}"))
+    assert verdicts(decided(spec, DEFAULTS, SILENT, plans.CHECK)) == [HOLDS] * 3
