@@ -41,7 +41,7 @@ def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Pa
 
 def compares_states(function: Function) -> bool:
     """Whether it is written `(before, after)`, as an invariant of a step is."""
-    return _further(function) == ("after",)
+    return _further(function) == ["after"]
 
 
 def want_no_parameters(function: Function) -> None:
@@ -58,11 +58,10 @@ def want_no_parameters(function: Function) -> None:
         )
 
 
-@lru_cache(maxsize=1_000)
-def _further(function: Function) -> tuple[str, ...]:
+def _further(function: Function) -> list[str]:
     """The positional parameters after the state that have no default."""
     declared = list(inspect.signature(function).parameters.values())[1:]
-    return tuple(p.name for p in declared if p.kind is p.POSITIONAL_OR_KEYWORD and p.default is p.empty)
+    return [each.name for each in declared if each.kind is each.POSITIONAL_OR_KEYWORD and each.default is each.empty]
 
 
 def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict[str, object]:

@@ -348,3 +348,25 @@ def test_graphs_and_the_explorer_mark_the_step():
     before, after = (view_of(replay(model, WALK, trace.states[0], trace.steps[:count])) for count in (3, 4))
     assert (before.invariants[0].is_true, after.invariants[0].is_true, after.invariants[0].since) == (True, False, 4)
     assert [choice.step for choice in before.choices if choice.breaks] == [trace.steps[3]]
+
+
+def test_an_invariant_that_cannot_be_hashed_is_refused_with_its_line():
+    def anything(s):
+        return s.on | ~s.on
+
+    class Wrapper:
+        __hash__, __wrapped__ = None, staticmethod(anything)
+
+        def __call__(self, s):
+            return anything(s)
+
+        def __getattr__(self, name):
+            return getattr(anything, name)
+
+    @action
+    def turn_on(s):
+        s.on = True
+
+    with pytest.raises(ModelError, match="unhashable") as raised:
+        protocol("wrapped", variables={"on": Bool()}, actions=[turn_on], invariants=[invariant(Wrapper())])
+    assert raised.value.where.line == anything.__code__.co_firstlineno
