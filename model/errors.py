@@ -20,7 +20,6 @@ __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "U
 
 _TIDEGAUGE: Final = Path(__file__).parent.parent
 _is_ours = cache(lambda file: Path(file).is_relative_to(_TIDEGAUGE))
-_portable = cache(lambda file: Path(file).relative_to(_TIDEGAUGE).as_posix() if _is_ours(file) else Path(file).name)
 
 #: An error lists up to `MOST_NAMED` known names. If there are more, it lists the few nearest to what was written.
 MOST_NAMED: Final = 24
@@ -28,6 +27,12 @@ NEAREST_NAMED: Final = 4
 
 #: The similarity (0 to 1) from which a name is taken for a misspelling of another.
 ALIKE: Final = 0.6
+
+
+@cache
+def _portable(file: str) -> str:
+    path = Path(file)
+    return path.relative_to(_TIDEGAUGE).as_posix() if _is_ours(file) else path.name
 
 
 class ExitCode(enum.IntEnum):
