@@ -25,12 +25,12 @@ from tidegauge.checker._commands.report.check import check_report, headline
 from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome as Found
-from tidegauge.checker._core.trace.lanes import tell_in_full
-from tidegauge.checker._core.trace.story import Telling
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker._decide.scenarios import failed_outcome, scenario_results
+from tidegauge.checker._explain.lanes import tell_in_full
+from tidegauge.checker._explain.story import Telling
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings

@@ -39,7 +39,7 @@ checker/spec/_show  checker/_core/results/mutants  checker/_core/prove
 checker/_core/results/coverage  checker/spec
 checker/_core/restrictions  checker/_commands/tla  checker/_core/compile  checker/_core/trace
 checker/_core/results/account
-checker/_core/results/outcome  checker/_core/explore  checker/_commands/export
+checker/_core/results/outcome  checker/_core/explore
 checker/_heuristics/learn  checker/_core/results/exercise  checker/_core/search
 checker/_heuristics/recovery
 checker/_core/evidence
@@ -48,7 +48,8 @@ checker/_heuristics/width
 checker/_core/results/certify
 checker/_decide
 checker/_decide/certify  checker/run
-checker/_commands/suite
+checker/_explain
+checker/_commands/export  checker/_commands/suite
 checker/_commands/analysis  checker/pytest_plugin
 checker/_commands/report  checker/_commands/web
 checker/cli  checker/_commands/library

@@ -13,6 +13,7 @@ from tidegauge import compat
 from tidegauge.checker._base import processes
 from tidegauge.checker._commands.suite import judgement
 from tidegauge.checker._core.prove import rounds
+from tidegauge.checker._explain import frames
 from tidegauge.compat._names import REGROUPED
 
 
@@ -57,6 +58,11 @@ def test_an_old_package_does_not_show_what_was_private_in_it():
 
 def test_a_pickle_may_name_an_old_private_module():
     assert pickle.loads(b"ctidegauge.checker.suite._internal.judgement\nFinding\n.") is judgement.Finding
+
+
+@pytest.mark.parametrize("package", ["trace", "trace._internal", "_core.trace"])
+def test_a_pickle_may_name_any_earlier_home_of_a_module_that_moved_twice(package):
+    assert pickle.loads(f"ctidegauge.checker.{package}.frames\nTimeline\n.".encode()) is frames.Timeline
 
 
 def test_a_patch_through_an_old_name_reaches_the_code_and_is_undone():

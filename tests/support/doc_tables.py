@@ -9,8 +9,8 @@ from command_line import tidegauge
 from pages import with_sources
 from source_tree import ROOT
 
-from tidegauge.checker._core.trace.cause import cause_of
 from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker._operations.conform.fixes import patches
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec

@@ -51,6 +51,13 @@ MOVED: Final[dict[str, str]] = {
     **_each("checker.explore.threads.*", "checker.explore._kernels.*", "round_kernels shard_kernels"),
     **_each("checker.suite.*", "checker.suite._internal.*", "judgement update"),
     **_each("checker.trace.*", "checker.trace._internal.*", "frames reason record_history"),
+    # checker._explain
+    **_each(
+        "checker._core.trace.*",
+        "checker._explain.*",
+        "cause cause_text departure diagram edit_parts flights frames lanes other_rules record_history story "
+        "turning_point",
+    ),
     # checker.explore
     **_each(
         "checker.explore.*",
@@ -174,7 +181,7 @@ ALIASES: Final = {
     "checker.spec.user_protocol": _OF_SOURCE.replace("*", "UserSource"),
     "checker._commands.suite.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
     "checker._base.text": "Style.DOUBT=WARNING",
-    "checker._core.trace.frames": (
+    "checker._explain.frames": (
         "Timeline.promise=summary Film=Timeline film_of=timeline_of film_of_stored=timeline_of_stored "
         "followed.film=timeline key_step.film=timeline lost_records.film=timeline"
     ),
@@ -360,7 +367,7 @@ SUPPLIED: Final = {
 GAINED_FIELDS: Final = """
     model.kafka._bugs model.kafka.variant checker._commands.analysis.mutant_results checker._commands.export.formats
     checker.options checker._commands.export.state_graph checker._core.results.outcome checker.spec.protocol_source
-    checker.spec.user_protocol checker._commands.suite.judgement checker._core.trace.frames
+    checker.spec.user_protocol checker._commands.suite.judgement checker._explain.frames
     checker._operations.disk.findings checker._operations.lab.plan checker._operations.lab.run
     checker._operations.lab.settings model.language.parts checker._core.results.certify.result
     model.language.reductions checker._kafka.spec.source checker.spec.expectations checker.spec.toml_file

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tidegauge.checker._commands.export.options import WITH_MESSAGES, WITH_PANELS
-from tidegauge.checker._core.trace.story import heading
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render
+from tidegauge.checker._explain.story import heading
 
 if TYPE_CHECKING:
     from tidegauge.checker._commands.export.state_graph import StateGraph

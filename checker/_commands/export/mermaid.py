@@ -11,8 +11,8 @@ from typing import Final
 
 from tidegauge.checker._base.text import printable, wrap
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.flights import declared_flights
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.flights import declared_flights
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import drawn_step, individuals

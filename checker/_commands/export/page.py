@@ -12,8 +12,8 @@ from typing import Any
 from tidegauge.checker._commands.export.picture.summary import only_changes, outcome
 from tidegauge.checker._commands.export.space_time import diagram_document
 from tidegauge.checker._commands.export.template import filled
-from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline, timeline_of_stored
 from tidegauge.checker._core.trace.trace_file import StoredTrace
+from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline, timeline_of_stored
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.wording import within

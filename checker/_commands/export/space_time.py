@@ -21,9 +21,9 @@ from tidegauge.checker._commands.export.ink import (
     label,
     xml,
 )
-from tidegauge.checker._core.trace.cause_text import ATTEMPT
-from tidegauge.checker._core.trace.diagram import Diagram, Event, Flight
-from tidegauge.checker._core.trace.frames import Timeline
+from tidegauge.checker._explain.cause_text import ATTEMPT
+from tidegauge.checker._explain.diagram import Diagram, Event, Flight
+from tidegauge.checker._explain.frames import Timeline
 from tidegauge.model.language.sequence_diagram import Note
 
 GAP: Final = 140  # between two lines

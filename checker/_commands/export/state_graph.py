@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.diagram import Flight, follow
 from tidegauge.checker._core.trace.last_step import holds_on_arrival, violating_step
 from tidegauge.checker._core.trace.reason import reason_for
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.diagram import Flight, follow
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text, successors

@@ -36,9 +36,9 @@ from tidegauge.checker._commands.export.picture import blocks
 from tidegauge.checker._commands.export.picture.compact import compact
 from tidegauge.checker._commands.export.picture.summary import only_changes
 from tidegauge.checker._commands.export.space_time import LEGEND, SpaceTime
-from tidegauge.checker._core.trace.diagram import Diagram, diagram_of
-from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline, timeline_of_stored
 from tidegauge.checker._core.trace.trace_file import StoredTrace
+from tidegauge.checker._explain.diagram import Diagram, diagram_of
+from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline, timeline_of_stored
 from tidegauge.model.language.drawing import Badge, Role
 
 # Lengths are in pixels, sizes of text too.

@@ -31,7 +31,7 @@ from tidegauge.checker._commands.report.proofs.induction import (
 )
 from tidegauge.checker._commands.report.suggestion import suggestion_lines
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._core.trace.story import tell_briefly
+from tidegauge.checker._explain.story import tell_briefly
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.meaning import idle_caveats, sizes_text
 from tidegauge.checker.spec.proof import COUNTS, SIZES

@@ -35,7 +35,7 @@ from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.account import LAST, RuledOut
 from tidegauge.checker._core.results.outcome import PROOF, Endings, InvariantOutcome, Outcome, surprise
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.other_rules import also_in_base
+from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
@@ -105,7 +105,7 @@ def _proof(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
 def _one_screen(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """The verdict, the trace and whatever qualifies them. The cause and the next command come last."""
     from tidegauge.checker._commands.report.one_screen.counterexample import command_lines, counterexample_lines
-    from tidegauge.checker._core.trace.cause import cause_of
+    from tidegauge.checker._explain.cause import cause_of
 
     traces, account, is_first = _traces(outcome), outcome._account, outcome.explored.stopped in _AT_FIRST
     cause = cause_of(replace(traces[0], _spec=spec)) if traces[0].is_about_runs else None
@@ -446,8 +446,8 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     if not traces:
         yield from _witnesses(spec, outcome.reached, stored)
         return
-    from tidegauge.checker._core.trace.lanes import tell_in_full  # usually there is no trace, so start-up is faster
-    from tidegauge.checker._core.trace.story import Telling, same_story
+    from tidegauge.checker._explain.lanes import tell_in_full  # usually there is no trace, so start-up is faster
+    from tidegauge.checker._explain.story import Telling, same_story
 
     alike = fallen or traces
     together = [replace(trace, _spec=spec) for trace in traces if trace in alike and same_story(trace, traces[0])]

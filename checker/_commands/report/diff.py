@@ -21,7 +21,7 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._commands.analysis.diff import Difference, Forbidden, OneWay
 from tidegauge.checker._commands.report.meaning import meaning_notes
-from tidegauge.checker._core.trace.story import tell_briefly
+from tidegauge.checker._explain.story import tell_briefly
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.model.language.show import sentence
 

@@ -15,9 +15,9 @@ from tidegauge.checker._base.files import readable, work_tree
 from tidegauge.checker._base.text import count_text, seconds_text, text_of
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.cause_text import tell_with_cause
-from tidegauge.checker._core.trace.story import Telling
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.cause_text import tell_with_cause
+from tidegauge.checker._explain.story import Telling
 from tidegauge.model.errors import ExitCode, SourceLocation
 
 STORY_WIDTH: Final = 78  # fits a terminal of 80 columns behind a margin

@@ -20,7 +20,7 @@ from tidegauge.checker._core.prove.certificate import Attempt, Finding, Obligati
 from tidegauge.checker._core.prove.prover import SymmetryReport
 from tidegauge.checker._core.restrictions.design import Findings
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, surprise
-from tidegauge.checker._core.trace.other_rules import also_in_base
+from tidegauge.checker._explain.other_rules import also_in_base
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown

@@ -11,9 +11,9 @@ from tidegauge.checker._commands.export.template import visible
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker._core.trace.reason import Reason
-from tidegauge.checker._core.trace.story import heading
+from tidegauge.checker._explain.frames import timeline_of
+from tidegauge.checker._explain.story import heading
 from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import differences

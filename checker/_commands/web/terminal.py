@@ -26,11 +26,11 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
 from tidegauge.checker._core.trace.compact import step_named
-from tidegauge.checker._core.trace.frames import DrawnLane, Timeline, without_diagram
-from tidegauge.checker._core.trace.lanes import Lanes
 from tidegauge.checker._core.trace.reason import Reason
-from tidegauge.checker._core.trace.story import heading
 from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker._explain.frames import DrawnLane, Timeline, without_diagram
+from tidegauge.checker._explain.lanes import Lanes
+from tidegauge.checker._explain.story import heading
 from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest

@@ -9,10 +9,10 @@ from typing import Final
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._core.trace.cause import Cause, cause_of
 from tidegauge.checker._core.trace.lasso import refutes
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
 from tidegauge.checker._core.trace.reason import Reason, obstacle, reason_for
+from tidegauge.checker._explain.cause import Cause, cause_of
 from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language._internal.step_invariants import StepInvariant

@@ -1,4 +1,4 @@
-"""Traces that the evaluator has replayed, and how they are presented."""
+"""Traces that the evaluator has replayed, why their last state is a violation, and the files that store them."""
 
 from tidegauge.checker._core.trace.trace import WALK, Trace, replay, unpermuted
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
-from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline
+from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline
 from tidegauge.checker._operations.disk.findings import Diagnosis, Leading
 from tidegauge.checker._operations.disk.judgements import brokers_text
 from tidegauge.checker._operations.disk.partitions import Block, Partition, Ranks

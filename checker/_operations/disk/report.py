@@ -21,7 +21,7 @@ from tidegauge.checker._base.text import (
     wrap,
     wrapped,
 )
-from tidegauge.checker._core.trace.lanes import Lanes
+from tidegauge.checker._explain.lanes import Lanes
 from tidegauge.checker._operations.disk.cluster import Registration
 from tidegauge.checker._operations.disk.findings import Diagnosis, Findings
 from tidegauge.checker._operations.disk.judgements import REMARK, Judgement, Weight

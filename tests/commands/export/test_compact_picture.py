@@ -20,10 +20,10 @@ from tidegauge.checker._commands.export.picture.compact import compact
 from tidegauge.checker._commands.export.state_graph import of_trace
 from tidegauge.checker._commands.export.svg import svg, svg_of
 from tidegauge.checker._commands.web.document import view_document
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.diagram import diagram_of
-from tidegauge.checker._core.trace.frames import timeline_of, timeline_of_stored
 from tidegauge.checker._core.trace.trace_file import load, trace_path
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.diagram import diagram_of
+from tidegauge.checker._explain.frames import timeline_of, timeline_of_stored
 from tidegauge.checker.cli.explore import ModelChoice, _begin
 from tidegauge.checker.spec import Known
 from tidegauge.model.kafka.truncation.policies import kip_101

@@ -14,8 +14,8 @@ from pictures import HOSTILE, climbing, hostile, truncated
 
 from tidegauge.checker._commands.export.page import page, page_of
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker._core.trace.trace_file import load, trace_path
+from tidegauge.checker._explain.frames import timeline_of
 from tidegauge.checker.spec.sources import address
 from tidegauge.model.language.show import show_state
 

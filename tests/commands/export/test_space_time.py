@@ -21,9 +21,9 @@ from tidegauge.checker._commands.export.svg import svg, svg_of
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.diagram import follow
-from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker._core.trace.trace_file import load, trace_path
+from tidegauge.checker._explain.diagram import follow
+from tidegauge.checker._explain.frames import timeline_of
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
 from tidegauge.model.language._internal.network import InFlight

@@ -12,8 +12,8 @@ from pictures import HOSTILE, climbing, hostile, truncated
 
 from tidegauge.checker._commands.export.svg import DARK, OUTLINE, columns_for, svg, svg_of
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker._core.trace.trace_file import load, trace_path
+from tidegauge.checker._explain.frames import timeline_of
 from tidegauge.checker.spec.sources import address
 
 LENGTHS = (0, 1, 39)  # steps; one state more

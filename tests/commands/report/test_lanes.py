@@ -13,9 +13,9 @@ from toy_traces import falling
 from tidegauge.checker._base.text import Line, Style, text_of
 from tidegauge.checker._commands.report import console as console_module
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.frames import followed, timeline_of
-from tidegauge.checker._core.trace.lanes import Lanes
-from tidegauge.checker._core.trace.story import Telling, tell
+from tidegauge.checker._explain.frames import followed, timeline_of
+from tidegauge.checker._explain.lanes import Lanes
+from tidegauge.checker._explain.story import Telling, tell
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role
 
 

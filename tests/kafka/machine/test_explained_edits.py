@@ -18,10 +18,10 @@ from tidegauge.checker._commands.report.one_screen.counterexample import counter
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.cause_text import ATTEMPT
-from tidegauge.checker._core.trace.frames import timeline_of_stored
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.cause_text import ATTEMPT
+from tidegauge.checker._explain.frames import timeline_of_stored
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.language.evaluate import enabled, step_text

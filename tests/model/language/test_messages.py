@@ -13,9 +13,9 @@ from tidegauge.checker._commands.export.itf import itf
 from tidegauge.checker._commands.export.mermaid import mermaid
 from tidegauge.checker._commands.export.space_time import diagram_document
 from tidegauge.checker._core.trace import trace_file
-from tidegauge.checker._core.trace.diagram import follow
-from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker._core.trace.trace import WALK, replay
+from tidegauge.checker._explain.diagram import follow
+from tidegauge.checker._explain.frames import timeline_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import (

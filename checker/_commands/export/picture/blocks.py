@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tidegauge.checker._commands.export.ink import BAD, COLOURS, FAINT, GOOD, INK, NEW, OUTLINE, UNCOLOURED, label
-from tidegauge.checker._core.trace.frames import DrawnLane, Timeline
-from tidegauge.checker._core.trace.record_history import identity
+from tidegauge.checker._explain.frames import DrawnLane, Timeline
+from tidegauge.checker._explain.record_history import identity
 from tidegauge.model.language.drawing import CellText
 
 CELL = 46  # more if a block's text needs it

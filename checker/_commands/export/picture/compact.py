@@ -22,8 +22,8 @@ from tidegauge.checker._commands.export.ink import (
 from tidegauge.checker._commands.export.picture import blocks
 from tidegauge.checker._commands.export.picture.summary import outcome, without_repeats
 from tidegauge.checker._commands.export.space_time import SpaceTime, Spacing
-from tidegauge.checker._core.trace.diagram import Diagram
-from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline
+from tidegauge.checker._explain.diagram import Diagram
+from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline
 
 EDGE: Final = 16
 SLIDE_WIDTH: Final = 1200

@@ -6,8 +6,8 @@ import re
 from dataclasses import replace
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.trace.diagram import Diagram, Event
-from tidegauge.checker._core.trace.frames import Timeline
+from tidegauge.checker._explain.diagram import Diagram, Event
+from tidegauge.checker._explain.frames import Timeline
 from tidegauge.model.language.sequence_diagram import Note
 
 

@@ -23,8 +23,8 @@ from tidegauge.checker._commands.report.meaning import meaning_notes
 from tidegauge.checker._commands.report.one_screen.verdicts import holds_text
 from tidegauge.checker._commands.suite.judgement import PRECEDENCE, Finding, Gate, Kind, SpecResult
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.story import same_story
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.story import same_story
 from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.model.errors import ExitCode, SourceLocation

@@ -13,10 +13,10 @@ from tidegauge.checker._base.text import BLANK, Line, Style, cut, line, listed, 
 from tidegauge.checker._commands.report.one_screen.steps import step_table
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import Cause, cause_of
-from tidegauge.checker._core.trace.cause_text import is_of_diff, paragraph
-from tidegauge.checker._core.trace.frames import Timeline, losses, with_attempt, without_diagram
-from tidegauge.checker._core.trace.story import NARROWEST, same_story
+from tidegauge.checker._explain.cause import Cause, cause_of
+from tidegauge.checker._explain.cause_text import is_of_diff, paragraph
+from tidegauge.checker._explain.frames import Timeline, losses, with_attempt, without_diagram
+from tidegauge.checker._explain.story import NARROWEST, same_story
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import gloss

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
-from tidegauge.checker._core.trace.cause_text import ATTEMPT
-from tidegauge.checker._core.trace.frames import Timeline
-from tidegauge.checker._core.trace.lanes import MARKS
+from tidegauge.checker._explain.cause_text import ATTEMPT
+from tidegauge.checker._explain.frames import Timeline
+from tidegauge.checker._explain.lanes import MARKS
 from tidegauge.model.language.drawing import Lane
 
 #: With less room than this for the sentences, the logs go below them.

@@ -20,8 +20,8 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._core.prove.places import custom_place
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.lanes import Lanes
 from tidegauge.checker._core.trace.trace_file import parameters_of
+from tidegauge.checker._explain.lanes import Lanes
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.show import differences, to_json
 

@@ -13,7 +13,7 @@ from toy_traces import counter, falling, shortest
 
 from tidegauge.checker._base.text import Line, Style, listed, text_of, wrap
 from tidegauge.checker._core.trace import Trace, replay
-from tidegauge.checker._core.trace.story import Telling, heading, same_story, tell
+from tidegauge.checker._explain.story import Telling, heading, same_story, tell
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (

@@ -8,9 +8,9 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.blockage import Obstacle
-from tidegauge.checker._core.trace.departure import continued
 from tidegauge.checker._core.trace.reason import deciding, unit_of
 from tidegauge.checker._core.trace.trace import Trace
+from tidegauge.checker._explain.departure import continued
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError

@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import Cause, cause_of
-from tidegauge.checker._core.trace.diagram import Diagram, diagram_of
 from tidegauge.checker._core.trace.reason import Reason
-from tidegauge.checker._core.trace.record_history import RecordHistory, history_in, identity, record_history
-from tidegauge.checker._core.trace.story import heading
 from tidegauge.checker._core.trace.trace_file import StoredTrace
-from tidegauge.checker._core.trace.turning_point import turning_point, turning_text
+from tidegauge.checker._explain.cause import Cause, cause_of
+from tidegauge.checker._explain.diagram import Diagram, diagram_of
+from tidegauge.checker._explain.record_history import RecordHistory, history_in, identity, record_history
+from tidegauge.checker._explain.story import heading
+from tidegauge.checker._explain.turning_point import turning_point, turning_text
 from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text

@@ -14,11 +14,11 @@ from typing import Final
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.blockage import point_of_no_return
-from tidegauge.checker._core.trace.departure import Departure, departures_of
-from tidegauge.checker._core.trace.edit_parts import parts_of
 from tidegauge.checker._core.trace.own_lines import Calls
 from tidegauge.checker._core.trace.reason import deciding, descend, unit_of, unmet_requirement
 from tidegauge.checker._core.trace.trace import Trace
+from tidegauge.checker._explain.departure import Departure, departures_of
+from tidegauge.checker._explain.edit_parts import parts_of
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.step_invariants import StepInvariant

@@ -10,8 +10,8 @@ from typing import Final
 
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
-from tidegauge.checker._core.trace.other_rules import Replay, at_bounds_of, beside, is_custom
 from tidegauge.checker._core.trace.trace import Trace
+from tidegauge.checker._explain.other_rules import Replay, at_bounds_of, beside, is_custom
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.traits import OtherRules

@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, line, plain, wrapped
-from tidegauge.checker._core.trace.cause import Cause
-from tidegauge.checker._core.trace.story import Aside, Telling, nothing_else, tell
 from tidegauge.checker._core.trace.trace import Trace
+from tidegauge.checker._explain.cause import Cause
+from tidegauge.checker._explain.story import Aside, Telling, nothing_else, tell
 
 ATTEMPT: Final = "Faults stop. An attempt to recover:"
 

@@ -14,12 +14,12 @@ from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, listed, plain, wrapped
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.cause_text import tell_with_cause
-from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline, followed, key_step, without_diagram
-from tidegauge.checker._core.trace.record_history import identity
-from tidegauge.checker._core.trace.story import PLAIN, Telling, nothing_else
-from tidegauge.checker._core.trace.turning_point import TurningPoint, turning_text
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.cause_text import tell_with_cause
+from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline, followed, key_step, without_diagram
+from tidegauge.checker._explain.record_history import identity
+from tidegauge.checker._explain.story import PLAIN, Telling, nothing_else
+from tidegauge.checker._explain.turning_point import TurningPoint, turning_text
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Role
 
 #: The signs of the lines across a lane, in the order in which lanes have them.

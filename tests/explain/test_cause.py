@@ -12,10 +12,10 @@ from tidegauge.checker._commands.export.mermaid import mermaid
 from tidegauge.checker._commands.export.state_graph import of_trace
 from tidegauge.checker._commands.web.view import view_of
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._core.trace.cause import cause_of
-from tidegauge.checker._core.trace.frames import lost_records, timeline_of_stored
-from tidegauge.checker._core.trace.other_rules import Replay
 from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker._explain.cause import cause_of
+from tidegauge.checker._explain.frames import lost_records, timeline_of_stored
+from tidegauge.checker._explain.other_rules import Replay
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.model.kafka._bugs.fixes import FAULTS, FIXES
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
