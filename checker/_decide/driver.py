@@ -33,10 +33,10 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
     outcome = (_with_recovery if recovers else _others)(spec, options, clock, command)
     if command.replays_last:
         keep_counterexample(spec, options, outcome)
-    if command.tests_vacuity and (edits := traits_of(spec.protocol_source).edits()):
+    if command.tests_vacuity and traits_of(spec.protocol_source).edits():
         from tidegauge.checker._decide.world import with_world
 
-        outcome = with_world(spec, edits, outcome, options, clock)
+        outcome = with_world(spec, outcome, options, clock)
     if command.stalls:
         from tidegauge.checker._decide.with_recovery import with_look
 

@@ -43,7 +43,7 @@ from tidegauge.checker._commands.suite.result_cache import Result
 from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
 from tidegauge.checker._commands.suite.unused import inspected, unused_by, without_used
-from tidegauge.checker._core.restrictions.design import Findings, design_of
+from tidegauge.checker._core.restrictions.design import findings_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.check import decided
@@ -53,7 +53,6 @@ from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.search import Candidate
 from tidegauge.model._internal.seen import snapshot
@@ -225,7 +224,7 @@ def _salvaged(spec: Spec | None, checked: CheckResult, partial: Result | None, s
     unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")  # they come last
     left = [replace(unchecked, name=name) for name in spec.invariants if name not in names]
     explored = replace(so_far.explored, stopped=stopped) if so_far.explored.was_interrupted else so_far.explored
-    found = Findings((*caveats_of(shown), *design_of(shown, stopped).found))  # which then solves nothing
+    found = findings_of(shown, stopped)  # which then solves nothing
     outcome = replace(so_far, explored=explored, invariants=(*so_far.invariants, *left), _found=found)
     reason = InconclusiveReason(ReasonKind.REQUEST, f"The check did not finish: {checked.failure.text}.")
     return CheckResult(replace(partial, outcome=outcome.with_reason(reason)))

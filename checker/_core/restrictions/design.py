@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from tidegauge.checker._base.limits import room_for_depth
@@ -16,14 +16,17 @@ from tidegauge.checker._core.restrictions.lines import with_edited_lines, with_u
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import DURABLE, RESTRICTS, START
-from tidegauge.checker.spec._internal.meaning import assuming_text
+from tidegauge.checker.spec._internal.meaning import assuming_text, assumption_of, caveats_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language.protocol import Protocol
 
+#: The name of the phase.
+COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
 
 
@@ -127,6 +130,15 @@ def _sentence(found: Difference, names: str) -> str:
     return f"{found.place.portable if found.place else 'Custom code'} {said}."
 
 
+def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
+    """List the caveats of the spec, and then what `design_of` finds."""
+    design = design_of(spec, stopped, any_size)
+    caveats = caveats_of(spec)
+    if design.caveats(CaveatKind.ASSUMES):  # that one is for the larger bounds of the comparison
+        caveats = [each for each in caveats if each.kind is not CaveatKind.ASSUMES]
+    return replace(design, found=(*caveats, *design.found))
+
+
 def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
     """Compare the custom code with Kafka's steps, at the spec's bounds. Those of `any_size` are raised above each
     number in the code, as in the audit. `stopped` is what ended the check early."""
@@ -136,6 +148,19 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
     except TidegaugeError as error:
         found = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
     return Findings(found, spec.document.data.get(RESTRICTS, ()))
+
+
+def assumed_by(spec: Spec, without: Collection[str] = ()) -> list[str]:
+    """Say in a sentence each what a machine restricts, and which variables it takes to be on disk.
+
+    The sentences name no bounds, so those for two sizes can be compared. The original's steps of the actions in
+    `without` are not compared."""
+    with prints_aside(), sized_for_proofs(), room_for_depth():
+        edits = traits_of(spec.protocol_source).edits()
+        assert edits is not None
+        found = _restrictions_of(spec, edits, _differences(spec, without))
+        restrictions = [_sentence(each, each.action) for each in found]
+        return [*restrictions, *(f"A crash keeps or reads {name}." for name in edits.world().on_disk())]
 
 
 def changes_effects(spec: Spec) -> bool:
@@ -150,7 +175,8 @@ def changes_effects(spec: Spec) -> bool:
     return False
 
 
-def _above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
+def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
+    """Raise these bounds above every number in the code, as the audit does."""
     if not names:
         return spec
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
@@ -164,23 +190,43 @@ def _above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
 
 
 def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) -> Iterable[Difference | Caveat]:
-    if (traits := traits_of(spec.protocol_source)).without_code(spec.document) is None:
+    traits = traits_of(spec.protocol_source)
+    if traits.without_code(spec.document) is None:
         has_own = spec.user_invariants and traits.is_shipped
         return _replaced(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants) if has_own else ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
         return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {stopped.text}.", RESTRICTS)]
-    from tidegauge.checker._core.restrictions.steps import differences, weakened
-
-    spec = _above_its_numbers(spec, any_size)
-    plain = traits_of(spec.protocol_source).without_code(spec.document)
-    assert plain is not None
-    design, base = spec.full_protocol(), plain.protocol()
-    found = [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping)]
-    taken, changes = [e for e in found if e.kind != CHANGES], [e for e in found if e.kind == CHANGES]
+    own = spec
+    spec = above_its_numbers(own, any_size)
+    found = _differences(spec)
+    changes = [each for each in found if each.kind == CHANGES]
     if edits := traits_of(spec.protocol_source).edits():
-        taken = [*with_edited_lines(taken, edits), *weakened(design, edits.weakenings())]
-        return [*taken, *changes, *_undeclared_on_disk(spec, edits.world().on_disk())]
-    return [*with_users_lines(taken, design, spec.protocol_source.code), *changes]
+        caveats = [*_undeclared_on_disk(spec, edits.world().on_disk())]
+        if (assumed := assumption_of(spec)) != assumption_of(own):
+            caveats.append(Caveat(CaveatKind.ASSUMES, assumed))
+        return [*_restrictions_of(spec, edits, found), *changes, *caveats]
+    taken = [each for each in found if each.kind != CHANGES]
+    return [*with_users_lines(taken, spec.full_protocol(), spec.protocol_source.code), *changes]
+
+
+def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
+    """Compare the initial states, the properties and the steps with those of the spec without its code."""
+    from tidegauge.checker._core.restrictions.steps import differences
+
+    traits = traits_of(spec.protocol_source)
+    plain = traits.without_code(spec.document)
+    assert plain is not None
+    design = spec.full_protocol()
+    base = plain.protocol()
+    return [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping, without)]
+
+
+def _restrictions_of(spec: Spec, edits: Edits, found: Iterable[Difference]) -> list[Difference]:
+    """Give a machine's restrictions among those found, and add the ways in which it changes the question."""
+    from tidegauge.checker._core.restrictions.steps import weakened
+
+    taken = [each for each in found if each.kind != CHANGES]
+    return [*with_edited_lines(taken, edits), *weakened(spec.full_protocol(), edits.weakenings())]
 
 
 def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
@@ -15,12 +15,17 @@ from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.model.language.protocol import Protocol, Step
 
 
-def differences(design: Protocol, base: Protocol, bookkeeping: Mapping[str, str]) -> list[Difference]:
-    """`bookkeeping` is that of `Traits`. What the solver cannot decide counts as a difference. Raises `TooWide`."""
+def differences(
+    design: Protocol, base: Protocol, bookkeeping: Mapping[str, str], without: Collection[str] = ()
+) -> list[Difference]:
+    """Compare the steps of all of the base's actions but those in `without`.
+
+    `bookkeeping` is that of `Traits`. What the solver cannot decide counts as a difference. Raises `TooWide`."""
+    steps = [each for each in base.steps if each.action not in without]
     now = arbitrary(design.cells)
     with SatSolver(now) as solver:
         pair = _Pair(design, base, bookkeeping, now, solver)
-        return list(dict.fromkeys(each for step in base.steps for each in pair.compared(step)))
+        return list(dict.fromkeys(each for step in steps for each in pair.compared(step)))
 
 
 def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.checker._core.restrictions.design import Findings, design_of
+from tidegauge.checker._core.restrictions.design import Findings, findings_of
 from tidegauge.checker._core.restrictions.difference import Difference
 from tidegauge.checker._core.results.account import KNOWN, LAST, SCENARIO, Account
 from tidegauge.checker._core.trace import Trace
@@ -20,7 +20,7 @@ from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec._internal.meaning import caveats_of, idle_caveats
+from tidegauge.checker.spec._internal.meaning import idle_caveats
 from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
@@ -206,8 +206,8 @@ class Outcome:
 
     def _about(self, spec: Spec) -> Findings:
         """Stages and solves, unless the outcome is finished. One that a program has built is not."""
-        shown = self._spec or spec
-        return self._found or Findings((*caveats_of(shown), *design_of(shown, self.explored.stopped).found))
+        stopped = Stopped.INTERRUPTED if self.was_interrupted else self.explored.stopped
+        return self._found or findings_of(self._spec or spec, stopped)
 
     def _vacuity(self) -> Iterator[Caveat]:
         """What the released fields say that can make `holds` vacuous."""

@@ -34,7 +34,7 @@ def attempt_at(
         )
         above = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in lifted})
         above.stops = bool(edits)  # a machine's verdict says where the audit stopped
-        above.unreached = unreached(spec, system, fixed)
+        above.unreached = attempt.unreached = unreached(spec, system, fixed)
     if edits:
         suspects = {each.name for each in system.actions[1:]} - above.unreached
         attempt.advice = Advice(read_records(edits.records(system.has_crowd)), suspects)

@@ -8,14 +8,14 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.sliced import flags_text
-from tidegauge.checker._base.text import count_text, steps_text
+from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
 from tidegauge.checker._decide.sizes import growth
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, BoundedPlan
 from tidegauge.checker._decide.sizes.liveness import resized
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.meaning import is_for_any_cluster
+from tidegauge.checker.spec._internal.meaning import cluster_text, is_for_any_cluster
 from tidegauge.checker.spec.proof import CLUSTER, COUNTS
 from tidegauge.checker.spec.wording import checking
 
@@ -32,6 +32,7 @@ _ONE: Final = "The proof is for one cluster"
 def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
     """Makes the proof, or notes why there is none."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+    from tidegauge.checker._decide.sizes.assumptions import further_assumption
     from tidegauge.checker._decide.sizes.attempt import attempt_at
 
     spec, (replicas, quorum) = check.at(SMALL), (check.spec.all_bounds()[name] for name in CLUSTER)
@@ -46,6 +47,9 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return
+        if attempt.certificate and (assumed := further_assumption(check, attempt)):
+            check.one_cluster = f"{_ONE}: {assumed}"
+            return
     except growth.TOO_LARGE as error:
         place = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
         check.one_cluster = f"{_ONE}, because of {place}{error.what}."
@@ -68,7 +72,7 @@ def _note_failure(check: MachineCheck, attempt: Attempt) -> None:
         check.one_cluster = f"{_ONE}: in others, {action} might {harm}."
     else:
         check.suspect = None if claim == IN_DOMAINS else _searched(check, *cluster)
-        check.one_cluster = f"{_ONE}: with {_cluster_text(*cluster)}, {action} may {harm}."
+        check.one_cluster = f"{_ONE}: with {cluster_text(*cluster)}, {action} may {harm}."
 
 
 def _searched(check: MachineCheck, replicas: int, quorum: int) -> dict[str, int]:
@@ -106,12 +110,8 @@ def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: BoundedP
     for trace in filter(None, map(other.trace_to, other.run_plan(plan(other)).refuted[:1])):
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
-        cluster = _cluster_text(*(bounds[name] for name in CLUSTER))
+        cluster = cluster_text(*(bounds[name] for name in CLUSTER))
         check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {found}: `{command}`."))
     if other.limit:
         raise other.limit
     return not (other.refuted or other.has_fault)
-
-
-def _cluster_text(replicas: int, quorum: int) -> str:
-    return f"{count_text(replicas, 'replicas')} and min ISR {quorum}"

@@ -127,6 +127,16 @@ class MachineEdits:
     def in_any_cluster(self) -> MachineSource | None:
         return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
 
+    def without_steps_of(self, actions: Collection[str]) -> MachineSource:
+        left = self._source.pair().copy.action_named.keys() - actions
+        return replace(self._source, only=frozenset(left | self.world().crashes()))
+
+    def changes_assumption(self, fixed: Collection[str]) -> bool:
+        from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
+
+        world = self.world()
+        return world.has_usual_assumption() and not has_original_guard(self._source, world.crashes(), fixed)
+
     def like_the_original(self) -> Collection[str]:
         pair = self._source.pair()
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}

@@ -49,17 +49,21 @@ class World:
         epoch = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
         return {step.action for step in self._copy.steps if any(each.cell in epoch for each in step.updates)}
 
-    def _on_crashes(self, usual: str) -> str:
-        recovering = {cell.number for cell in self._copy.cells if cell.path._variable == "recovering"}
-
-        def limits(step: Step | None) -> set[ex.Expr]:
-            return {each for each in conjuncts(step.enabled) if recovering & {*ex.cells_read(each)}} if step else set()
-
+    def has_usual_assumption(self) -> bool:
+        """Whether every crash has the original's condition on the recovering brokers, at these bounds."""
         steps = [step for step, _ in self._crashes]
-        kafkas = {each for step in steps for each in limits(self._pair.twin(step))}
-        if all(limits(step) & kafkas for step in steps if self._pair.is_custom(step)):
+        twins = filter(None, map(self._pair.twin, steps))
+        kafkas = {each for twin in twins for each in self._on_recovering(twin)}
+        return all(self._on_recovering(step) & kafkas for step in steps if self._pair.is_custom(step))
+
+    def _on_recovering(self, step: Step) -> set[ex.Expr]:
+        recovering = {cell.number for cell in self._copy.cells if cell.path._variable == "recovering"}
+        return {each for each in conjuncts(step.enabled) if not recovering.isdisjoint(ex.cells_read(each))}
+
+    def _on_crashes(self, usual: str) -> str:
+        if self.has_usual_assumption():
             return usual
-        limited = listed([*dict.fromkeys(step.action for step in steps if limits(step))])
+        limited = listed([*dict.fromkeys(step.action for step, _ in self._crashes if self._on_recovering(step))])
         return limited and f"a condition on the recovering brokers limits {limited}"
 
     # The disk

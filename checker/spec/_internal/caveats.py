@@ -47,6 +47,8 @@ class CaveatKind(enum.StrEnum):
     # From the check
     SIZES = "sizes"
     OTHER_CLUSTER = "other cluster", Shown.ASIDE
+    LARGER_BOUNDS = "restricted at larger bounds", Shown.ASIDE
+    LOSSES_OPEN = "open with lost messages", Shown.ASIDE
     STALL = "stuck state", Shown.ASIDE
     UNUSED_RUN = "unused run", Shown.ASIDE, "code not used"
     UNEXERCISED = "not exercised", Shown.HEADLINE

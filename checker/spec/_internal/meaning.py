@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
-from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._base.text import agreeing, count_text, listed
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import CLUSTER, SIZES
@@ -96,6 +96,10 @@ def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
 
 def is_for_any_cluster(bounds: Collection[tuple[str, int | str]]) -> bool:
     return any(name in CLUSTER and not isinstance(value, int) for name, value in bounds)
+
+
+def cluster_text(replicas: int, quorum: int) -> str:
+    return f"{count_text(replicas, 'replicas')} and min ISR {quorum}"
 
 
 def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from tidegauge.checker._base.observer import Clock
@@ -10,6 +10,7 @@ from tidegauge.checker._core.prove.all_sizes.audit import Audit
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.proof import Advice, Failure, Induction
 from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, InductionCertificate
 from tidegauge.checker._core.prove.rounds import certificates
@@ -57,6 +58,8 @@ class Attempt:
     #: The latest proof at small bounds, and the protocol without the claims that were given up.
     small: tuple[InductionCertificate, Protocol]
     advice = Advice()
+    #: The actions of a machine that equal the original's.
+    unreached: Collection[str] = ()
     #: The latest claim that a step was not shown to preserve.
     failure: Failure
 
@@ -80,6 +83,10 @@ class Attempt:
         for each in (*protocol.lemmas, *protocol.invariants):
             self._has_form(each)
         self.formless_lemmas = [each.name for each in protocol.lemmas if each.name in self.failures]
+
+    @property
+    def system(self) -> System:
+        return self._system
 
     def _has_form(self, claim: Staged) -> bool:
         try:

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cached_property
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.suggestion import Suggestion
-from tidegauge.checker._core.restrictions.design import Findings, design_of
+from tidegauge.checker._core.restrictions.design import Findings, findings_of
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
@@ -106,8 +105,7 @@ class Certification:
 
     @cached_property
     def _design(self) -> Findings:
-        design = design_of(self.spec, self.stopped, self.any_size)
-        return replace(design, found=(*caveats_of(self.spec), *design.found))
+        return findings_of(self.spec, self.stopped, self.any_size)
 
     @property
     def _warnings(self) -> list[str]:

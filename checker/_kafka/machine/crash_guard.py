@@ -1,0 +1,35 @@
+"""Whether a copy's crashes have Kafka's assumption in every cluster. This is trusted code.
+
+`len(recovering) < min(min_insync, 2)` equals the original's guard at min ISR 2, so only the symbolic forms can tell.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
+
+
+def has_original_guard(source: MachineSource, crashes: Collection[str], fixed: Collection[str]) -> bool:
+    """Whether each of these actions has just the original's conditions on `recovering`, and no further one."""
+    general = replace(source, is_crowd=True)
+    usual = [*_conditions(replace(general, is_original=True), ["lose_power"], fixed)]
+    return all(each in usual for each in _conditions(general, crashes, fixed))
+
+
+def _conditions(source: MachineSource, actions: Collection[str], fixed: Collection[str]) -> Iterator[set[Formula]]:
+    """For each step of these actions, the parts of its guard that read `recovering`."""
+    form, _ = symbolic_machine(source, fixed)
+    functions = [each for each in form.action_functions if each.function.__name__ in actions]
+    for step in System(replace(form, action_functions=functions)).steps:
+        for case in step.cases():
+            yield set(filter(_reads_recovering, f.conjuncts(case.guard)))
+
+
+def _reads_recovering(condition: Formula) -> bool:
+    return any(each.kind is f.CELL and each.value.path[0] == "recovering" for each in f.walk([condition]))
