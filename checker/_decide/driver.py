@@ -46,15 +46,18 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
 
 def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     from tidegauge.checker._decide.background import background_worker, prove_recovery
+    from tidegauge.checker._decide.lost_messages import with_losses
     from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker._decide.with_recovery import teams_proof, with_recovery, without_recovery
 
     try:
         rest, recovery = without_recovery(spec, options, clock), RecoveryCheck(spec, options, clock, command)
+        recovery.with_losses = with_losses(recovery)
     except KeyboardInterrupt as interruption:
         return cut_short(spec.invariants, interruption, clock)
-    with background_worker(prove_recovery, spec, options, helps=len(spec.invariants) > 1) as team:
-        recovery.workers_proof = partial(teams_proof, recovery, team)
+    first = recovery.with_losses or recovery
+    with background_worker(prove_recovery, first.spec, options, helps=len(spec.invariants) > 1) as team:
+        first.workers_proof = partial(teams_proof, first, team)
         return with_recovery(_others(*rest, clock, command, recovery), recovery)
 
 

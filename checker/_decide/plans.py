@@ -273,7 +273,7 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
     if not own.undecided:
         check.announce("all sizes" if check.is_written else "larger bounds")
         if later and later.may_end_all and not check.is_written:  # what follows takes far longer
-            yield check.provisional_verdict(later, recovery(later))
+            yield check.provisional_verdict(later, recovery)
         yield from brief_stall_search(later) if own.short_search else ()  # or else `bounded` has made it
     if check.is_written:  # the written lemmas prove it at its own bounds
         yield growth.with_few_replicas(check, deep_bugs) if check.largest_number > 2 else ()

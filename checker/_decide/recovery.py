@@ -67,7 +67,9 @@ class RecoveryCheck(Group):
     command: Command = field(default_factory=Command)
     #: Waits for a second worker's proof, and raises its `Unproved`.
     workers_proof: Callable[[], InvariantOutcome | None] = field(default=lambda: None, init=False)
-    _settled: InvariantOutcome | Unproved | TooWide | None = field(default=None, init=False)
+    #: The same check on a network that loses every kind of message that the spec does not list as reliable.
+    with_losses: RecoveryCheck | None = field(default=None, init=False)
+    _settled: InvariantOutcome | Exception | None = field(default=None, init=False)
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     _beyond: Reached | None = field(default=None, init=False)
 
@@ -158,15 +160,25 @@ class RecoveryCheck(Group):
             raise self.limit
         return self._verdict()
 
-    def settled(self, plan: Plan) -> InvariantOutcome:
-        """The second worker's proof, or else the result of the plan. A later call repeats the answer or the failure."""
+    def settled(self, plan: Callable[[RecoveryCheck], Plan]) -> InvariantOutcome:
+        """Gives a proof that is made elsewhere, or else the result of the plan. A later call repeats the answer or the
+        failure."""
         try:
-            self._settled = self._settled or self.workers_proof() or self.run_plan(plan).result()
-        except (Unproved, TooWide) as failure:
+            self._settled = self._settled or self._proof_with_losses(plan) or self.workers_proof()
+            self._settled = self._settled or self.run_plan(plan(self)).result()
+        except FAILURES as failure:
             self._settled = failure
         if isinstance(self._settled, Exception):
             raise self._settled
         return self._settled
+
+    def _proof_with_losses(self, plan: Callable[[RecoveryCheck], Plan]) -> InvariantOutcome | None:
+        """Losses only add reachable states, and no recovery may use one. So that proof also covers this protocol."""
+        if self.with_losses is None:
+            return None
+        with suppress(*FAILURES):
+            self.with_losses.settled(plan)
+        return self.with_losses.proof
 
     @property
     def proof(self) -> InvariantOutcome | None:
@@ -175,7 +187,7 @@ class RecoveryCheck(Group):
 
     # Methods
 
-    def settling(self, plan: Plan) -> Iterator[Evidence]:
+    def settling(self, plan: Callable[[RecoveryCheck], Plan]) -> Iterator[Evidence]:
         self.settled(plan)
         yield from ()
 

@@ -20,6 +20,7 @@ from tidegauge.checker._decide.background import proof_from
 from tidegauge.checker._decide.checklist import announce_last
 from tidegauge.checker._decide.group import Stalls
 from tidegauge.checker._decide.known_runs import listed_runs
+from tidegauge.checker._decide.lost_messages import after_losses
 from tidegauge.checker._decide.method import needing_search
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in, stall_in_longer_logs, with_chosen_bounds
 from tidegauge.checker._decide.thresholds import out_of_reach
@@ -70,8 +71,13 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck) -> Outcome:
     is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not check.options.method
     try:
         own = check.own.spec or spec
-        found = check.settled([listed_runs(check.own)] if is_listed else plans.recovery(check))
-        found = (found.verdict is Verdict.HOLDS and stall_in_longer_logs(check)) or found
+        found = check.run_plan([listed_runs(check.own)]).result() if is_listed else check.settled(plans.recovery)
+        if found.verdict is Verdict.HOLDS:
+            further = stall_in_longer_logs(check) or after_losses(check)
+            if isinstance(further, Caveat):
+                outcome = outcome._noting(further)
+            elif further:
+                found = further
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}
         if missing and outcome.invariants and all(is_for_all_sizes(each._bounds) for each in outcome.invariants):
