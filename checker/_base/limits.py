@@ -15,6 +15,7 @@ import time
 import weakref
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass, field
 from pathlib import Path
 from types import FrameType
@@ -35,6 +36,9 @@ AGAIN_SECONDS: Final = 0.01
 SHARE_OF_MEMORY: Final = 0.85
 #: Work that looks up by itself ends better than by an exception, and is given the time for that.
 PATIENCE_SECONDS: Final = 0.25
+
+#: While it is set, the command line ignores one Ctrl-C. A result that is being written is not lost that way.
+SPARED: Final = ContextVar("spared", default=False)
 
 
 class LimitReached(KeyboardInterrupt):
@@ -111,6 +115,9 @@ class Lookout:
 def interrupt(number: int, frame: FrameType | None) -> None:
     """The handler of a signal that ends the work: raises `KeyboardInterrupt`, or resends the signal where that would be
     lost. Python only prints an exception that is raised during cleanup, and continues."""
+    if SPARED.get():
+        SPARED.set(False)
+        return
     if not _is_delicate(frame):
         raise KeyboardInterrupt
     again = threading.Timer(AGAIN_SECONDS, _send_again, [number])
@@ -152,6 +159,16 @@ def limited(lookout: Lookout) -> Iterator[None]:
 def reason_of(interruption: KeyboardInterrupt) -> Stopped:
     """Which limit ended the work, or that the user interrupted it."""
     return interruption.stopped if isinstance(interruption, LimitReached) else Stopped.INTERRUPTED
+
+
+@contextmanager
+def optional_work() -> Iterator[None]:
+    """A limit ends only the work inside. Ctrl-C is passed on, since the caller would not see it again."""
+    try:
+        yield
+    except LimitReached as limit:
+        if limit.stopped is Stopped.INTERRUPTED:
+            raise
 
 
 @contextmanager

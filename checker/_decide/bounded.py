@@ -15,6 +15,7 @@ from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.group import Command
+from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.method import fitting_method, needing_search, with_method
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of, replayed_outcome
@@ -66,8 +67,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None)
     if method != SEARCH:
         check.stages = Checklist(check.clock.observer, *STAGES, *([RECOVERABILITY] if recovery else []))
     check.run_plan(plans.bounded(check, recovery))
-    if method == SEARCH and check.limit and not isinstance(check.limit, LimitReached):
-        raise check.limit  # Ctrl-C before there was anything to report
+    known().note(map(check.verdict, (*check.protocol.invariants, *check.protocol.progress)))
     return outcome_of(check, method)
 
 

@@ -86,8 +86,8 @@ def _untried(check: BoundedCheck) -> Iterator[Mapping[str, int]]:
 def smaller_bounds(check: BoundedCheck, states: int, most: int | None = None) -> Iterator[Evidence]:
     """Tries the next of them. A counterexample counts only if it carries over to the spec's own bounds."""
     for bounds in islice(check.shared(_untried), most):
-        if check.refutable and (trace := _at(check, bounds, states)):
-            yield from carried_over(check, trace, bounds)
+        if check.refutable:
+            yield from _at(check, bounds, states)
 
 
 def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:
@@ -102,7 +102,7 @@ def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -
         yield from sampled(check, own)
 
 
-def _at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Trace | None:
+def _at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.width.search import Width
 
     options, clock, names = check.options, check.clock, [each.name for each in check.refutable]
@@ -111,11 +111,19 @@ def _at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Trace | 
         with clock.phase("staging"):
             protocol = check.spec._resized(bounds).full_protocol().selecting(names, ())
     except (UsageError, ModelError, ModelFault):  # the rules need these bounds: a query may name the third replica
-        return None
+        return
     search = Width(compiled(protocol, None, options, clock), options, clock)
     trace = search.advance(states, names)
     _count(check, search.states)
-    return trace and search.shrunk(trace)
+    if trace is None:
+        return
+    try:
+        trace = search.shrunk(trace)
+    except KeyboardInterrupt:
+        if long := Replayer(check.protocol).lifted(trace):
+            yield check.reached(long, QUICK)
+        raise
+    yield from carried_over(check, trace, bounds)
 
 
 def _count(check: BoundedCheck, states: int, **more: Any) -> None:

@@ -11,9 +11,7 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.bounded import at_own_bounds
 from tidegauge.checker._decide.group import Command
-from tidegauge.checker._decide.last_counterexample import keep_counterexample
 from tidegauge.checker._decide.method import Sizes, sizes_for
-from tidegauge.checker._decide.outcomes import cut_short
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -30,18 +28,7 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
     if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
         command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
     recovers = RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery)
-    outcome = (_with_recovery if recovers else _others)(spec, options, clock, command)
-    if command.replays_last:
-        keep_counterexample(spec, options, outcome)
-    if command.tests_vacuity and traits_of(spec.protocol_source).edits():
-        from tidegauge.checker._decide.world import with_world
-
-        outcome = with_world(spec, outcome, options, clock)
-    if command.stalls:
-        from tidegauge.checker._decide.with_recovery import with_look
-
-        outcome = with_look(spec, outcome, options, clock, command.stalls)
-    return outcome
+    return (_with_recovery if recovers else _others)(spec, options, clock, command)
 
 
 def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
@@ -50,11 +37,9 @@ def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command)
     from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker._decide.with_recovery import teams_proof, with_recovery, without_recovery
 
-    try:
-        rest, recovery = without_recovery(spec, options, clock), RecoveryCheck(spec, options, clock, command)
-        recovery.with_losses = with_losses(recovery)
-    except KeyboardInterrupt as interruption:
-        return cut_short(spec.invariants, interruption, clock)
+    rest = without_recovery(spec, options, clock)
+    recovery = RecoveryCheck(spec, options, clock, command)
+    recovery.with_losses = with_losses(recovery)
     first = recovery.with_losses or recovery
     with background_worker(prove_recovery, first.spec, options, helps=len(spec.invariants) > 1) as team:
         first.workers_proof = partial(teams_proof, first, team)

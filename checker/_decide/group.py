@@ -7,9 +7,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Self, TypeAlias
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.checklist import Checklist
+from tidegauge.checker._decide.known import known
 
 #: Each item is the call of a method, which does its work only when it is iterated, and may raise `LimitReached`.
 Plan: TypeAlias = Iterable[Iterable[Evidence]]
@@ -69,10 +72,13 @@ class Group:
         methods = iter(plan)
         try:
             while not (self.limit or self.is_moot or self.is_over) and (method := next(methods, None)) is not None:
+                if known().is_interrupted:
+                    raise KeyboardInterrupt
                 for each in method:
                     self.add(each)
         except KeyboardInterrupt as interruption:
             self.limit = interruption
+            known().is_interrupted |= reason_of(interruption) is Stopped.INTERRUPTED
         return self
 
     def meanwhile(self, plan: Plan) -> Iterator[Evidence]:

@@ -60,8 +60,12 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
         replayer = Replayer(check.protocol)
         as_they_are = (replayer.traces(runs, goals) for runs in (own, stored_runs()))
         trace = next(chain(*as_they_are, replayer.traces([*own, *adapted], goals, skips=True)), None)
-        trace = trace and without_needless_steps(trace)
-    if trace and trace.steps and (depth is None or len(trace.steps) < depth):
+    if trace is None:
+        return
+    if trace.steps and depth is None:
+        yield check.reached(trace, QUICK)  # in case Ctrl-C ends the shortening
+    trace = without_needless_steps(trace)
+    if trace.steps and (depth is None or len(trace.steps) < depth):
         check.note(replayed=KNOWN)
         yield check.reached(trace, QUICK)
 

@@ -23,6 +23,7 @@ from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command, Group, Plan
+from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._heuristics.learn.lemmas import restored
@@ -197,6 +198,9 @@ class RecoveryCheck(Group):
             yield from self.meanwhile(plan())
         except FAILURES:
             vars(self).pop("_engine", None)
+        finally:
+            if self.is_refuted:
+                known().note([self._verdict()])
 
     def stored_proof(self) -> Iterator[Evidence]:
         if sketch := recall(self.options.kept(), self._exact_key, Sketch):

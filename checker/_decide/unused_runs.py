@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
+from tidegauge.checker._base.limits import optional_work
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.account import LISTED
@@ -34,7 +33,7 @@ def with_unused_runs(spec: Spec, outcome: Outcome, options: Options, clock: Cloc
 def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:
     """Empty if they are a counterexample, or if a limit keeps that unknown."""
     try:
-        with suppress(KeyboardInterrupt), clock.phase("replaying"):
+        with optional_work(), clock.phase("replaying"):
             protocol = spec.window().protocol()
             (goal,) = (each for each in (*protocol.invariants, *protocol.progress) if each.name == found.name)
             compact.replayed({"steps": list(spec.expect[found.name]._run)}, protocol, goal)

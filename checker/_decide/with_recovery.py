@@ -19,6 +19,7 @@ from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.background import proof_from
 from tidegauge.checker._decide.checklist import announce_last
 from tidegauge.checker._decide.group import Stalls
+from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.lost_messages import after_losses
 from tidegauge.checker._decide.method import needing_search
@@ -78,6 +79,7 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck) -> Outcome:
                 outcome = outcome._noting(further)
             elif further:
                 found = further
+        known().outcome = _joined(spec, outcome, found)
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}
         if missing and outcome.invariants and all(is_for_all_sizes(each._bounds) for each in outcome.invariants):
@@ -90,6 +92,8 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck) -> Outcome:
     except ModelFault as fault:
         return replace(_joined(spec, outcome, _OPEN), fault=spec.rephrase(fault)).or_fault()
     except KeyboardInterrupt as interruption:
+        if known().outcome:
+            raise
         stopped, why = reason_of(interruption), reason_of(interruption).text
     except (Unproved, TooWide) as error:
         stopped, why = None, error.what if isinstance(error, TooWide) else str(error)

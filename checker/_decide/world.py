@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.restrictions.design import COMPARING, above_its_numbers, assumed_by
 from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
@@ -29,18 +28,13 @@ from tidegauge.model.language.protocol import Predicate
 
 
 def with_world(spec: Spec, outcome: Outcome, options: Options, clock: Clock) -> Outcome:
-    """Adds what the searches find. A limit that ends them leaves the outcome open."""
+    """Adds what the searches find. Raises the limit that ends them."""
     holding = [each.name for each in outcome.invariants if each.verdict is Verdict.HOLDS]
     if not holding or (outcome.verdict is not Verdict.HOLDS and spec._is_hopeful):
         return outcome
     options = replace(options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
-    try:
-        return outcome._noting(*blocked_crash(spec, options, clock), *at_larger_bounds(spec, outcome, clock))
-    except KeyboardInterrupt as interruption:
-        stopped = reason_of(interruption)
-        why = f"What the design assumes is not checked: {stopped.text}."
-        return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
+    return outcome._noting(*blocked_crash(spec, options, clock), *at_larger_bounds(spec, outcome, clock))
 
 
 def blocked_crash(spec: Spec, options: Options, clock: Clock) -> Iterator[Difference]:

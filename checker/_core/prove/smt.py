@@ -229,7 +229,7 @@ class Solver:
         self._left = budget
 
     def prove(self, claim: Term) -> Answer:
-        """Whether the claim holds in every such state. Ctrl-C raises `KeyboardInterrupt`, which z3 would swallow."""
+        """Whether the claim holds in every such state."""
         if self._left < 1:
             return Unknown(BUDGET_SPENT)
         self._solver.push()
@@ -241,6 +241,7 @@ class Solver:
 
     def _check(self) -> Any:
         self._solver.set("rlimit", self._left)
+        self._solver.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         left = seconds_left()
         self._solver.set("timeout", _NO_TIMEOUT if left is None else max(1, round(left * 1000)))
         before = self._spent()
@@ -256,10 +257,7 @@ class Solver:
         want_time()
         if self._left < 1:  # z3's own words for this vary with the place where it notices
             return Unknown(BUDGET_SPENT)
-        reason = self._solver.reason_unknown()
-        if "interrupted" in reason or "canceled" in reason:
-            raise KeyboardInterrupt
-        return Unknown(reason)
+        return Unknown(self._solver.reason_unknown())
 
     def _read(self, model: Any) -> State:
         values = (model.eval(cell, model_completion=True) for cell in self._state.cells)

@@ -156,7 +156,9 @@ class AllSizesCheck(Group):
             whole = self.bounded(spec)
             lifted = filter(None, map(Replayer(whole.protocol).lifted, traces))
             whole.account = few.account
-            yield from self.run_bounded(whole, lambda _: [(whole.reached(each, QUICK) for each in lifted)])
+            for each in lifted:  # outside a plan, since Ctrl-C may have ended the shortening
+                whole.add(whole.reached(each, QUICK))
+            yield from self.run_bounded(whole, lambda _: ())
         self._pass_on_end(few)
 
     def _pass_on_end(self, check: BoundedCheck) -> None:

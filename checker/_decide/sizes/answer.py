@@ -16,6 +16,7 @@ from tidegauge.checker._decide.bounded import STAGES, at_own_bounds
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.group import Command, Plan
+from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.method import Sizes, with_method
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of
 from tidegauge.checker._decide.recovery import RecoveryCheck
@@ -65,7 +66,7 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
         own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
         own.stages = Checklist(clock.observer, *STAGES, "Larger sizes", *([RECOVERABILITY] if later else []))
         check = MachineCheck(spec, spec.invariants, options, clock, command, own=own)
-        check.run_plan(plans.machine_sizes(check, later))
+        known().note(check.run_plan(plans.machine_sizes(check, later)).verdicts)
         if check.last is not own and check.is_refuted:
             return _outcome(check)
         if check.is_refuted or check.is_open:
@@ -155,6 +156,7 @@ def _bounded(check: AllSizesCheck, recovery: RecoveryCheck | None, looks_first: 
 def _outcome(check: AllSizesCheck) -> Outcome:
     """The verdicts are the group's. The counts, witnesses and idle actions are those of one check."""
     spec, live, safety = check.spec, _live(check), check.verdicts
+    known().note((*safety, *live.invariants))
     verdicts = {each.verdict for each in (*safety, *live.invariants)}
     last = check.last if check.is_refuted or check.is_open else check.small
     extent = live if live.verdict is Verdict.VIOLATED or not last else outcome_of(last, AUTO)

@@ -18,7 +18,7 @@ from typing import Final
 import numpy as np
 
 from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._base.limits import LimitReached, want_time
+from tidegauge.checker._base.limits import LimitReached, optional_work, want_time
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.compile.packing import Packing, individual, named_by
@@ -82,7 +82,7 @@ class Width:
     def shrunk(self, trace: Trace) -> Trace:
         """A trace to the same target that is no longer, and has fewer kinds of action if possible."""
         best = trace
-        with suppress(KeyboardInterrupt), self._clock.phase("shrinking"):  # a limit costs only brevity
+        with optional_work(), self._clock.phase("shrinking"):  # a limit costs only brevity
             for each in self._simpler(trace):
                 best = each
             for each in self._other_endings(best):

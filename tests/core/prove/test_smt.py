@@ -213,12 +213,13 @@ def test_a_spent_budget_is_unknown_and_stays_so() -> None:
 
 def test_ctrl_c_is_not_swallowed() -> None:
     state, claim = factorisation()
-    solver = Solver(state, state.in_domains(), 10**11)
-    timer = threading.Timer(0.3, os.kill, (os.getpid(), signal.SIGINT))
+    solver = Solver(state, state.in_domains(), 3_000_000)
+    timer = threading.Timer(0.1, os.kill, (os.getpid(), signal.SIGINT))
 
-    def struck() -> None:  # wherever a slow machine is by then
+    def struck() -> None:  # wherever this machine is by then
         timer.start()
         solver.prove(claim)
+        timer.join()
 
     with pytest.raises(KeyboardInterrupt):
         struck()

@@ -92,6 +92,7 @@ class Solver:
         self._context, self._axioms = context, context.axioms
         self._z3 = z3.SimpleSolver(ctx=context.z3)
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
+        self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         self._plain = f.both(*(each for each in f.conjuncts(given) if not each.height))
         self._seen: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
@@ -200,8 +201,6 @@ class Solver:
         answer: int = z3.Z3_solver_check(self._context.ref, self._z3.solver)
         if answer == z3.Z3_L_UNDEF:
             want_time()
-            if "keyboard" in self._z3.reason_unknown():
-                raise KeyboardInterrupt
         return answer
 
     def _model(self) -> Callable[[Formula], Any]:

@@ -1,0 +1,52 @@
+"""What a check has established so far. That is its result if Ctrl-C or a limit ends it outside a plan."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextvars import ContextVar
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._core.restrictions.design import findings_of
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec import Spec
+
+
+@dataclass
+class Known:
+    """The `verdicts` are known once their plans have run, and the `outcome` once all groups have ended."""
+
+    verdicts: dict[str, InvariantOutcome] = field(default_factory=dict)
+    outcome: Outcome | None = None
+    #: Whether Ctrl-C has ended any plan, even one whose result is optional. No further plan starts then.
+    is_interrupted: bool = False
+
+    def note(self, verdicts: Iterable[InvariantOutcome]) -> None:
+        self.verdicts |= {each.name: each for each in verdicts}
+
+    def result(self, spec: Spec, stopped: Stopped) -> Outcome:
+        """Give the outcome of a check that ends now. It is violated or inconclusive, so no gate reuses it."""
+        outcome = self.outcome or self._from_verdicts(spec, stopped)
+        if all(each.stopped is not stopped for each in outcome.reasons):
+            why = f"The check did not finish: {stopped.text}."
+            outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
+        return replace(outcome, _found=outcome._found or findings_of(outcome._spec or spec, stopped))
+
+    def _from_verdicts(self, spec: Spec, stopped: Stopped) -> Outcome:
+        nothing = unfinished(spec.invariants, stopped)
+        verdicts = tuple(self.verdicts.get(each.name, each) for each in nothing.invariants)
+        outcome = replace(nothing, invariants=verdicts, method=QUICK)
+        for each in verdicts:
+            if each.trace and each.trace.bounds:  # the report shows the bounds of its counterexample
+                return replace(outcome, _spec=spec._resized(dict(each.trace.bounds)))
+        return outcome
+
+
+KNOWN: Final = ContextVar[Known]("known")
+
+
+def known() -> Known:
+    """Give the record of the running check. Outside one, nobody reads it."""
+    return KNOWN.get(Known())
