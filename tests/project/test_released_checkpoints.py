@@ -85,6 +85,8 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("45f1759e", "machine-plain"),
         ("94d1a521", "small-plain"),
         pytest.param("94d1a521", "late-plain", marks=THOROUGH),
+        ("9647c38b", "flush-plain"),
+        pytest.param("9647c38b", "witness-plain", marks=THOROUGH),
     ],
 )
 def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name):

@@ -26,9 +26,9 @@ from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import step_text
 
 FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a", "2b5f52e4"
-SEVENTH, EIGHTH = "45f1759e", "94d1a521"
+SEVENTH, EIGHTH, NINTH = "45f1759e", "94d1a521", "9647c38b"
 #: Their archives have only what changed.
-BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH}
+BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH, NINTH: EIGHTH}
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
@@ -67,6 +67,7 @@ def python(*arguments):
         pytest.param(SIXTH, 218, marks=THOROUGH),
         pytest.param(SEVENTH, 223, marks=THOROUGH),
         pytest.param(EIGHTH, 225, marks=THOROUGH),
+        pytest.param(NINTH, 226, marks=THOROUGH),
     ],
 )
 def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
@@ -78,7 +79,7 @@ def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / EIGHTH
+    folder = released / NINTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -167,12 +168,17 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
 
 
 @pytest.mark.parametrize(
-    ("release", "name"), [(SEVENTH, "edited/trace.json"), (SEVENTH, "query.json"), (EIGHTH, "edited/trace.json")]
+    ("release", "name", "project"),
+    [
+        *((each, "edited/trace.json", "machines/edited") for each in (SEVENTH, EIGHTH, NINTH)),
+        (SEVENTH, "query.json", ROOT / "tests/data/releases" / SEVENTH / "machine"),
+        (NINTH, "action.json", "projects/machine"),
+        (NINTH, "scenario.json", "projects/declared"),
+    ],
 )
-def test_a_trace_of_a_machine_opens_whole(released, release, name):
+def test_a_trace_of_a_machine_opens_whole(released, release, name, project):
     path = released / release / "machines" / name
-    project = path.parent if "/" in name else ROOT / "tests/data/releases" / SEVENTH / "machine"
-    arguments = ("--spec", str(project / "machine.toml"), "--format", "json", "-o", "again.json")
+    arguments = ("--spec", str(released / release / project / "machine.toml"), "--format", "json", "-o", "again.json")
     assert tidegauge("export", str(path), *arguments).code == 0
     stored, again = (json.loads(each.read_bytes()) for each in (path, Path("again.json")))
     assert (again["steps"], again["states"]) == (stored["steps"], stored["states"])
@@ -204,6 +210,8 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
         (SIXTH, "policy"),
         *((SEVENTH, name) for name in ("policy", "recovery", "machine", "machine-edited")),
         *((EIGHTH, name) for name in ("machine", "machine-edited")),
+        *((NINTH, name) for name in ("machine", "machine-edited", "declared", "declared-gate")),
+        *((NINTH, name) for name in ("lemmas", "lemmas-unproved", "lemmas-violated", "lemmas-guessed")),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )
@@ -254,6 +262,24 @@ def test_documents_only_gain_fields(released, monkeypatch):
     assert not lost
 
 
+@pytest.mark.parametrize(
+    ("name", "project", "options"),
+    [
+        pytest.param("lemmas-unproved", "machines/unproved", [], marks=pytest.mark.slow),
+        pytest.param("lemmas-violated", "machines/edited", [], marks=THOROUGH),
+        pytest.param("lemmas-guessed", "machines/guessed", ["--replicas=2", "--guess"], marks=THOROUGH),
+        pytest.param("lemmas", "projects/machine", ["--replicas=2"], marks=THOROUGH),
+    ],
+)
+def test_the_document_of_lemmas_only_gains_fields(released, name, project, options):
+    stored = json.loads((released / NINTH / f"documents/{name}.json").read_bytes())
+    bounds = ("--log-size=1", "--records=1", "--epochs=2", "--crashes=1", "--losses=1")
+    machine = released / NINTH / project / "machine.py"
+    current = json.loads(tidegauge("lemmas", str(machine), *bounds, *options, "--workers=1", "--json=-").out)
+    assert (current["schema"], current["proved"]) == (stored["schema"], stored["proved"])
+    assert fields(stored) - fields(current) == set()
+
+
 def cells(document, keys):
     rows = ((row["spec"], row["invariants"]) for row in document["results"])
     return {(spec, name): [cell[key] for key in keys] for spec, row in rows for name, cell in row.items()}
@@ -292,6 +318,19 @@ def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     ended = tidegauge("gate", ".", "--workers", "1")
     assert ended.code == 0, ended.out
     assert name != "policy" or "2 passed" in python("-m", "pytest", "-q").stdout
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param("declared", marks=pytest.mark.slow),
+        *(pytest.param(each, marks=THOROUGH) for each in ("machine", "messages")),
+    ],
+)
+def test_a_machine_that_declares_its_assumptions_passes_the_strict_gate(released, name):
+    project = released / NINTH / "projects" / name
+    ended = tidegauge("gate", str(project), "--strict", "--workers", "1", "--memory-limit", "2G")
+    assert ended.code == 0, ended.out
 
 
 def test_old_imports_in_a_custom_policy_warn_with_their_file(released):

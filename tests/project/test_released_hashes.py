@@ -48,7 +48,7 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
     ("name", "model", "packing"),
     [
         pytest.param(*row[:3], id=row[0], marks=[] if row[0] in FAST else THOROUGH)
-        for release in ("2b5f52e4", "45f1759e", "94d1a521")
+        for release in ("2b5f52e4", "45f1759e", "94d1a521", "9647c38b")
         for row in rows(f"{release}/specs.txt")
         if row[0] != "examples/flush-before-ack"  # 0.8.0 gave its disk a variable of its own
     ],

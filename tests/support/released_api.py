@@ -2,7 +2,7 @@
 
 To record one, run this file with the release on `PYTHONPATH`: `released_api.py PACKAGE > api.txt`, where PACKAGE is
 `tidegauge`. A line has a public module, then its names: `name`, `name(required,optional=,*,keyword=)` or
-`Class.member`. A line that starts with `$` has a command and its flags.
+`Class.member`. Private parameters are left out. A line that starts with `$` has a command and its flags.
 """
 
 import ast
@@ -108,7 +108,10 @@ def _defined(body):
 
 def _entry(name, value):
     found = parameters(value)
-    return name if found is None else f"{name}({','.join(found)})"
+    if found is None:
+        return name
+    public = ",".join(each for each in found if not each.startswith("_"))
+    return f"{name}({public.removesuffix('*').removesuffix(',')})"
 
 
 def _entries(module, path):

@@ -1,6 +1,8 @@
 """Adds a release to `tidegauge/compat/_stars.txt`: run this file with the release, and no other, on `PYTHONPATH`.
 
 `released_stars.py PACKAGE`, where PACKAGE is `tidegauge`, or empty for the first release.
+
+Private modules may move, so a name from one keeps its recorded origin, and a new one is added only if `__all__` has it.
 """
 
 import ast
@@ -50,6 +52,10 @@ def add(prefix):
                 k for k, v in star(module).items() if k[0] != "_" and v is not sys.modules.get(f"{module}.{k}", ...)
             }
             before, sources = known.get(module), origins(path)
+            private = {name for name, origin in sources.items() if "._" in origin}
+            if "\n__all__ = " not in path.read_text(encoding="utf-8"):
+                bound -= private.difference(before or ())
+            sources = {name: origin for name, origin in sources.items() if name not in private}
             always = bound if before is None else bound & {name for name in before if not before[name][1]}
             names = {name: each[0] for name, each in (before or {}).items()}
             names |= {k: sources.get(k, names.get(k, "")) for k in bound}  # the release may bind it from this record
