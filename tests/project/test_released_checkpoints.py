@@ -85,6 +85,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("45f1759e", "machine-plain"),
         ("94d1a521", "small-plain"),
         pytest.param("94d1a521", "late-plain", marks=THOROUGH),
+        ("94d1a521", "flush-plain"),
         ("9647c38b", "flush-plain"),
         pytest.param("9647c38b", "witness-plain", marks=THOROUGH),
     ],

@@ -1,11 +1,16 @@
 """Released specs and named variants keep their content hashes, on which checkpoints depend."""
 
+import json
+import tarfile
 from dataclasses import replace
+from fnmatch import fnmatch
 
 import pytest
 from checkpoint_identities import identity_of
 from source_tree import ROOT
 
+from tidegauge.checker._base.cache import key_of
+from tidegauge.checker._core.explore.origin.spec_origin import as_begun
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
@@ -13,11 +18,21 @@ from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 RECORDS = ROOT / "tests/data/releases"
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 FAST = ("published/kip-279", "brokers/kip-279", "kraft/kafka-4-messages", "policies/truncation", "kraft/kip-966")
-FAST += ("examples/replication", "recovery/kip-279-recovers")
+FAST += ("examples/replication", "recovery/kip-279-recovers", "examples/flush-before-ack")
 
 
 def rows(name):
     return [line.split() for line in (RECORDS / name).read_text(encoding="utf-8").splitlines()]
+
+
+def as_resumed(spec, release, folder):
+    """The spec as it resumes a checkpoint that has the digests of that release's files."""
+    with tarfile.open(RECORDS / release / "files.tar.xz") as archive:
+        files = [archive.extractfile(each).read() for each in archive if fnmatch(each.name, "specs/*.py")]
+    origin = identity_of(spec)["origin"]
+    origin["subject"]["code"] = [key_of(each.hex()) for each in files]
+    (folder / "identity").write_text(json.dumps({"origin": origin}))
+    return as_begun(spec, folder)
 
 
 def specs():
@@ -45,16 +60,17 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
 
 
 @pytest.mark.parametrize(
-    ("name", "model", "packing"),
+    ("release", "name", "model", "packing"),
     [
-        pytest.param(*row[:3], id=row[0], marks=[] if row[0] in FAST else THOROUGH)
+        pytest.param(release, *row[:3], id=f"{release}-{row[0]}", marks=[] if row[0] in FAST else THOROUGH)
         for release in ("2b5f52e4", "45f1759e", "94d1a521", "9647c38b")
         for row in rows(f"{release}/specs.txt")
-        if row[0] != "examples/flush-before-ack"  # 0.8.0 gave its disk a variable of its own
     ],
 )
-def test_a_spec_that_a_later_release_added_or_corrected_keeps_its_model_and_layout(name, model, packing):
-    today = identity_of(load_spec(name))
+def test_a_spec_that_a_later_release_added_or_corrected_keeps_its_model_and_layout(
+    release, name, model, packing, tmp_path
+):
+    today = identity_of(as_resumed(load_spec(name), release, tmp_path))
     assert (today["model"], today["packing"]) == (model, packing)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from pathlib import Path
@@ -15,10 +15,15 @@ from tidegauge.checker._core.explore.origin.subject import Subject
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.language.protocol import Protocol
 
 _KEPT: Final = "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
+_KEPT_FILE: Final = "This began with an earlier tidegauge, and keeps that release's version of the example."
+
+#: The folder among the shipped specs that has earlier versions of their files, byte for byte.
+_EARLIER: Final = "_earlier"
 
 
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
@@ -43,12 +48,24 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
             if any("origin" not in each for each in identities):
                 return _uncorrected(spec._before_messages())
             origin = identities[0]["origin"]
+            spec = _with_earlier_file(spec, origin["subject"]["code"] or ())
             features = origin["subject"]["features"]
             spec = spec if "custom-proposals" in origin["corrections"] else _with_isr_messages(spec, features)
             narrowed = traits_of(spec.protocol_source).narrowed_features(features)
             spec = spec.changed(features=narrowed) if narrowed else spec
             return spec if "custom-commits" in origin["corrections"] else _uncorrected(spec)
     return spec
+
+
+def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
+    """Replaces a shipped protocol's file with its earlier version, if that has one of the stored digests."""
+    source = spec.protocol_source
+    if not isinstance(source, UserSource) or not source.path.resolve().is_relative_to(specs_folder()):
+        return spec
+    earlier = specs_folder() / _EARLIER / source.path.name
+    if earlier == source.path or not earlier.is_file() or _digest(earlier) not in digests:
+        return spec
+    return replace(spec, protocol_source=replace(source, path=earlier), notes=_KEPT_FILE)
 
 
 def _uncorrected(spec: Spec) -> Spec:
@@ -88,5 +105,9 @@ def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:
         initial=document.get("initial"),
         mechanisms=len(document.get("mechanisms", ())),
         queries=[query.name for query in spec.queries],
-        code=[key_of(path.read_bytes().hex()) for path in spec.code] if is_shipped or spec.code else None,
+        code=[_digest(path) for path in spec.code] if is_shipped or spec.code else None,
     )
+
+
+def _digest(path: Path) -> str:
+    return key_of(path.read_bytes().hex())
