@@ -67,7 +67,7 @@ class RecoveryCheck(Group):
     clock: Clock
     command: Command = field(default_factory=Command)
     #: Waits for a second worker's proof, and raises its `Unproved`.
-    workers_proof: Callable[[], InvariantOutcome | None] = field(default=lambda: None, init=False)
+    workers_proof: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     with_losses: RecoveryCheck | None = field(default=None, init=False)
     _settled: InvariantOutcome | Exception | None = field(default=None, init=False)
@@ -165,7 +165,9 @@ class RecoveryCheck(Group):
         """Gives a proof that is made elsewhere, or else the result of the plan. A later call repeats the answer or the
         failure."""
         try:
-            self._settled = self._settled or self._proof_with_losses(plan) or self.workers_proof()
+            self._settled = self._settled or self._proof_with_losses(plan)
+            if self.workers_proof and not self._settled:
+                self._settled = self.workers_proof()
             self._settled = self._settled or self.run_plan(plan(self)).result()
         except FAILURES as failure:
             self._settled = failure

@@ -73,6 +73,7 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck) -> Outcome:
     try:
         own = check.own.spec or spec
         found = check.run_plan([listed_runs(check.own)]).result() if is_listed else check.settled(plans.recovery)
+        known().outcome = _joined(spec, outcome, found)
         if found.verdict is Verdict.HOLDS:
             further = stall_in_longer_logs(check) or after_losses(check)
             if isinstance(further, Caveat):

@@ -116,8 +116,9 @@ def test_interrupting_a_search_gives_what_was_found(strike: str) -> None:
 def test_interrupting_before_the_search_is_inconclusive_too(strike: str) -> None:
     interrupt = f"console.ProgressLine.phase = lambda line, name: {strike}"
     ended = driven(interrupt, *HOLDS)
-    assert (ended.code, ended.out) == (3, "")
-    assert without_progress(ended.err).strip() == "tidegauge: interrupted before there was a result"
+    assert ended.code == 3
+    assert "it was interrupted" in ended.unwrapped
+    assert without_progress(ended.err) == ""
 
 
 def test_an_interruption_is_not_lost_while_python_tidies_up(strike: str) -> None:
@@ -132,8 +133,9 @@ def phase(line, name):
     time.sleep(20)
 console.ProgressLine.phase = phase"""
     ended = driven(interrupt, *HOLDS)
-    assert (ended.code, ended.out) == (3, "")
-    assert without_progress(ended.err).strip() == "tidegauge: interrupted before there was a result"
+    assert ended.code == 3
+    assert "it was interrupted" in ended.unwrapped
+    assert without_progress(ended.err) == ""
 
 
 def test_an_interruption_while_it_is_loaded() -> None:

@@ -1,19 +1,18 @@
-"""Compares an edit with its original wherever a verdict reaches beyond the spec's own comparison. This is trusted.
+"""Compares an edit with its original in other clusters, before a verdict covers those. This is trusted code.
 
 A guard such as `len(own.isr) <= 3` restricts nothing with three replicas. A proof for any cluster would still use it.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
-from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
 from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
-from tidegauge.checker._core.prove.all_sizes.system import Step
+from tidegauge.checker._core.prove.all_sizes.system import Step, System
 from tidegauge.checker._core.prove.all_sizes.trees import leaves
 from tidegauge.checker._core.restrictions.design import COMPARING, above_its_numbers, assumed_by
 from tidegauge.checker.spec._internal.meaning import cluster_text
@@ -23,21 +22,22 @@ if TYPE_CHECKING:
     from tidegauge.checker._decide.sizes.machine import MachineCheck
 
 
-def further_assumption(check: MachineCheck, attempt: Attempt) -> str:
-    """Say what the machine assumes in another cluster, and not in its own. Empty if there is no such thing."""
-    system = attempt.system
-    steps = [each for each in (*system.starts, *system.steps) if each.action.name not in attempt.unreached]
-    edited = [each for each in system.actions if each.name not in attempt.unreached]
+def further_assumption(check: MachineCheck, system: System, unreached: Collection[str]) -> str:
+    """Say what the machine assumes in another cluster, and not in its own. Empty if there is no such thing.
+
+    `system` is its form for any cluster, in which the `unreached` actions equal the original's."""
+    steps = [each for each in (*system.starts, *system.steps) if each.action.name not in unreached]
+    edited = [each for each in system.actions if each.name not in unreached]
     if not edited:
         return ""
     # The verdict says that the audit stops at larger numbers.
     numbers = [each.largest[0] for each in edited if each.largest[0] <= LARGEST_CONSTANT]
     sizes = dict.fromkeys(check.lifted, max(numbers, default=0) + 2)
-    part = replace(check.spec, protocol_source=check.edits.without_steps_of(attempt.unreached))
+    part = replace(check.spec, protocol_source=check.edits.without_steps_of(unreached))
     with check.clock.phase(COMPARING):
         own = assumed_by(above_its_numbers(check.spec, check.lifted))
         for replicas, quorum in _clusters(max(each.most_members for each in edited), steps):
-            for sentence in assumed_by(part._resized({**sizes, CROWD: replicas, QUORUM: quorum}), attempt.unreached):
+            for sentence in assumed_by(part._resized({**sizes, CROWD: replicas, QUORUM: quorum}), unreached):
                 if sentence not in own:
                     return f"it assumes more with {cluster_text(replicas, quorum)}. {sentence}"
         if check.edits.changes_assumption({*check.spec.all_bounds()} - {*check.lifted}):

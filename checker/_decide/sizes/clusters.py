@@ -47,7 +47,7 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return
-        if attempt.certificate and (assumed := further_assumption(check, attempt)):
+        if attempt.certificate and (assumed := further_assumption(check, attempt.system, attempt.unreached)):
             check.one_cluster = f"{_ONE}: {assumed}"
             return
     except growth.TOO_LARGE as error:

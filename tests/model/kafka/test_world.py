@@ -6,17 +6,23 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from slow import slow_unless
-from typed_edits import CRASHES, JOINS, action, after, field, net, project
+from typed_edits import CRASHES, JOINS, WRITES, action, after, field, net, project
 
 from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult, strictly
+from tidegauge.checker._core.prove.recovery import Unproved
 from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._decide.world import blocked_crash, lost_message
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.lost_messages import after_losses, with_losses
+from tidegauge.checker._decide.plans import CHECK
+from tidegauge.checker._decide.recovery import RecoveryCheck
+from tidegauge.checker._decide.world import blocked_crash
 from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import evaluate
 
@@ -167,20 +173,79 @@ def test_another_protocol_inherits_neither():
 
 # A message that must arrive
 
+
+def recovery(edits, text="", bounds=TINY):
+    """The verdict, and the kinds of the caveats that name `reliable`."""
+    spec = spec_of(edits, text, bounds).changed(invariants=["Recoverability"])
+    outcome = decided(spec, OPTIONS, SILENT, CHECK)
+    return outcome.verdict, [each.kind for each in outcome._noted if each.name == "reliable"]
+
+
 LOST = {
-    "sent-once": (greeting(), "", 1),
-    "named-like-an-action": (greeting(name="power"), "", 1),
-    "sent-again": (greeting(is_resent=True), "", 0),
-    "declared": (greeting(), 'reliable = ["hello"]', 0),
+    "sent-once": (greeting(), "", [CaveatKind.UNDECLARED]),
+    "named-like-an-action": (greeting(name="power"), "", [CaveatKind.UNDECLARED]),
+    "declared": (greeting(), 'reliable = ["hello"]', []),
 }
 
 
 @pytest.mark.parametrize("case", LOST)
-def test_a_stall_after_a_lost_message(case):
-    edits, text, stalls = LOST[case]
-    spec = spec_of(edits, text)
-    found = [*lost_message(spec, traits_of(spec.protocol_source).edits(), OPTIONS, OPTIONS.clock(SILENT))]
-    assert [each.name for each in found] == ["reliable"] * stalls
+def test_a_stall_after_a_lost_message_is_no_violation(case):
+    edits, text, caveats = LOST[case]
+    assert recovery(edits, text) == (Verdict.HOLDS, caveats)
+
+
+def test_a_right_design_needs_only_the_proof_with_losses(monkeypatch):
+    proved, prove = [], RecoveryCheck._proof
+
+    def noting(check, sketch):
+        found = prove(check, sketch)
+        proved.append(check.spec.protocol_source.losing)
+        return found
+
+    monkeypatch.setattr(RecoveryCheck, "_proof", noting)
+    assert recovery(greeting(is_resent=True)) == (Verdict.HOLDS, [])
+    assert proved == [("hello",)]
+
+
+def without_a_lossy_proof(monkeypatch, failure):
+    prove = RecoveryCheck._proof
+
+    def failing(check, sketch):
+        if check.spec.protocol_source.losing:
+            raise failure
+        return prove(check, sketch)
+
+    monkeypatch.setattr(RecoveryCheck, "_proof", failing)
+    return recovery(greeting(is_resent=True))
+
+
+def test_an_open_question_about_losses_is_a_warning(monkeypatch):
+    assert without_a_lossy_proof(monkeypatch, Unproved("it gave up")) == (Verdict.HOLDS, [CaveatKind.LOSSES_OPEN])
+
+
+def test_a_stall_without_a_loss_is_a_violation():
+    never_noted = (*greeting(), "own.greeted.add(m.sender)", "pass")
+    assert recovery(never_noted) == (Verdict.VIOLATED, [])
+
+
+def in_longer_logs(edits):
+    """What the samples with losses find, as if the first bounds were proved."""
+    spec = spec_of(edits, bounds="bounds = { replicas = 2, min_insync = 1, crashes = 0, losses = 0 }")
+    check = RecoveryCheck(spec, OPTIONS, OPTIONS.clock(SILENT))
+    check.with_losses = with_losses(check)
+    check.with_losses._settled = InvariantOutcome("Recoverability", Verdict.HOLDS)
+    return after_losses(check)
+
+
+def test_losses_are_sampled_in_longer_logs():
+    only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
+    assert in_longer_logs((*greeting(), *only_when_long)).kind is CaveatKind.UNDECLARED
+
+
+def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation():
+    found = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "require(len(own.log) < 3)")))
+    assert found.verdict is Verdict.VIOLATED
+    assert [step.action for step in found.trace.steps if step.action.startswith("lose ")] == []
 
 
 @pytest.mark.parametrize(("faults", "kinds"), [("", ["hello"]), (".lossy()", [])])

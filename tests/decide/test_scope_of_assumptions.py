@@ -1,0 +1,129 @@
+"""What an edit assumes is compared with the original wherever its verdict reaches."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from command_line import tidegauge
+from slow import slow_unless
+from typed_edits import CRASHES, JOINS, WRITES, after, field, project
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.restrictions.design import findings_of
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.sizes.assumptions import further_assumption
+from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker._decide.sizes.reach import unreached
+from tidegauge.checker._decide.world import with_world
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+OPTIONS = Options(method="quick", workers=1)
+ASSUMES = "require(len(state.recovering) < min_insync)"
+#: This restricts the own cluster too, so its line is reported in any case.
+SPARES_LEADERS = "own.leader != replica"
+LOSES_AT_MOST_THREE = after(ASSUMES, "require(len(own.log) - kept <= 3)")
+
+
+def writes_if(condition):
+    return after(WRITES, f"require({condition})")
+
+
+def in_other_clusters(edits):
+    spec = load_spec(project("", edits, "progress = []"))
+    clock = OPTIONS.clock(SILENT)
+    own = BoundedCheck.of(spec, OPTIONS, clock)
+    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, plans.CHECK, own=own)
+    general = replace(spec, protocol_source=check.edits.in_any_cluster())
+    fixed = {*spec.all_bounds()} - {*check.lifted}
+    system = System(symbolic_form(general, fixed)[0])
+    return further_assumption(check, system, unreached(general, system, fixed))
+
+
+#: Each with what the reason must name.
+ELSEWHERE = {
+    "one-replica": (writes_if("len(own.isr) > 1 or min_insync == 2"), ["1 replica ", "write"]),
+    "between-the-corners": (writes_if("replicas != 2"), ["2 replicas", "write"]),
+    "crash-guard": (
+        (ASSUMES, f"{ASSUMES}\n    require({SPARES_LEADERS}, len(state.recovering) < 2)"),
+        ["recovering", "lose_power"],
+    ),
+    "one-crash-at-a-time": (
+        (ASSUMES, ASSUMES.replace("min_insync", "min(min_insync, 2)")),
+        ["min ISR 3", "lose_power"],
+    ),
+    "large-isr": (writes_if("len(own.isr) <= 3"), ["4 replicas", "write"]),
+    "large-isr-and-long-log": (writes_if("len(own.isr) <= 3 or len(own.log) < 4"), ["4 replicas", "write"]),
+    "remote-read": (
+        (JOINS, f"require((replicas == 2 and len(state.replicas[follower].log) == len(own.log)) or {JOINS[8:]}"),
+        ["2 replicas", "propose_expansion", "replicas.log"],
+    ),
+    "kept-variable": (
+        (
+            *field("Broker", "wrote: bool"),
+            *after(WRITES, "own.wrote = True"),
+            *after(CRASHES, "own.wrote = own.wrote and replicas == 2"),
+        ),
+        ["2 replicas", "replicas.wrote"],
+    ),
+}
+
+
+QUICKEST = ("one-replica", "between-the-corners", "crash-guard", "remote-read", "kept-variable")
+
+
+@pytest.mark.sampled(2)
+@pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(name in QUICKEST)) for name in ELSEWHERE])
+def test_what_is_assumed_only_in_another_cluster_is_named(case):
+    edits, names = ELSEWHERE[case]
+    reason = in_other_clusters(edits)
+    assert [each for each in names if each not in reason] == []
+
+
+def test_a_restriction_of_every_cluster_is_no_reason():
+    assert in_other_clusters(after(ASSUMES, f"require({SPARES_LEADERS})")) == ""
+
+
+@pytest.mark.slow
+def test_the_own_cluster_is_proved_instead():
+    project("", writes_if("len(own.isr) <= 3"), "progress = []")
+    ended = tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-")
+    result = json.loads(ended.out)
+    assert ended.code == 0
+    assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
+    assert "any_cluster" not in result["invariants"]["Durability"]
+    assert "write" in result["sizes"]
+
+
+def warnings_for_a_proof_at(log_size):
+    spec = load_spec(project("", LOSES_AT_MOST_THREE, "progress = []"))
+    bounds = spec.used_bounds() | {"log_size": log_size}
+    proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
+    outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,))
+    return with_world(spec, outcome, OPTIONS, OPTIONS.clock(SILENT))._noted
+
+
+@pytest.mark.parametrize("log_size", [4, pytest.param("unbounded", marks=pytest.mark.slow)])
+def test_a_restriction_at_the_bounds_of_the_verdict_is_a_warning(log_size):
+    (warning,) = warnings_for_a_proof_at(log_size)
+    assert "lose_power" in warning.text
+    assert not warning.kind.notice  # so no gate fails
+
+
+def test_a_restriction_beyond_them_is_none():
+    assert warnings_for_a_proof_at(2) == ()
+
+
+def test_a_verdict_for_all_sizes_states_the_assumption_of_long_logs():
+    guard = ASSUMES.replace("min_insync", "(min_insync if len(own.log) < 4 else 1)")
+    spec = load_spec(project("", (ASSUMES, guard)))
+    assert "min.insync.replicas" in findings_of(spec).text(CaveatKind.ASSUMES)
+    assert "min.insync.replicas" not in findings_of(spec, any_size=["log_size"]).text(CaveatKind.ASSUMES)
