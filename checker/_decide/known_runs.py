@@ -11,7 +11,7 @@ from typing import Final
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import KNOWN, LISTED
 from tidegauge.checker._core.trace import Trace, compact
-from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._core.trace.compact import in_order, run_of
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker.options import QUICK
@@ -53,7 +53,8 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     if not (goals := check.refutable):
         return
     expected = spec.document.data.get(EXPECT, {}).values() if spec else ()
-    own = [tuple(each[VIOLATED_BY]) for each in expected if isinstance(each, dict) and VIOLATED_BY in each]
+    listed = [each[VIOLATED_BY] for each in expected if isinstance(each, dict) and VIOLATED_BY in each]
+    own = [tuple(in_order(check.protocol, text) for text in run) for run in listed]
     replicas = spec.all_bounds().get("replicas", 0) if spec else 0
     adapted = [each for run in own for each in islice(recast(run, replicas), _MOST_CASTS)]
     with check.clock.phase("replaying"):

@@ -7,8 +7,8 @@ from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.account import LISTED
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
-from tidegauge.checker._core.trace import compact
-from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._core.trace.compact import in_order, run_of
 from tidegauge.checker._decide.method import needing_search
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
@@ -23,11 +23,15 @@ def with_unused_runs(spec: Spec, outcome: Outcome, options: Options, clock: Cloc
     runs = {name: each._run for name, each in spec.expect.items() if each._run}
     for found in (each for each in outcome.invariants if each.name in runs):
         is_replayed = outcome._account.replayed == LISTED and found.name != RECOVERABILITY
-        if not (found.trace and (is_replayed or run_of(found.trace) == runs[found.name])):
+        if not (found.trace and (is_replayed or _takes(found.trace, runs[found.name]))):
             why = _flaw(spec, found, clock) or _obstacle(spec, found, options)
             text = f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}."
             outcome = outcome._noting(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
     return outcome
+
+
+def _takes(trace: Trace, run: tuple[str, ...]) -> bool:
+    return run_of(trace) == tuple(in_order(trace.protocol, text) for text in run)
 
 
 def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:

@@ -7,6 +7,7 @@ stays the same when the model changes elsewhere. `start` is the index of the ini
 from __future__ import annotations
 
 import json
+import re
 from typing import Any, Final
 
 from tidegauge.checker._core.trace.trace import Trace, replay
@@ -17,6 +18,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol, Step
 SCHEMA: Final = "tidegauge/steps/1"
 #: The keys of a full trace file that replay computes.
 DERIVED: Final = ("model_hash", "states", "failing")
+_ARGUMENT: Final = r"\w+=\w+"
 
 
 def render(trace: Trace, document: dict[str, Any]) -> str:
@@ -33,16 +35,32 @@ def run_of(trace: Trace) -> tuple[str, ...]:
     return tuple(step_text(trace.protocol, step) for step in trace.steps)
 
 
+def in_order(protocol: Protocol, text: str) -> str:
+    """Puts the arguments of a step in the order in which `step_text` has them. Any other text stays as it is."""
+    call = re.fullmatch(r"\s*(\w+)\s*\((.*)\)\s*", text)
+    if not call or call[1] not in protocol.action_named:
+        return text
+    places = {each.name: at for at, each in enumerate(protocol.action_named[call[1]].parameters)}
+    arguments = re.split(r",\s*(?=\w+\s*=)", call[2].strip())  # a set has commas too
+    arguments.sort(key=lambda each: places.get(each.partition("=")[0].strip(), len(places)))
+    return f"{call[1]}({', '.join(arguments)})"
+
+
 def step_named(protocol: Protocol, text: str) -> Step:
-    """Spaces do not matter. Raises `UsageError`, also for arguments that staging has shown no state to allow."""
+    """Finds a step, whatever its spaces and the order of its arguments. Raises `UsageError`, also for arguments that
+    staging has shown no state to allow."""
+    wanted = in_order(protocol, text)
     steps = {step_text(protocol, step): step for step in protocol.steps}
-    for name in (each for each in steps if each.replace(" ", "") == text.replace(" ", "")):
+    for name in (each for each in steps if each.replace(" ", "") == wanted.replace(" ", "")):
         return steps[name]
     action = text.partition("(")[0].strip()
     alike = [name for name, step in steps.items() if step.action == action]
     instead = f"No state allows any step of {action}" if action in protocol.action_named and not alike else ""
+    given = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
+    fitting = [name for name in alike if given.intersection(re.findall(_ARGUMENT, name))]  # so none has two swapped
     raise UsageError(
-        f"{text!r} is not a possible step at these bounds", instead=instead or nearest(text, alike or steps)
+        f"{text!r} is not a possible step at these bounds",
+        instead=instead or nearest(wanted, fitting or alike or steps),
     )
 
 
@@ -56,6 +74,7 @@ def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate)
     if loop is not None and (type(loop) is not int or not 0 <= loop <= len(texts)):
         raise TraceError(f"loop is {loop!r}, which is not the index of a state")
     steps = {step_text(protocol, step): step for step in protocol.steps}
+    texts = [in_order(protocol, text) for text in texts]
     for position, text in enumerate(texts, start=1):
         if text not in steps:
             raise TraceError(f"step {position}, {text!r}, is not a step of the model", instead=nearest(text, steps))
