@@ -41,14 +41,14 @@ class Slip:
         return getattr(self.node, "lineno", 0)
 
 
-def want_no_slip(tree: ast.Module, file: str) -> None:
+def want_no_slip(tree: ast.Module, file: str, *, _is_plain: bool = False) -> None:
     """Raise `ModelError`, with the line, for the first error in a file's functions of the language."""
-    slip = min(slips(tree), key=lambda slip: slip.line, default=None)
+    slip = min(slips(tree, _is_plain=_is_plain), key=lambda slip: slip.line, default=None)
     if slip is not None:
         raise ModelError(slip.what, where=SourceLocation(file, slip.line), instead=slip.instead)
 
 
-def slips(tree: ast.Module) -> Iterator[Slip]:
+def slips(tree: ast.Module, *, _is_plain: bool = False) -> Iterator[Slip]:
     """The errors in functions of the language, in no particular order."""
     functions = [node for node in ast.walk(tree) if isinstance(node, _Function)]
     yield from _unused(tree, functions)
@@ -56,7 +56,7 @@ def slips(tree: ast.Module) -> Iterator[Slip]:
         if _mark(function) or _STATE in _parameters(function):
             yield from _never_read(function)
             yield from _thrown_away(function)
-            yield from _miscompared(function)
+            yield from _miscompared(function, _is_plain)
 
 
 def _mark(function: _Function) -> str:
@@ -128,15 +128,21 @@ def _only_computes(value: ast.expr) -> bool:
 # Comparisons that mean something else
 
 
-def _miscompared(function: _Function) -> Iterator[Slip]:
+def _miscompared(function: _Function, is_plain: bool) -> Iterator[Slip]:
     symbolic = _symbolic(function)
     for node in ast.walk(function):
         if not isinstance(node, ast.Compare) or not _read(node) & symbolic:
             continue
-        if (junction := _swallowed(node)) is not None:
+        if (junction := _swallowed(node)) and not (is_plain and _may_compare_sets(node, junction)):
             sign = "&" if isinstance(junction.op, ast.BitAnd) else "|"
             what = f"{sign} binds more tightly than a comparison, so this compares {ast.unparse(junction)}"
             yield Slip(node, what, f"Put parentheses around each comparison: (a == b) {sign} (c == d)")
+
+
+def _may_compare_sets(node: ast.Compare, junction: ast.BinOp) -> bool:
+    """Whether this is like `x in a | b` or `a & b == c`, and unlike `x == y | z == w` or `x > 0 & ready`."""
+    parts = junction.left, junction.right, *node.comparators
+    return len(node.ops) == 1 and not any(isinstance(each, ast.Constant | ast.Compare) for each in parts)
 
 
 def _symbolic(function: _Function) -> set[str]:

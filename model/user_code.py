@@ -109,7 +109,7 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
         _want_harmless(path, kind, node)
         if isinstance(node, ast.Name) and node.id in REACHES_OUT and node.id not in own_names:
             _refuse_call(path, kind, node)
-    want_no_slip(tree, str(path))
+    want_no_slip(tree, str(path), _is_plain=is_plain(tree))
     return tree
 
 

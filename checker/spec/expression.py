@@ -1,4 +1,4 @@
-"""A condition in one line of text: an expression over `state`, such as `--never` takes.
+"""A condition given as text: an expression over `state`, such as `--never` takes.
 
     sum(is_true_leader(state, replica) for replica in state.replicas) > 1
 
@@ -10,6 +10,7 @@ reaches nothing beyond the protocol, and a stored trace may carry one.
 from __future__ import annotations
 
 import ast
+import re
 import warnings
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
@@ -87,6 +88,11 @@ _DIFFERS: Final = (
 #: Operators that no value of the language has, and that can take forever on numbers.
 _ENDLESS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 * x")}
 
+#: A string, which is the first group and may lack its end; a comment; or a backslash that continues a line.
+_STRING_OR_LAYOUT: Final = re.compile(
+    r"""(("{3}|'{3}|"|')(?:\\.?|[^\\])*?(?:\2|\Z))|#[^\r\n]*|\\(?=[\r\n])""", re.DOTALL
+)
+
 
 def condition(
     text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _is_plain: bool = False
@@ -96,12 +102,17 @@ def condition(
     return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_is_plain)
 
 
+def _in_one_line(text: str) -> str:
+    """Joins the lines without their comments, as Python reads them inside brackets."""
+    return " ".join(_STRING_OR_LAYOUT.sub(r"\1", text).strip().splitlines())
+
+
 class _Text:
     """The compiler notes for all it makes the line that it is made of. This text has one line, so its columns, from 1,
     are noted in their place: then whatever is staged, and every error, says where in the text it comes from."""
 
     def __init__(self, text: str, scope: Mapping[str, Any], protocol: Protocol, label: str) -> None:
-        self.text = " ".join(text.strip().splitlines())
+        self.text = _in_one_line(text)
         self.scope = scope
         self.protocol = protocol
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
@@ -171,9 +182,11 @@ class _Text:
         tree = self._parsed()
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
-        for slip in slips(module):
+        is_plain = cautions is None
+        for slip in slips(module, _is_plain=is_plain):
             self._refuse_node(slip.node, slip.what, slip.instead)
-        free, is_plain = _free(nodes := list(ast.walk(tree))), cautions is None
+        nodes = list(ast.walk(tree))
+        free = _free(nodes)
         for node in nodes:
             self._want_harmless(node, free, is_plain=is_plain)
         self._note_columns(tree)

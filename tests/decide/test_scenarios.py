@@ -79,6 +79,7 @@ RUNS = {
     "passes": ('steps = ["add(by=1)", "add( by = 1 )"]\nthen = "state.n == 2"\nrefused = ["add(by=1)"]', None, 2),
     "disabled": ('steps = [\n"add(by=2)",\n"add(by=1)",\n"jump()"]', 8, 1),
     "false": ('steps = ["add(by=1)"]\nthen = "state.n == 2"', 7, 1),
+    "false-after-a-comment": ('then = """\nstate.n == 0  # true\nand state.n == 1  # false\n"""', 6, 0),
     "enabled": ('steps = ["add(by=1)"]\nrefused = ["add(by=2)",\n"add(by=1)"]', 8, 1),
     "false-from-the-first-start": ('then = "state.wide"', 6, 0),
     "false-from-the-last-start": ('then = "not state.wide"', 6, 0),

@@ -71,6 +71,33 @@ def test_it_means_what_python_means(asked, text, caplog):
 
 
 @pytest.mark.parametrize(
+    "text",
+    [
+        "$n == 1  # one\nand $m == 2  # two",
+        "# first\n($n == 1  # it's one\n\n    # or\n    or $m == 2)\n# that's all",
+        "($n == 1)  # explicit\r\n& ($m == 2)",
+        "$n == 1  # one\rand $m == 2",
+        "$n == 1 \\\n  and $m == 2",
+        "$n == 1  # not continued \\\nand $m == 2",
+        "$n == 1  # a line separator, \u2028 and $flag\nand $m == 2",
+        "{'#': 1, \"'#\": 2}['#'] == $n  # \"\nand $m == 2",
+        "len(['\\'#', '\\\\', '''a'#''']) > $n + 1  # '\nand $m == 2",
+        *("A in $isr | $up", "$who not in $isr & $up", "$isr & $up == $isr ^ $up", "bool($cache.keys() >= $seen)"),
+    ],
+)
+def test_it_is_read_as_python_reads_it_inside_brackets(asked, text):
+    found, code = asked(text), compile(f"({spelt(text)}\n)", "query", "eval")
+    for state, cells in states():
+        assert evaluate(found, cells) == eval(code, {**IN_PYTHON, "state": state}), vars(state)
+
+
+@pytest.mark.parametrize("text", ["# $flag", "$flag\n$n == 1", "$role == 'idle # \nand $flag"])
+def test_what_python_cannot_read_is_refused(asked, text):
+    with pytest.raises(UsageError):
+        asked(text)
+
+
+@pytest.mark.parametrize(
     ("text", "released", "warnings"),
     [
         ("$opt == -1", "$opt is None", 1),

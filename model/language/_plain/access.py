@@ -15,7 +15,7 @@ from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.functions import first_item
-from tidegauge.model.language._plain.items import Item, Items, backwards, entries_of, items_of, source_of
+from tidegauge.model.language._plain.items import Item, Items, Keys, backwards, entries_of, items_of, source_of
 from tidegauge.model.language._plain.operators import binary, contains, equal
 from tidegauge.model.language._plain.paths import (
     both,
@@ -298,12 +298,12 @@ def _view(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]:
 
 _METHODS: Final[dict[Any, dict[str, Callable[..., Any]]]] = {
     MapValue | dict: {
-        "keys": _view(lambda key, _: key),
         "values": _view(lambda _, value: value),
         "items": _view(lambda key, value: (key, value)),
         "get": _get,
     },
-    MapValue: {"pop": _pop},
+    MapValue: {"keys": Keys, "pop": _pop},
+    dict: {"keys": _view(lambda key, _: key)},
     SequenceValue: {"append": _add, "pop": _pop_element, "truncate": _truncate, "copy": copy_of},
     SetValue: {"add": _add, "discard": _discard, "remove": _remove, "copy": copy_of},
 }

@@ -10,7 +10,7 @@ from typing import Any, Final, Literal, NamedTuple, NoReturn
 
 from tidegauge.model.language._internal.containers import MapValue, SequenceValue
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._internal.sets import SetValue
+from tidegauge.model.language._internal.sets import SetValue, full_set
 from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
 from tidegauge.model.language._internal.typed import as_domain
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, effects, negated, refuse, state_now, under
@@ -58,9 +58,28 @@ class Items(Opaque):
         self.is_iterator = kind in ("iterator", "generator")
         self._unused_since = self.is_iterator and state_now()
 
+    def __repr__(self) -> str:
+        return f"this {self.kind}"
+
     def _refuse(self, *_: object) -> NoReturn:
         instead = "Use for, in, len, or [0] or [-1] of a list. The next number is min(y for y in items if y > x)"
         refuse(f"this operation is not supported, since the items of the {self.kind} depend on the state", instead)
+
+
+class Keys(Items):
+    """The view that `keys()` gives."""
+
+    def __init__(self, table: MapValue) -> None:
+        super().__init__("view", partial(entries_of, table, lambda key, _: key))
+        self.table = table
+
+
+def as_operand(value: Any) -> Any:
+    """Gives the set that a view of keys is in a comparison or an operation. Any other value stays as it is."""
+    if not isinstance(value, Keys):
+        return value
+    keys = full_set(value.table._domain.key)
+    return keys.filter(lambda key: value.table[key] != none) if value.table._domain._is_sparse else keys
 
 
 def source_of(value: Any) -> Callable[[Any], list[Item]]:

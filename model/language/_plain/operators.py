@@ -13,7 +13,17 @@ from tidegauge.model.language._internal.draft import drafts, note_choice, symbol
 from tidegauge.model.language._internal.message_values import KindValue, MessageValue
 from tidegauge.model.language._internal.sets import SetValue, empty_set
 from tidegauge.model.language._plain.identity import RELATIONS
-from tidegauge.model.language._plain.items import Item, Items, as_list, expanded, has_any, items_of, mapped, quantify
+from tidegauge.model.language._plain.items import (
+    Item,
+    Items,
+    as_list,
+    as_operand,
+    expanded,
+    has_any,
+    items_of,
+    mapped,
+    quantify,
+)
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
 from tidegauge.model.language._plain.thresholds import note_edges, note_reach, note_threshold
 from tidegauge.model.language._plain.values import (
@@ -115,6 +125,10 @@ def binary(name: str, left: Any, right: Any) -> Any:
 
 @in_each_case
 def _binary(name: str, left: Any, right: Any) -> Any:
+    left = as_operand(left)
+    right = as_operand(right)
+    if name == "BitXor" and any(isinstance(each, SetValue) for each in (left, right)):
+        return _binary("Sub", left, right) | _binary("Sub", right, left)
     if name not in _OPERATORS:
         refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
     apply, pair = _OPERATORS[name], (left, right)
@@ -157,7 +171,7 @@ def equal(left: Any, right: Any) -> Any:
     if one is None or other is None:
         return is_none(right if one is None else left)
     if lacks_left is False and lacks_right is False:
-        return _equal_values(one, other)
+        return _equal_values(as_operand(one), as_operand(other))
     are_equal = both(negated(either(lacks_left, lacks_right)), equal(one, other))
     return either(both(is_none(left), is_none(right)), are_equal)
 
@@ -203,7 +217,7 @@ def _ordered(name: str, left: Any, right: Any) -> Any:
         heads, tails = (left[0], right[0]), (left[1:], right[1:])
         return choose(equal(*heads), partial(_ordered, name, *tails), partial(ordered, name, *heads))
     if isinstance(left, STAGED) or isinstance(right, STAGED):
-        return RELATIONS[name](as_number(left), as_number(right))
+        return RELATIONS[name](as_number(as_operand(left)), as_number(as_operand(right)))
     return RELATIONS[name](concrete(left), concrete(right))
 
 

@@ -59,6 +59,40 @@ def test_it_means_what_python_means(body, tmp_path):
     assert compare(program(body), tmp_path, states=40)
 
 
+def of_the_state(body):
+    """Only a function with the parameter `state` is searched for missing parentheses."""
+    return program(body.replace("$", "state.")).replace("act(s)", "act(state)")
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        *(f"$flag = $me in $isr {sign} $up" for sign in "|&-^"),
+        *(f"$flag = $cache.keys() {sign} $seen" for sign in ("==", "!=", "<", "<=", ">", ">=")),
+        *(f"$seen = $cache.keys() {sign} $seen" for sign in "|&-^"),
+        *("$flag = $who not in $isr | {$me}", "$flag = 'A' in {'A'} ^ $up", "$flag = $isr & $up == set()"),
+        *("$flag = {0} < $cache.keys()", "$flag = $nodes.keys() <= $isr | $up", "$isr ^= $up"),
+        "$flag = $cache.keys() == $marks.keys()",
+        "keys = $cache.keys()\n$cache[0] = 1\n$flag = $seen <= keys",
+    ],
+)
+def test_sets_and_keys_mean_what_python_means(body, tmp_path):
+    assert compare(of_the_state(body), tmp_path, states=40)
+
+
+@pytest.mark.parametrize(
+    "condition",
+    [
+        *("$n == $m | $n == $opt", "$n > 0 & $flag", "($n == 1) & $flag == $flag", "$flag & $flag == False"),
+        *("$flag & $n < $m", "$flag & $me in $isr", "$me in $isr | $flag", "$cache.values() >= $seen"),
+    ],
+)
+def test_an_operator_of_sets_on_other_values_is_refused_at_its_line(condition, tmp_path):
+    with pytest.raises(ModelError) as error:
+        staged(of_the_state(f"$flag = {condition}"), tmp_path)
+    assert error.value.where.line == 3
+
+
 @pytest.mark.parametrize(
     "body",
     [
