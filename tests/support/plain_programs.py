@@ -120,13 +120,13 @@ def with_bounds(staged, cells):
 
 
 def for_all_sizes(step, whole, before):
-    meaning = Meaning({"size": SIZE}, before)
+    meaning = Meaning({"size": SIZE, "replicas": SIZE}, before)
     if not all(meaning(each.holds) for case in step.cases for each in case.checks):
         return RAISES
     return next((meaning.cells(whole, after) for after in meaning.successors(step)), DISABLED)
 
 
-def compare(text, folder, states=12):
+def compare(text, folder, states=12, variables=variables):
     """Asserts that `act` means what it does in CPython, and returns whether it was also staged for all sizes. Raises
     `ModelError` if it is refused."""
     (path := folder / "program.py").write_text(text)

@@ -45,6 +45,7 @@ CORE = (
     "model/language/test_step_invariants.py",
     "model/language/test_symbolic_form.py",
     "model/language/test_truth.py",
+    "model/language/test_turns.py",
     # The small machine
     "kafka/machine/test_three_verdicts.py",
     # What is pinned: TLC's counts, layers, types, released hashes

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from itertools import takewhile
+from itertools import combinations, takewhile
 from typing import Any
 
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.draft import Draft
+from tidegauge.model.language._symbolic.draft import Draft, Path
 from tidegauge.model.language._symbolic.loops import Loop, quantified
 from tidegauge.model.language._symbolic.scalars import every, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
@@ -15,23 +15,45 @@ from tidegauge.model.language.domains import Map, Record, Set
 
 
 def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
-    """`over` starts at 0 and is not empty. False, with no effect, if a turn may read what an earlier one assigned."""
+    """Runs the body for each number in `over`, which starts at 0 and is not empty. Returns False, with no effect, if a
+    turn may read what an earlier one assigned.
+
+    A first turn suggests the *parts* of the state that the loop assigns. A second begins with an unknown in each part,
+    and stands for every turn, for these reasons:
+
+    1. A part is the same place in every turn. Its keys are terms over the state before the loop, without the loop's
+       variable: `replicas[leader].positions` is a part, but `replicas[each].positions` is cut to `replicas`.
+    2. The second turn assigns nothing outside the parts. By induction no turn does, so each begins in the state before
+       the loop, with some values in the parts.
+    3. A read through another key, such as `replicas[each].positions`, is a choice on whether the keys are equal. So it
+       mentions the unknown of every part that it may reach.
+    4. If a turn changes a map or a set only at its own number, no earlier turn has changed it there. Reading it there
+       gives the value from before the loop.
+
+    The loop is accepted only if no unknown is left in its guards, its checks and the values that it assigns.
+    """
     loop, restore, start = draft.opened(over, None), draft._saved(), draft.state
     key, time, guards, checks = loop.variable, len(draft.writes), len(draft.guard), len(draft.checks)
     body(wrap(key))
     assigned = [each.path for each in draft.writes[time:]]
     replacing = [each for each in draft.writes[time:] if each.replaces is not t.FALSE]
-    fixed = [tuple(takewhile(lambda step: isinstance(step, str) or step.op is Op.CONSTANT, each)) for each in assigned]
-    paths = [path for path in fixed if not any(path[:at] in fixed for at in range(len(path)))]
     restore()
+    paths = _outermost(assigned, lambda step: key not in step.free)
+    if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):  # one unknown must hold both
+        paths = _outermost(assigned, lambda step: step.op is Op.CONSTANT)
     so_far = {path: t.node(Op.SO_FAR, draft.at(start, path).domain, key, value=path) for path in paths}
     draft.writes += replacing  # as an earlier turn has
-    own = {}  # the entries that only this turn assigns
     for path, old in so_far.items():
         draft.state = draft._with(draft.state, path, old)
-        if all(each[len(path) :][:1] == (key,) for each in assigned if each[: len(path)] == path):
-            own[t.entry(old, key)] = t.entry(draft.at(start, path), key)
     body(wrap(key))
+    if not all(any(each.path[: len(path)] == path for path in paths) for each in draft.writes[time:]):
+        restore()
+        return False
+    own = {}  # the entries and members that only this turn assigns
+    for path, old in so_far.items():
+        if isinstance(old.domain, Map | Set) and _changes_only(key, draft.at(draft.state, path), old):
+            read = t.entry if isinstance(old.domain, Map) else t.has
+            own[read(old, key)] = read(draft.at(start, path), key)
     steps = {path: t.substitute(draft.at(draft.state, path), own) for path in paths}
     checked, conditions = draft.checks[checks:], [t.both(*draft.guard[guards:])]
     conditions = [t.substitute(each, own) for each in (*conditions, *(each.holds for each in checked))]
@@ -46,6 +68,24 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     for path, end in ends.items():
         draft.write(path, end)
     return True
+
+
+def _outermost(paths: list[Path], is_kept: Callable[[Term], bool]) -> list[Path]:
+    """Cuts each path before its first key that is not kept, and drops those that are then inside another."""
+    cut = dict.fromkeys(tuple(takewhile(lambda step: isinstance(step, str) or is_kept(step), each)) for each in paths)
+    return [path for path in cut if not any(path[:at] in cut for at in range(len(path)))]
+
+
+def _changes_only(key: Term, new: Term, old: Term) -> bool:
+    """Whether a new map or set can differ from the old one only at this key."""
+    match new.op, new.args:
+        case Op.IF, (_, then, otherwise):
+            return _changes_only(key, then, old) and _changes_only(key, otherwise, old)
+        case Op.PUT, (rest, at, _):
+            return at is key and _changes_only(key, rest, old)
+        case Op.UNION | Op.MINUS, (rest, members):
+            return members.op is Op.SET and members.args == (key,) and _changes_only(key, rest, old)
+    return new is old
 
 
 def _end(draft: Draft, loop: Loop, step: Term, old: Term, start: Term) -> Term:
