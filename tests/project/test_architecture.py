@@ -32,7 +32,7 @@ model/plain
 model/_machines
 checker/_base  checker/_core  checker/_core/results  checker/_heuristics  checker/_commands
 checker/_base/changes  checker/_base/files  checker/_base/stopping  checker/_base/text  checker/_base/verdict
-checker/_base/cache  checker/_base/limits  checker/_base/processes
+checker/_base/cache  checker/_base/limits  checker/_base/processes  checker/_base/shapes
 checker/_base/observer
 checker/options
 checker/spec/_show  checker/_core/results/mutants  checker/_core/prove

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from tidegauge.checker._base.shapes import has_shape, read_object
 from tidegauge.checker._core.prove.recovery import Plans
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
@@ -25,8 +25,11 @@ class Sketch:
 
     @classmethod
     def read(cls, path: Path) -> Sketch:
-        stored = json.loads(path.read_bytes())
-        return cls({(clause, rung): plans for clause, rung, plans in stored["plans"]}, stored["lemmas"])
+        """Gives an empty sketch for a file that is missing or damaged. Any value will do for its lemmas."""
+        stored = read_object(path)
+        if not has_shape(stored.get("plans"), list[tuple[int, int, list[list[str]]]]):
+            return cls()
+        return cls({(clause, rung): plans for clause, rung, plans in stored["plans"]}, stored.get("lemmas"))
 
     def plans_in(self, protocol: Protocol) -> Plans:
         """Without the steps that it lacks."""

@@ -15,6 +15,27 @@ def by_earlier_sketch(check):
     return check.run_plan([check.stuck_state(batches=3), check.earlier_sketch()]).result().verdict
 
 
+@pytest.mark.parametrize("original", [SMALL, MESSAGES], ids=lambda each: each.path.stem)
+def test_the_shipped_ones_have_their_shape(original):
+    assert Sketch.read(original.sketch).plans
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        *("", "[]", "{}", '{"plans": [[0, 0, [["a"]]]', '{"plans": {}}', '{"plans": [[0, 0]]}'),
+        *('{"plans": [[[0], 0, []]]}', '{"plans": [[0, 0, null]]}', '{"plans": [[0, 0, [[["a"]]]]]}'),
+    ],
+)
+def test_a_damaged_file_is_an_empty_sketch(content, tmp_path):
+    (file := tmp_path / "sketch.json").write_text(content, encoding="utf-8")
+    assert Sketch.read(file) == Sketch()
+
+
+def test_a_missing_file_is_an_empty_sketch(tmp_path):
+    assert Sketch.read(tmp_path / "sketch.json") == Sketch()
+
+
 @pytest.mark.slow
 @pytest.mark.sampled(1)
 @pytest.mark.parametrize("original", [SMALL, MESSAGES, UNSTAMPED], ids=lambda each: each.path.stem)

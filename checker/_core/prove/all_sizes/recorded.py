@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from itertools import islice
 from pathlib import Path
 from typing import Any, Final, NamedTuple, TypeAlias
 
+from tidegauge.checker._base.shapes import has_shape, read_object
 from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.counting import Comparison, Counted
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
@@ -31,14 +31,16 @@ class Record(NamedTuple):
 #: Those of one step, by the name of a claim, or of a goal if that is a hint.
 Records: TypeAlias = Mapping[str, Record]
 
+_Move: TypeAlias = tuple[str, str, int] | tuple[tuple[str, str], tuple[bool, bool], list[str]]
+_File: TypeAlias = dict[str, dict[str, tuple[list[str], list[_Move]]]]
+
 
 def read_records(path: Path) -> dict[str, Records]:
     """By step. A file that is missing or damaged has none."""
-    try:
-        steps = json.loads(path.read_bytes())
-        return {step: {name: Record(*each) for name, each in records.items()} for step, records in steps.items()}
-    except (OSError, ValueError, TypeError, AttributeError):
+    steps = read_object(path)
+    if not has_shape(steps, _File):
         return {}
+    return {step: {name: Record(*each) for name, each in records.items()} for step, records in steps.items()}
 
 
 class Names(Digests):
