@@ -1,5 +1,6 @@
 """The proof for any number of nodes: counting, the split by names, and containers inside each other."""
 
+import json
 import operator
 from itertools import combinations, product
 
@@ -13,6 +14,7 @@ from tidegauge.checker._core.prove.all_sizes.audit import Audit
 from tidegauge.checker._core.prove.all_sizes.counting import Comparison, Counted
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.naming import namings
+from tidegauge.checker._core.prove.all_sizes.outline import Outline
 from tidegauge.checker._core.prove.all_sizes.recorded import Names, Record, read_records
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.all_sizes.system import System
@@ -102,6 +104,13 @@ def test_the_counting_rule_agrees_with_enumeration(sets):
         assert value_of(fact, world)
         applies += one <= other
     assert applies
+
+
+def test_listed_replicas_may_be_equal_in_every_way():
+    size = counted("a", False).size_without([unknown(name) for name in "xyz"])
+    for listed in product(range(3), repeat=3):
+        world = {"n": 3, "a": {0, 2}, **dict(zip("xyz", listed, strict=True))}
+        assert value_of(size, world) == len({0, 2}.difference(listed)), listed
 
 
 def test_the_limits_of_a_count_agree_with_enumeration():
@@ -228,6 +237,12 @@ def test_a_number_that_is_too_large_to_audit_is_refused():
         audited_clusters("var a: Set(Node)\naction join(n: Node): s.a.size < 7 -> s.a.add(n)")
 
 
+def test_an_outline_has_a_number_of_nodes_that_the_formulas_have_lost():
+    text = "var a: Set(Node)\naction join(n: Node): (s.a.size < {}) | True -> s.a.add(n)"
+    one, other = (Outline.of(System(staged(text.format(number)))) for number in (4, 5))
+    assert one.actions["join"] != other.actions["join"]
+
+
 # Records
 
 
@@ -260,6 +275,19 @@ def test_records_change_no_result(name):
         assert [*induction(text, records=given).failures(SILENT)] == expected
 
 
+@pytest.mark.parametrize(
+    ("claim", "is_true"), [("s.a.size <= replicas", True), ("s.a.size < replicas", False)], ids=["true", "false"]
+)
+def test_a_recorded_hint_is_a_premise_only_if_it_is_true(claim, is_true):
+    made = induction(f"{GROWS}invariant safe: {claim}")
+    hint = made._claims["Safe"]
+    name = Names().name(hint)
+    situation = goals.Situation(hints=[hint], records={name: Record(), "Goal": Record([name])})
+    with made._prover.goals({}, situation) as asked:
+        asked.recall_hints()
+        assert asked.follow(hint, "Goal") is is_true
+
+
 def test_a_record_names_only_sound_moves():
     names, tally, index = Names(), counted("a", False).tally, unknown("x")
     every = f.for_all("replicas", *tally.args[:2], lambda at: f.body_at(tally, at))
@@ -270,7 +298,31 @@ def test_a_record_names_only_sound_moves():
     assert found == [(every, index), Comparison(counted("a", False), counted("", True), (index,))]
 
 
-@pytest.mark.parametrize("content", [b"", b"[]", b'{"a": 1}', b'{"a": {"b": [1, 2, 3]}}', b"\xff"])
+@pytest.mark.parametrize(
+    "content", [b"", b"[]", b'{"a": 1}', b'{"a": {"b": [1, 2, 3]}}', b"\xff", pytest.param(b"[" * 100_000, id="deep")]
+)
 def test_a_damaged_file_has_no_records(content, tmp_path):
     (path := tmp_path / "records.json").write_bytes(content)
     assert read_records(path) == {}
+
+
+def read(record, folder):
+    (path := folder / "records.json").write_text(json.dumps({"join(n=any)": {"Safe": record}}), encoding="utf-8")
+    return read_records(path)
+
+
+def damaged(value):
+    """The JSON value with one part of another type, or one array of fixed length shorter or longer."""
+    yield from (each for each in (None, 1.5, "x", 1, True, {}) if type(each) is not type(value))
+    if isinstance(value, list):
+        for at, part in enumerate(value):
+            yield from ([*value[:at], each, *value[at + 1 :]] for each in damaged(part))
+        if len(value) > 1:
+            yield from (value[:-1], [*value, value[-1]])
+
+
+@pytest.mark.parametrize("move", [["a", "b", 0], [["a", ""], [False, True], ["b"]]], ids=["instance", "comparison"])
+def test_a_record_of_another_shape_is_not_read(move, tmp_path):
+    assert read([["a"], [move]], tmp_path) == {"join(n=any)": {"Safe": Record(["a"], [move])}}
+    for record in damaged([["a"], [move]]):
+        assert read(record, tmp_path) == {}, record

@@ -131,6 +131,12 @@ def test_an_edit_is_found_in_the_staged_forms(name):
     assert every - unreached(spec, system, CLUSTER) == (every if reached is EVERYTHING else reached)
 
 
+def test_an_action_that_lacks_a_step_of_the_original_is_not_like_it():
+    spec = load_spec(project("", after(JOINS, 'require(follower != "B")'), SAFETY))._resized(TINY)
+    alike = traits_of(spec.protocol_source).edits().like_the_original()
+    assert {"write", "propose_expansion"} & {*alike} == {"write"}
+
+
 # Verdicts
 
 
