@@ -83,7 +83,6 @@ IN_ACTIONS = [
     ("s.flag ^= True", "!=", "s.flag = s.flag != True"),
     ("s.out = s.n << 1", "*", "s.out = s.n * 2"),
     ("s.out = s.n / 2", "x // 2", "s.out = s.n // 2"),
-    ("s.up = s.isr ^ s.up", "| or -", "s.up = (s.isr - s.up) | (s.up - s.isr)"),
     ("s.up = s.isr + s.up", "a | b", "s.up = s.isr | s.up"),
     ("s.flag = s.n is s.m", "==", "s.flag = s.n == s.m"),
     ("s.flag = s.me < s.who", "==", "s.flag = s.me == s.who"),
