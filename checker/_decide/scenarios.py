@@ -17,6 +17,7 @@ from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import SCENARIOS
 from tidegauge.checker.spec._internal.meaning import caveats_of
+from tidegauge.checker.spec._internal.one_line import in_one_line
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
@@ -70,7 +71,7 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
             return result(states, f"Step {taken + 1}, {step}, is disabled. {why}.", "steps", taken)
         if not evaluate(then.expr, states[-1]):
             values = ", ".join(f"{each.path}={each.value}" for each in reason_for(protocol, then, states[-1]).readings)
-            failure = f"`{text.strip()}` is false at the end."
+            failure = f"`{in_one_line(text)}` is false at the end."
             return result(states, f"{failure} Values: {values}." if values else failure, "then")
         for at in (at for at, each in enumerate(refused) if enabled(each, states[-1])):
             return result(states, f"{step_text(protocol, refused[at])} is not refused at the end.", "refused", at)

@@ -10,7 +10,6 @@ reaches nothing beyond the protocol, and a stored trace may carry one.
 from __future__ import annotations
 
 import ast
-import re
 import warnings
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
@@ -19,6 +18,7 @@ from functools import cached_property
 from typing import Any, Final, NoReturn
 
 from tidegauge.checker._base.text import cut
+from tidegauge.checker.spec._internal.one_line import in_one_line
 from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.model import language
 from tidegauge.model._internal.seen import Caution, warn
@@ -88,11 +88,6 @@ _DIFFERS: Final = (
 #: Operators that no value of the language has, and that can take forever on numbers.
 _ENDLESS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 * x")}
 
-#: A string, which is the first group and may lack its end; a comment; or a backslash that continues a line.
-_STRING_OR_LAYOUT: Final = re.compile(
-    r"""(("{3}|'{3}|"|')(?:\\.?|[^\\])*?(?:\2|\Z))|#[^\r\n]*|\\(?=[\r\n])""", re.DOTALL
-)
-
 
 def condition(
     text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _is_plain: bool = False
@@ -102,17 +97,12 @@ def condition(
     return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_is_plain)
 
 
-def _in_one_line(text: str) -> str:
-    """Joins the lines without their comments, as Python reads them inside brackets."""
-    return " ".join(_STRING_OR_LAYOUT.sub(r"\1", text).strip().splitlines())
-
-
 class _Text:
     """The compiler notes for all it makes the line that it is made of. This text has one line, so its columns, from 1,
     are noted in their place: then whatever is staged, and every error, says where in the text it comes from."""
 
     def __init__(self, text: str, scope: Mapping[str, Any], protocol: Protocol, label: str) -> None:
-        self.text = _in_one_line(text)
+        self.text = in_one_line(text)
         self.scope = scope
         self.protocol = protocol
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"

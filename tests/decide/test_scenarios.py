@@ -95,6 +95,11 @@ def test_a_scenario_fails_at_its_line(text, line, steps):
     assert (result.place.line if result.failure else None, len(result.trace.steps)) == (line, steps)
 
 
+def test_a_failure_shows_the_condition_without_its_comments():
+    (result,) = scenario_results(load_spec(counter('then = "state.n == 0 # at first\\nand state.n == 1"')))
+    assert "state.n == 0 and state.n == 1" in " ".join(result.failure.split())
+
+
 WRONG = {
     "action": ('steps = ["add(by=1)",\n"ad(by=1)"]', 7),
     "bounds": ('refused = ["add(by=3)"]', 6),
