@@ -69,7 +69,8 @@ def random_value(domain, rng):
             vars(made := Fields()).update({name: random_value(each, rng) for name, each in domain.fields.items()})
             return made
         case Map(key, value) if domain._is_sparse:
-            return Ascending({each: random_value(value.inner, rng) for each in key.codes() if rng.random() < 0.6})
+            keys = map(key.to_json, key.codes())
+            return Ascending({each: random_value(value.inner, rng) for each in keys if rng.random() < 0.6})
         case Map(key, value):
             return {key.to_json(each): random_value(value, rng) for each in key.codes()}
         case Set(element):

@@ -12,6 +12,7 @@ from tidegauge.model.language._internal.containers import MapValue, RecordValue,
 from tidegauge.model.language._internal.draft import drafts, note_choice, symbolic_draft
 from tidegauge.model.language._internal.message_values import KindValue, MessageValue
 from tidegauge.model.language._internal.sets import SetValue, empty_set
+from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._plain.identity import RELATIONS
 from tidegauge.model.language._plain.items import (
     Item,
@@ -239,7 +240,9 @@ def _contains(item: Any, items: Any) -> Any:
         return concrete(item) in items
     if isinstance(items, SetValue) and isinstance(item, Member | str) and decided(is_none(item)) is not True:
         return items.has(item)
-    if isinstance(items, MapValue) and items._domain._is_sparse and isinstance(item, Number):
+    # Read one entry, so that the turns of a loop stay independent. Ordinary staging keeps its content hashes.
+    is_key = isinstance(item, Number) or (isinstance(item, Member) and is_symbolic(item))
+    if isinstance(items, MapValue) and items._domain._is_sparse and is_key:
         missing, key = split(item)
         return both(negated(missing), items.get(key, none) != none)
     if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):

@@ -6,13 +6,15 @@ import pytest
 from plain_programs import compare, program
 
 from tidegauge.model.language._symbolic import bound
-from tidegauge.model.plain import Bool, Map, Option, Range, Record, Scalarset, Set
+from tidegauge.model.plain import Bool, Dict, Map, Option, Range, Record, Scalarset, Set
 
 
 def cluster(size):
     replica = Scalarset("Replica", size if isinstance(size, int) else bound("replicas", 1))
     offset = Range(0, size - 1)
-    broker = Record(end=offset, up=Bool(), isr=Set(replica), positions=Map(replica, Option(offset)))
+    broker = Record(
+        end=offset, up=Bool(), isr=Set(replica), positions=Map(replica, Option(offset)), acks=Dict(replica, offset)
+    )
     return {
         "out": Range(-500, 500),
         "flag": Bool(),
@@ -35,6 +37,10 @@ INDEPENDENT = {
     "reads-another-field": "if each not in own.isr: own.positions[each] = None",
     "reads-its-entry": "if own.positions[each] is None: own.positions[each] = own.end",
     "reads-its-member": "if each in own.isr and not broker.up: own.isr.discard(each)",
+    "deletes-its-key": "if each in own.acks and each not in own.isr: del own.acks[each]",
+    "pops-its-key": "if each not in own.isr: own.acks.pop(each, None)",
+    "looks-for-a-key-that-may-be-none": "if s.elected in own.acks: own.isr.add(each)",
+    "compares-keys": "if broker.acks.keys() >= other.acks.keys() - {each}: own.isr.add(each)",
     "reads-every-broker": "own.positions[each] = broker.end",
     "two-fields": "if own.positions[each] is None: own.isr.discard(each)\nown.positions[each] = None",
     "two-keys-that-may-be-equal": "if broker.up: s.ends[s.leader] = 1\ns.ends[s.other] = 0",
@@ -66,6 +72,7 @@ DEPENDENT = {
     "adds-another-member-first": "if each in own.isr: s.flag = True\nown.isr.add(s.other)\nown.isr.add(each)",
     "may-add-another-member": "if each in own.isr: s.flag = True\nif broker.up: own.isr.add(s.other)",
     "clears": "if each in own.isr: s.flag = True\nown.isr.clear()",
+    "looks-for-another-key": "if s.other in own.acks: own.acks.pop(each, None)",
     "counts": "if len(own.isr) > 1: own.isr.discard(each)",
     "each-may-be-the-leader": "if broker.up: s.flag = True\nown.up = True",
     "the-leader-is-one-of-each": "broker.up = not own.up",
