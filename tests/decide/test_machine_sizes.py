@@ -381,22 +381,33 @@ def test_a_model_error_at_larger_sizes_leaves_a_stored_project_its_pass(monkeypa
     assert stored_with_liveness(monkeypatch, faulty).verdict is Verdict.HOLDS
 
 
-WRONG = ["lag-3", "lag-5", "from-epoch-6", "conditional-limit", "truncate-log-5", "drop-at-most-3", "third-restart"]
-BUGS = [
-    "best-log-recovery-bug",
-    "best-log-recovery-fix",
-    "best-log-recovery-fix-unfenced",
-    "diverging-fetch-counts-bug",
-]
-BUGS += ["flush-before-ack-bug", "majority-tails-bug", "witness-bug", "witness-fix-stalls"]
+#: With the property that each violates.
+WRONG = {
+    "wrong-lag-3": "Durability",
+    "wrong-lag-5": "Durability",
+    "wrong-from-epoch-6": "Durability",
+    "wrong-conditional-limit": "Durability",
+    "wrong-truncate-log-5": "Durability",
+    "wrong-drop-at-most-3": "Durability",
+    "wrong-third-restart": "Durability",
+    "best-log-recovery-bug": "Durability",
+    "best-log-recovery-fix": "Durability",
+    "best-log-recovery-fix-unfenced": "Durability",
+    "diverging-fetch-counts-bug": "Durability",
+    "flush-before-ack-bug": "Durability",
+    "majority-tails-bug": "Durability",
+    "witness-bug": "Recoverability",
+    "witness-fix-stalls": "Recoverability",
+}
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(1)
-@pytest.mark.parametrize("name", [*(f"wrong-{each}" for each in WRONG), *BUGS])
+@pytest.mark.parametrize("name", WRONG)
 def test_a_wrong_design_is_violated(name):
     project("", redesign(name))
-    assert check()[0] == 1
+    code, result = check()
+    assert code == 1
+    assert result["invariants"][WRONG[name]]["verdict"] == "violated"
 
 
 @pytest.mark.slow
@@ -413,11 +424,20 @@ RIGHT = dict.fromkeys(
 RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "commit-several": 8, "joinable": 4}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
+#: CI runs a cheap one of each kind.
+RIGHT_IN_CI = (
+    "right-write-below-min-isr",  # a weaker guard
+    "right-controller-shrinks",  # a new action
+    "right-joinable-with-lemma",  # a new variable, with a written lemma
+    "diverging-fetch-counts-fix",  # another value of a parameter
+)
 
 
 @pytest.mark.slow
-@pytest.mark.thorough
-@pytest.mark.parametrize("name", RIGHT)
+@pytest.mark.parametrize(
+    "name",
+    [*RIGHT_IN_CI, *(pytest.param(each, marks=pytest.mark.thorough) for each in RIGHT if each not in RIGHT_IN_CI)],
+)
 def test_a_right_design_passes_the_strict_gate(name):
     project("", redesign(name))
     code, result = check()
