@@ -59,9 +59,9 @@ def python(*arguments):
 @pytest.mark.parametrize(
     ("release", "count"),
     [
-        (FIRST, 61),
-        pytest.param(SECOND, 108, marks=pytest.mark.slow),
-        pytest.param(THIRD, 173, marks=pytest.mark.slow),
+        pytest.param(FIRST, 61, marks=THOROUGH),
+        pytest.param(SECOND, 108, marks=THOROUGH),
+        pytest.param(THIRD, 173, marks=THOROUGH),
         pytest.param(FOURTH, 188, marks=THOROUGH),
         pytest.param(FIFTH, 212, marks=THOROUGH),
         pytest.param(SIXTH, 218, marks=THOROUGH),
@@ -74,6 +74,35 @@ def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
     paths = sorted((released / release).glob("specs/*/*.toml"))
     assert len(paths) == count
     for spec in map(load_spec, paths):
+        require_expectations(spec)
+        assert set(spec.expect) == set(spec.invariants)
+
+
+NEWEST_FIRST = (*reversed(BUILDS_ON), THIRD, SECOND, FIRST)
+
+
+def contents(path):
+    """The bytes of a spec, and those of the stored files that it names: a local base, code and traces."""
+    text = path.read_bytes()
+    if path.suffix != ".toml":
+        return text
+    named = (path.parent / name for name in re.findall(r'"([\w./-]+\.(?:toml|py|json))[":]', text.decode()))
+    return text, *(contents(each) for each in named if each.is_file())
+
+
+def test_every_recorded_release_is_listed():
+    assert {path.parent.name for path in ROOT.glob("tests/data/releases/*/files.tar.xz")} == set(NEWEST_FIRST)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", NEWEST_FIRST)
+def test_each_distinct_spec_loads_and_checks_what_it_expects(released, release):
+    """A spec that a later release has unchanged is loaded only there."""
+    later = NEWEST_FIRST[: NEWEST_FIRST.index(release)]
+    loaded = {contents(path) for each in later for path in (released / each).glob("specs/*/*.toml")}
+    paths = sorted((released / release).glob("specs/*/*.toml"))
+    assert paths
+    for spec in (load_spec(path) for path in paths if contents(path) not in loaded):
         require_expectations(spec)
         assert set(spec.expect) == set(spec.invariants)
 
