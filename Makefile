@@ -17,6 +17,7 @@ PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused
 PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal --hypothesis-profile=$(EXAMPLES)
 UPSTREAM := tests/operations/conform/test_conform_fixes_upstream.py
+SELECTS_RAY = $(SERIAL_PYTEST) --collect-only -m "thorough and cluster" $(ARGS) >/dev/null
 
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
 TOO_OLD = tidegauge needs Python 3.11 or later, which '$(PYTHON)' is not; name another: make PYTHON=python3.12
@@ -27,14 +28,14 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 .DELETE_ON_ERROR:
 # Two installations must not write to .venv at once.
 .NOTPARALLEL:
-.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records clean
+.PHONY: help install install-extras check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons thorough-cluster ray layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches records clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
 
 install: $(INSTALLED) ## set up .venv with tidegauge, its tests and its tools
 
-install-extras: $(VENV)/.with-ray $(VENV)/.with-peers ## add what test-cluster and test-peers would install
+install-extras: $(VENV)/.with-ray $(VENV)/.with-peers ## add what test-cluster, test-peers and test-thorough would install
 
 $(VENV)/.with-%: $(INSTALLED)
 	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[$*]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
@@ -74,29 +75,36 @@ test: layout ## lint, types, the provers, the compiler, the language's oracles a
 test-tools: $(INSTALLED) ## assess, disk, conform and lab, as far as they need no Kafka
 	$(PYTEST) -n $(WORKERS) -m "tools and not cluster and not kafka and not peers and not thorough" $(ARGS)
 
-test-slow: $(INSTALLED) ## Kafka's variants, edited machines, commands, reports, earlier releases and larger bounds
+test-slow: $(INSTALLED) ## Kafka's variants, wrong and right designs, commands, reports, earlier releases and larger bounds
 	$(PYTEST) -n $(WORKERS) -m "(slow or periphery) and not tools and not cluster and not kafka and not peers and not thorough" $(ARGS)
 	@echo "Searches on a Ray cluster were left out: make test-cluster runs them."
 
-test-thorough: $(INSTALLED) ## what CI leaves out: all mutants, all feature pairs, all disk damage, the largest bounds
-	$(PYTEST) -n $(WORKERS) -m thorough $(ARGS)
+# Pytest exits with 5 if it selects no test. That is no failure if ARGS selects only tests of Ray.
+test-thorough: $(VENV)/.with-peers ## what CI leaves out, such as all mutants, the largest bounds, Kafka's own tests and failures of Ray
+	$(PYTEST) -n $(WORKERS) -m "thorough and not cluster" -r s $(ARGS) || { test $$? = 5 && $(SELECTS_RAY); }
+	@if $(SELECTS_RAY); then $(MAKE) --no-print-directory thorough-cluster; fi
 
-# Ray is 70 MB, so who does not want it does not get it.
-test-cluster: $(INSTALLED) ## installs Ray, and searches on it in a network namespace with only loopback (needs Linux)
+thorough-cluster: ray
+	bash .ci/loopback $(SERIAL_PYTEST) -m "thorough and cluster" -r s $(ARGS)
+
+test-cluster: ray ## installs Ray, and runs a short search on it in a network namespace with only loopback (needs Linux)
+	bash .ci/loopback $(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
+
+# Ray is 70 MB, so who does not want it, or cannot run it, does not get it.
+ray: $(INSTALLED)
 	@bash .ci/loopback true
 	@$(MAKE) --no-print-directory --silent $(VENV)/.with-ray
-	bash .ci/loopback $(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
 
 test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
 	$(SERIAL_PYTEST) -m "kafka and not thorough" --ignore=$(UPSTREAM) -r s $(ARGS)
 
-test-fixes: $(INSTALLED) ## the patches for Kafka under git apply and Kafka's own tests (needs what test-kafka needs)
+test-fixes: $(INSTALLED) ## the patches for Kafka under git apply, crashes and walks (needs what test-kafka needs)
 	$(SERIAL_PYTEST) -m "not thorough" $(UPSTREAM) -r s $(ARGS)
 
 test-peers: $(VENV)/.with-peers ## other checkers repeat our work: TLC searches exported specs (needs a JDK; TLA2TOOLS names a jar)
 	$(PYTEST) -n $(WORKERS) -m "peers and not thorough" -r s $(ARGS)
 
-test-pythons: $(INSTALLED) ## the language and a proof for all sizes on the oldest and newest Python (needs micromamba)
+test-pythons: $(INSTALLED) ## syntax, bytecode, imports and one proof on the oldest and newest Python (needs micromamba)
 	bash .ci/pythons -n $(WORKERS) $(ARGS)
 
 layout: $(INSTALLED)

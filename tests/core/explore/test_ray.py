@@ -163,8 +163,8 @@ def findings(found: Outcome) -> tuple[Any, ...]:
 
 
 class TestOneMachine(WithRay):
-    @pytest.mark.sampled(2)
-    @pytest.mark.parametrize("members", ["1", "2", "4", "local"])
+    @pytest.mark.sampled(1)
+    @pytest.mark.parametrize("members", ["2", "1", "4", "local"])
     def test_finds_what_one_core_finds(
         self, members: str, whole: tuple[int, str, dict[str, str]], tmp_path: Path
     ) -> None:
@@ -201,7 +201,7 @@ class TestOneMachine(WithRay):
         assert not accidents.left
         assert findings(found) == findings(check(SPEC))
 
-    @pytest.mark.sampled(1)
+    @pytest.mark.thorough
     @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGTERM])
     def test_ends_cleanly_when_asked(self, end: signal.Signals) -> None:
         """With what was found, and with no process left."""
@@ -213,6 +213,7 @@ class TestOneMachine(WithRay):
         assert "with --resume kept in place of --checkpoint" in " ".join(out.split())
         assert not theirs & running()
 
+    @pytest.mark.thorough
     def test_ends_with_its_leader_however_that_ends(self) -> None:
         process, theirs = under_way()
         process.kill()
@@ -222,6 +223,7 @@ class TestOneMachine(WithRay):
             time.sleep(0.1)
         assert not theirs & running()
 
+    @pytest.mark.thorough
     def test_has_a_sentence_for_the_end_of_ray_itself(self) -> None:
         before = set(Path(tempfile.gettempdir()).glob("tidegauge-*/session_*"))
         process, _ = under_way()
@@ -323,6 +325,7 @@ class TestSeveralMachines(WithRay):
         assert not list(tmp_path.iterdir())
         assert "raylet" not in "".join(capfd.readouterr())
 
+    @pytest.mark.thorough
     def test_where_there_is_none_there_is_a_sentence(self) -> None:
         with socket.socket() as unused:  # bound and not listening, so that no other program has the port
             unused.bind(("127.0.0.1", 0))

@@ -174,6 +174,7 @@ class TestStores:
         assert (resumed.reductions, resumed.explored.distinct) == ((), 600_000)
 
     @pytest.mark.cluster
+    @pytest.mark.thorough
     def test_ray(self, monkeypatch):
         pytest.importorskip("ray")
         monkeypatch.setattr("tidegauge.checker._core.explore.breadth_first.WORTH_SENDING", 1_000)

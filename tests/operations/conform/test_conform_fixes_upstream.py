@@ -1,4 +1,7 @@
-"""The patches as Kafka's maintainers would judge them: by `git apply` and by Kafka's own tests. `make test-fixes`."""
+"""The patches as Kafka's maintainers would judge them: by `git apply` and by Kafka's own tests.
+
+Those tests take minutes to compile and run, so `make test-fixes` leaves them to `make test-thorough`.
+"""
 
 from __future__ import annotations
 
@@ -55,9 +58,13 @@ def kafka(request, tmp_path_factory):
         pytest.skip(str(error))
     ended = tidegauge("conform", "fixes", "--kafka", version, "-o", str(folder))
     assert ended.code == 0, ended.err
-    tests = kafka_tests.compile_tests(folder / "tests", fixes, jars)
-    patched = [tests, folder / "classes"]
-    return SimpleNamespace(fixes=fixes, jars=jars, read=read, texts=texts, folder=folder, tests=tests, patched=patched)
+    return SimpleNamespace(fixes=fixes, jars=jars, read=read, texts=texts, folder=folder, classes=folder / "classes")
+
+
+@pytest.fixture(scope="module")
+def junit(kafka):
+    """The folder of Kafka's test classes, with the regression tests that the fixes add."""
+    return kafka_tests.compile_tests(kafka.folder / "tests", kafka.fixes, kafka.jars)
 
 
 def run_regression_tests(folder, kafka, first, fixes):
@@ -84,11 +91,12 @@ def test_the_patches_apply_alone_and_together(kafka, tmp_path):
     assert applied(kafka.fixes) == applied(reversed(kafka.fixes)) == kafka.texts
 
 
-def test_each_regression_test_fails_on_the_release_and_passes_with_the_fixes(kafka, tmp_path):
-    failures = run_regression_tests(tmp_path / "released", kafka, [kafka.tests], kafka.fixes)
+@pytest.mark.thorough
+def test_each_regression_test_fails_on_the_release_and_passes_with_the_fixes(kafka, junit, tmp_path):
+    failures = run_regression_tests(tmp_path / "released", kafka, [junit], kafka.fixes)
     assert failures.keys() == set().union(*map(kafka_tests.regression_tests, kafka.fixes))
     assert all(text.startswith("org.opentest4j.Assertion") or "is not assigned" in text for text in failures.values())
-    assert run_regression_tests(tmp_path / "patched", kafka, kafka.patched, kafka.fixes) == {}
+    assert run_regression_tests(tmp_path / "patched", kafka, [junit, kafka.classes], kafka.fixes) == {}
 
 
 @pytest.mark.parametrize("depth", [4, pytest.param(6, marks=pytest.mark.thorough)])
@@ -108,20 +116,22 @@ def test_with_the_fixes_careful_walks_end_with_a_write(kafka):
     assert sum(against_model.Outcome(run, len(run.steps)).is_at_risk for run in runs) >= len(runs) / 3
 
 
-@pytest.mark.parametrize("group", ["closest", pytest.param("further", marks=pytest.mark.thorough)])
-def test_kafkas_tests_pass_with_the_fixes(group, kafka, tmp_path, record_property):
+@pytest.mark.thorough
+@pytest.mark.parametrize("group", ["closest", "further"])
+def test_kafkas_tests_pass_with_the_fixes(group, kafka, junit, tmp_path, record_property):
+    patched = [junit, kafka.classes]
     classes = CLOSEST if group == "closest" else [*FURTHER, *ONLY_IN[kafka.jars.name]]
-    results = kafka_tests.run(tmp_path / "patched", kafka.jars, kafka.patched, classes)
+    results = kafka_tests.run(tmp_path / "patched", kafka.jars, patched, classes)
     record_property("cases", sum(map(len, results.values())))
     assert {of for of, _ in results} == set(classes)
     for of, name in kafka_tests.failures(results):  # some have sessions of 300 ms, which a busy machine misses
-        again = kafka_tests.run(tmp_path / f"{of}.{name}", kafka.jars, kafka.patched, [of], [name])
+        again = kafka_tests.run(tmp_path / f"{of}.{name}", kafka.jars, patched, [of], [name])
         assert (again.keys(), kafka_tests.failures(again)) == ({(of, name)}, {})
 
 
 @pytest.mark.thorough
 @pytest.mark.parametrize("name", patches.NAMES)
-def test_each_fix_alone_passes_its_regression_tests(name, kafka, tmp_path):
+def test_each_fix_alone_passes_its_regression_tests(name, kafka, junit, tmp_path):
     classes = fixed_classes(tmp_path, [name], kafka.jars.name)
     fixes = patches.load([name], kafka.jars.name)
-    assert run_regression_tests(tmp_path / "run", kafka, [kafka.tests, classes], fixes) == {}
+    assert run_regression_tests(tmp_path / "run", kafka, [junit, classes], fixes) == {}
