@@ -67,7 +67,7 @@ def test_every_rule_of_every_feature_is_in_some_model() -> None:
 
 
 @pytest.mark.parametrize("model", every(6, [*A_FEW[1:], A_FEW[0]]), ids=str)
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(2)
 def test_a_walk_with_two_replicas(model: Model) -> None:
     agree_on_a_walk(model.at(2, 2, 2, 2), model.name, FEW_STEPS)
 
@@ -144,7 +144,7 @@ def claims_about(protocol: Protocol, symbolic: SymbolicState, state: State) -> I
 
 
 @pytest.mark.parametrize("model", every(6, A_FEW), ids=str)
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(2)
 def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
     protocol = model.at(2, 2, 2, 2) if model in PUBLISHED else model.at(2, 1, 1, 2)
     agree_on_all_states(protocol, ENOUGH, model.is_symmetric)

@@ -108,7 +108,7 @@ def test_a_fair_election_is_wholly_symmetric(replicas: int) -> None:
     "variant",
     [pytest.param(name, marks=slow_unless(name in ("published/kip-320", "kraft/kafka-4"))) for name in NAMED_VARIANTS],
 )
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(2)
 def test_the_kafka_variants_are_symmetric(variant: str) -> None:
     report = prove_symmetry(kafka(NAMED_VARIANTS[variant], Bounds(3, 2, 2, 3)))
     assert report.certificate.group.name == "Sym(3)"

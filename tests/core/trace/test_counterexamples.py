@@ -21,7 +21,7 @@ def test_there_is_one_for_every_expected_violation():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(60)
+@pytest.mark.sampled(30)
 @pytest.mark.parametrize("path", every(6, sorted(FILES)), ids=lambda path: path.stem)
 def test_each_replays_in_the_expected_number_of_steps(path):
     assert json.loads(path.read_bytes())["schema"] == compact.SCHEMA

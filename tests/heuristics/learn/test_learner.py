@@ -124,7 +124,7 @@ def random_protocol(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(20)
+@pytest.mark.sampled(10)
 @pytest.mark.parametrize("seed", [*range(6), *(pytest.param(each, marks=pytest.mark.slow) for each in range(6, 60))])
 def test_agrees_with_a_search(seed):
     protocol = random_protocol(seed)

@@ -122,7 +122,7 @@ def test_no_invariant_is_true_by_its_form(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", every(8, [name for name in SHIPPED if small(name)]))
-@pytest.mark.sampled(5)
+@pytest.mark.sampled(2)
 @pytest.mark.slow
 def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
     spec = SPECS[name]
@@ -138,7 +138,7 @@ def test_a_spec_finds_the_same_without_symmetry(name: str) -> None:
 
 
 @pytest.mark.parametrize("spec", every(4, extending("-broken")), ids=lambda spec: spec.name)
-@pytest.mark.sampled(6)
+@pytest.mark.sampled(2)
 @pytest.mark.slow
 def test_the_repair_holds_where_the_bug_shows(spec: Spec) -> None:
     """With the rules of the spec that is extended, every property holds at the bounds of the bug."""

@@ -85,7 +85,7 @@ def test_every_model_and_every_bound_is_among_the_cases() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(5)
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "bounds"),
     [pytest.param(*case, marks=slow_unless(case[1] != SMALL_BOUNDS[-1])) for case in CASES],

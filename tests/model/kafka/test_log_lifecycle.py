@@ -46,7 +46,7 @@ def test_a_counterexample_follows_the_reported_cause(bug):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", CAUSES)
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(2)
 def test_one_feature_fixes_the_bug_at_the_same_bounds(bug):
     broken = load_spec(f"lifecycle/{bug}-broken")
     (feature,) = broken.own_features

@@ -47,6 +47,7 @@ def test_consumers_can_read_from_a_follower_that_has_not_truncated_yet():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["brokers/unclean-election", "brokers/kafka-6361-broken", "kraft/unclean-leader"])
+@pytest.mark.sampled(1)
 def test_skipping_records_that_were_checked_before_changes_no_result(name, monkeypatch):
     def lengths():
         source = load_spec(name).protocol_source

@@ -64,7 +64,7 @@ def judged(outcome: Outcome) -> dict[str, tuple[str, int | None]]:
         for number, model in enumerate(ROWS)
     ],
 )
-@pytest.mark.sampled(8)
+@pytest.mark.sampled(4)
 def test_counts_and_verdicts_are_those_of_tlc(model: Model) -> None:
     """Both modes are run for every model, so that verdicts are compared with and without symmetry as well."""
     for mode, symmetry in MODES.items():

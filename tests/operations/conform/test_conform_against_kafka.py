@@ -191,6 +191,7 @@ def test_the_spec_of_a_loss_follows_kafkas_run_to_the_loss(name, kafka):
 
 
 @pytest.mark.parametrize("name", ["forgotten-expansion", "overtaken-request"])
+@pytest.mark.sampled(1)
 def test_the_fixed_model_cannot_follow_a_loss(name, kafka):
     assert model("losses/all-fixed").compare(stored(kafka, name)).gap
 

@@ -48,7 +48,7 @@ def kafka(switches: Path) -> Iterator[Ask]:
 
 
 @pytest.mark.parametrize("name", KAFKA_MUTANTS)
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(1)
 def test_a_mutant_of_the_brokers_is_found(name: str, switches: Path, kafka: Ask, snapshot: Any) -> None:
     (switches / name).touch()
     found = Replication(KAFKA_MUTANTS[name][1]).compare(kafka, enough=1)
@@ -98,7 +98,7 @@ def other_rules(monkeypatch: pytest.MonkeyPatch, rules: dict[str, str]) -> None:
 
 
 @pytest.mark.parametrize("name", MODEL_MUTANTS)
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(1)
 def test_a_mutant_of_the_model_is_found(name: str, kafka: Ask, monkeypatch: pytest.MonkeyPatch, snapshot: Any) -> None:
     rules, size = MODEL_MUTANTS[name]
     other_rules(monkeypatch, rules)

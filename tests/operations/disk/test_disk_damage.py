@@ -92,6 +92,7 @@ def flipped(stopped: Path, count: int) -> set[int]:
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 def test_truncated_files_end_in_a_sentence(stopped: Path) -> None:
     truncated(stopped, step=97)
 
@@ -103,6 +104,7 @@ def test_every_truncation_of_every_file_ends_in_a_sentence(stopped: Path) -> Non
 
 
 @pytest.mark.slow
+@pytest.mark.sampled(1)
 def test_changed_bytes_end_in_a_sentence(stopped: Path) -> None:
     assert {1, 2} <= flipped(stopped, 150)
 

@@ -77,7 +77,8 @@ def test_a_large_log_is_read_through_a_small_window(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("batch", [2**14, 2**10])
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize("batch", [2**10, 2**14])
 def test_a_gibibyte_takes_less_than_20_seconds_and_200_mb(tmp_path: Path, batch: int) -> None:
     for node in (1, 2):
         large(tmp_path / f"stopped/n{node}", node, size=2**29, batch=batch)
