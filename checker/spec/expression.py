@@ -1,4 +1,4 @@
-"""A condition in one line of text: an expression over `state`, such as `--never` takes.
+"""A condition given as text: an expression over `state`, such as `--never` takes.
 
     sum(is_true_leader(state, replica) for replica in state.replicas) > 1
 
@@ -18,6 +18,7 @@ from functools import cached_property
 from typing import Any, Final, NoReturn
 
 from tidegauge.checker._base.text import cut
+from tidegauge.checker.spec._internal.one_line import in_one_line
 from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.model import language
 from tidegauge.model._internal.seen import Caution, warn
@@ -101,7 +102,7 @@ class _Text:
     are noted in their place: then whatever is staged, and every error, says where in the text it comes from."""
 
     def __init__(self, text: str, scope: Mapping[str, Any], protocol: Protocol, label: str) -> None:
-        self.text = " ".join(text.strip().splitlines())
+        self.text = in_one_line(text)
         self.scope = scope
         self.protocol = protocol
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
@@ -171,9 +172,11 @@ class _Text:
         tree = self._parsed()
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
-        for slip in slips(module):
+        is_plain = cautions is None
+        for slip in slips(module, _is_plain=is_plain):
             self._refuse_node(slip.node, slip.what, slip.instead)
-        free, is_plain = _free(nodes := list(ast.walk(tree))), cautions is None
+        nodes = list(ast.walk(tree))
+        free = _free(nodes)
         for node in nodes:
             self._want_harmless(node, free, is_plain=is_plain)
         self._note_columns(tree)

@@ -79,6 +79,7 @@ RUNS = {
     "passes": ('steps = ["add(by=1)", "add( by = 1 )"]\nthen = "state.n == 2"\nrefused = ["add(by=1)"]', None, 2),
     "disabled": ('steps = [\n"add(by=2)",\n"add(by=1)",\n"jump()"]', 8, 1),
     "false": ('steps = ["add(by=1)"]\nthen = "state.n == 2"', 7, 1),
+    "false-after-a-comment": ('then = """\nstate.n == 0  # true\nand state.n == 1  # false\n"""', 6, 0),
     "enabled": ('steps = ["add(by=1)"]\nrefused = ["add(by=2)",\n"add(by=1)"]', 8, 1),
     "false-from-the-first-start": ('then = "state.wide"', 6, 0),
     "false-from-the-last-start": ('then = "not state.wide"', 6, 0),
@@ -92,6 +93,11 @@ RUNS = {
 def test_a_scenario_fails_at_its_line(text, line, steps):
     (result,) = scenario_results(load_spec(counter(text)))
     assert (result.place.line if result.failure else None, len(result.trace.steps)) == (line, steps)
+
+
+def test_a_failure_shows_the_condition_without_its_comments():
+    (result,) = scenario_results(load_spec(counter('then = "state.n == 0 # at first\\nand state.n == 1"')))
+    assert "state.n == 0 and state.n == 1" in " ".join(result.failure.split())
 
 
 WRONG = {

@@ -69,7 +69,8 @@ def random_value(domain, rng):
             vars(made := Fields()).update({name: random_value(each, rng) for name, each in domain.fields.items()})
             return made
         case Map(key, value) if domain._is_sparse:
-            return Ascending({each: random_value(value.inner, rng) for each in key.codes() if rng.random() < 0.6})
+            keys = map(key.to_json, key.codes())
+            return Ascending({each: random_value(value.inner, rng) for each in keys if rng.random() < 0.6})
         case Map(key, value):
             return {key.to_json(each): random_value(value, rng) for each in key.codes()}
         case Set(element):
@@ -120,13 +121,13 @@ def with_bounds(staged, cells):
 
 
 def for_all_sizes(step, whole, before):
-    meaning = Meaning({"size": SIZE}, before)
+    meaning = Meaning({"size": SIZE, "replicas": SIZE}, before)
     if not all(meaning(each.holds) for case in step.cases for each in case.checks):
         return RAISES
     return next((meaning.cells(whole, after) for after in meaning.successors(step)), DISABLED)
 
 
-def compare(text, folder, states=12):
+def compare(text, folder, states=12, variables=variables):
     """Asserts that `act` means what it does in CPython, and returns whether it was also staged for all sizes. Raises
     `ModelError` if it is refused."""
     (path := folder / "program.py").write_text(text)
