@@ -16,6 +16,7 @@ from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, 
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.deep import sampled_witnesses
+from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.options import QUICK
@@ -70,7 +71,8 @@ def _seek_witnesses(check: BoundedCheck) -> None:
 
 def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
     verdicts = (check.verdict(each).verdict for each in (*check.protocol.invariants, *check.protocol.progress))
-    if check.spec and check.spec.code and check.command.tests_vacuity and not check.limit and Verdict.HOLDS in verdicts:
+    is_over = check.limit or known().is_interrupted
+    if check.spec and check.spec.code and check.command.tests_vacuity and not is_over and Verdict.HOLDS in verdicts:
         try:
             with check.clock.phase("staging"):
                 return out_of_reach(check.spec, check.limiting)

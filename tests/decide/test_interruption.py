@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 import pytest
-from command_line import HOLDS, driven, schema, tidegauge
+from command_line import HOLDS, driven, own_cache, schema, tidegauge
 from typed_edits import JOINS, WRITES, after, project
 
 from tidegauge.checker._base.observer import SILENT, Observer
@@ -35,22 +35,23 @@ CHECKS = {
 
 def interrupted_runs(monkeypatch):
     """Checks again and again, each time up to a phase that is new. Gives that phase and how the check ended."""
-    seen, phases = set(), []
+    seen, pressed = set(), []
 
     def phase(_line, name):
-        phases.append(name)
+        assert not pressed or name in ("staging", "replaying"), f"{name} runs after Ctrl-C in {pressed}"
         if name not in seen:
             seen.add(name)
+            pressed.append(name)
             raise KeyboardInterrupt
 
     monkeypatch.setattr(ProgressLine, "phase", phase)
     while True:
-        known, phases[:] = len(seen), []
         ended = tidegauge("check", "mine/machine.py", "--workers=1", "--json=result.json")
-        yield phases[-1] if len(seen) > known else None, ended
-        if len(seen) == known:
+        assert ended.code != 70, ended.err
+        if not pressed:
+            yield None, ended
             return
-        assert len(seen) == known + 1
+        yield pressed.pop(), ended
 
 
 @pytest.mark.slow
@@ -58,7 +59,7 @@ def interrupted_runs(monkeypatch):
 def test_each_phase_ends_with_a_report_and_valid_json(case, monkeypatch, tmp_path):
     edits, code, wanted = CHECKS[case]
     project("", edits)
-    monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
+    own_cache(tmp_path, monkeypatch)
     monkeypatch.setattr(known_runs, "stored_runs", lambda: ())
     codes = {}
     for phase, ended in interrupted_runs(monkeypatch):

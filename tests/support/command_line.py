@@ -52,6 +52,13 @@ def elsewhere(folder: Path, cache: Path, monkeypatch: pytest.MonkeyPatch) -> Non
         monkeypatch.setenv(name, value)
 
 
+def own_cache(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """After `elsewhere`: a cache that has only the search loops, so that no earlier test spares any work."""
+    (folder / "cache").mkdir()
+    (folder / "cache/loop").symlink_to(Path(os.environ[DIRECTORY_VARIABLE], "loop"))
+    monkeypatch.setenv(DIRECTORY_VARIABLE, str(folder / "cache"))
+
+
 def tidegauge(*arguments: str) -> CommandExit:
     out, err = io.StringIO(), io.StringIO()
     with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
