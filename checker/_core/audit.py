@@ -43,8 +43,11 @@ def _compare(reduced: Search, full: Search, group: Group) -> None:
     canonical form is what is in question."""
     from tidegauge.checker._core.explore.reference import orbit_under
 
-    stored, orbit_of, pack = set(_packed_states(reduced)), orbit_under(reduced.protocol, group), reduced.packing.pack
-    size, least = 0, set()
+    stored = set(_packed_states(reduced))
+    orbit_of = orbit_under(reduced.protocol, group)
+    pack = reduced.packing.pack
+    size = 0
+    least = set()
     for state in stored:
         orbit = orbit_of(reduced.packing.unpack(state))
         size += len(orbit)

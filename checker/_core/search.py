@@ -287,7 +287,8 @@ def _recruited(
     from tidegauge.checker._core.compile.native import portable
     from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
 
-    protocol, folder = prepared.protocol, states_folder(options)
+    protocol = prepared.protocol
+    folder = states_folder(options)
     return cluster.recruit(
         MemberConfig(
             protocol=portable(protocol, prepared.packing, group),

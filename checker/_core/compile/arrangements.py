@@ -62,7 +62,9 @@ class Arrangements:
         """The first order is the one at hand; every run of ties gets its digits."""
         store_words(self.build, self.current, self.words)
         store_words(self.build, self.best, self.words)
-        count, number, remaining = word(0), 0, iter(ties)
+        count = word(0)
+        number = 0
+        remaining = iter(ties)
         for sorting in self.sortings:
             run = word(0)  # ties in a row, up to here
             for _ in sorting.swaps:
@@ -110,8 +112,10 @@ class Arrangements:
 
     def _turn(self, pick: ir.Block) -> None:
         """A member that waits at the left end of its run moves the places of the smaller ones by one."""
-        build, place = self.build, self._place()
-        radix, direction = self._get(self.radix, place), self._get(self.direction, place)
+        build = self.build
+        place = self._place()
+        radix = self._get(self.radix, place)
+        direction = self._get(self.direction, place)
         offset = self._get(self.offset, word(0))
         left = build.icmp_unsigned("==", self._next(), radix)
         offset = build.add(offset, build.zext(left, WORD))
@@ -123,8 +127,10 @@ class Arrangements:
 
     def _step(self, visit: ir.Block) -> None:
         """The digit steps, two neighbours trade places, and the smaller state is kept."""
-        build, place = self.build, self._place()
-        old, new = self._get(self.value, place), self._next()
+        build = self.build
+        place = self._place()
+        old = self._get(self.value, place)
+        new = self._next()
         self._put(self.value, place, new)
         larger = build.select(build.icmp_unsigned(">", old, new), old, new)
         moved = build.sub(build.add(self._get(self.radix, place), self._get(self.offset, word(0))), larger)
@@ -144,7 +150,9 @@ class Arrangements:
         build.branch(visit)
 
     def _keep_smaller(self) -> None:
-        build, current, best = self.build, self._read(self.current), self._read(self.best)
+        build = self.build
+        current = self._read(self.current)
+        best = self._read(self.best)
         smaller = ir.Constant(BIT, 0)
         for new, old in zip(reversed(current), reversed(best), strict=True):
             same = build.icmp_unsigned("==", new, old)

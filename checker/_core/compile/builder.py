@@ -38,7 +38,9 @@ class _Instruction:
     __slots__ = ("_reference", "_text", "type")
 
     def __init__(self, kind: ir.Type, reference: str, text: str) -> None:
-        self.type, self._reference, self._text = kind, reference, text
+        self.type = kind
+        self._reference = reference
+        self._text = text
 
     def get_reference(self) -> str:
         return self._reference
@@ -86,11 +88,18 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
         super().__init__(block)
         self._written: dict[tuple[ir.Block, str], _Instruction] = {}
 
-    add, sub, mul = _binary("add"), _binary("sub"), _binary("mul")
-    and_, or_, xor = _binary("and"), _binary("or"), _binary("xor")
-    shl, lshr = _binary("shl"), _binary("lshr")
-    icmp_signed, icmp_unsigned = _comparison("s"), _comparison("u")
-    trunc, zext = _conversion("trunc"), _conversion("zext")
+    add = _binary("add")
+    sub = _binary("sub")
+    mul = _binary("mul")
+    and_ = _binary("and")
+    or_ = _binary("or")
+    xor = _binary("xor")
+    shl = _binary("shl")
+    lshr = _binary("lshr")
+    icmp_signed = _comparison("s")
+    icmp_unsigned = _comparison("u")
+    trunc = _conversion("trunc")
+    zext = _conversion("zext")
 
     def not_(self, value: ir.Value) -> ir.Value:
         return self.xor(value, constant(value.type, -1))

@@ -60,7 +60,8 @@ def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | No
 
 def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
     """Add `canonical_many` as vector code, after `emit_representative`."""
-    function, count = _declare_many(module), packing.words
+    function = _declare_many(module)
+    count = packing.words
     untie = module.get_global(NAME)
     if orbits is not None and rewrites:  # `canonical` would apply them a second time
         builder, state, out = _begin(module, "untie")
@@ -89,11 +90,13 @@ def _still_open(
     builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
 ) -> ir.Value:
     """The lanes in which a swap of tied neighbours changes the state. Often no lane has a tie to try."""
-    found, lanes = [], ir.IntType(VECTOR_LANES)
+    found = []
+    lanes = ir.IntType(VECTOR_LANES)
     for swap, tie in zip(swaps, ties, strict=True):
         before = builder.block
         with builder.if_then(builder.icmp_unsigned("!=", builder.bitcast(tie, lanes), lanes(0))):
-            changes, inside = SwapWriter(builder).changes_any(words, [swap], [tie]), builder.block
+            changes = SwapWriter(builder).changes_any(words, [swap], [tie])
+            inside = builder.block
         found.append(joined(builder, {before: tie, inside: changes}))
     return reduce(builder.or_, found)
 

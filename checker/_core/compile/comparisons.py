@@ -122,7 +122,8 @@ def _opposite(test: Test, expr: Expr) -> Test:
 
 def _equal(expr: Expr, packing: Packing) -> Test:
     left, right = expr.args
-    position, low = packing.positions[left.value], packing.protocol.cells[left.value].domain.low
+    position = packing.positions[left.value]
+    low = packing.protocol.cells[left.value].domain.low
     if right.op is Op.CONSTANT:
         code = right.value - low
         return Bits(position.word, position.mask, code << position.shift) if 0 <= code < 1 << position.bits else expr
@@ -139,5 +140,6 @@ def same_coding(one: int, other: int, packing: Packing) -> bool:
 
 def copy_of(source: int, target: int, packing: Packing) -> Copies:
     """The bits of cell `source` at the place of cell `target`."""
-    origin, place = packing.positions[source], packing.positions[target]
+    origin = packing.positions[source]
+    place = packing.positions[target]
     return Copies(place.word, origin.word, place.shift - origin.shift, place.mask)

@@ -160,7 +160,8 @@ class _Count:
     def _judged(self, truths: Sequence[ir.Value]) -> tuple[ir.Value, ir.Value]:
         """The states in which all are true, and those in which exactly one is not."""
         build = self.builder
-        all_true, one_false = self.lanes, _EIGHT(0)
+        all_true = self.lanes
+        one_false = _EIGHT(0)
         for true in truths:
             newly = build.and_(all_true, build.not_(true))
             one_false = build.or_(build.and_(one_false, true), newly)

@@ -80,7 +80,8 @@ class _Expand:
     def _branch(self, node: Node, count: ir.Value) -> ir.Value:
         condition = self.emitter.all_of(node.conditions)
         before = self.builder.block
-        inside, after = self.builder.append_basic_block(), self.builder.append_basic_block()
+        inside = self.builder.append_basic_block()
+        after = self.builder.append_basic_block()
         self.builder.cbranch(condition, inside, after)
         self.builder.position_at_end(inside)
         with self.emitter.branch():
@@ -103,7 +104,8 @@ class _Expand:
 
     def _check_one(self, step: Step, update: Update) -> None:
         domain = self.protocol.cells[update.cell].domain
-        value, kind = self.emitter.value(update.value), self.emitter.number
+        value = self.emitter.value(update.value)
+        kind = self.emitter.number
         code = self.builder.sub(value, ir.Constant(kind, domain.low))
         outside = self.builder.icmp_unsigned(">", code, ir.Constant(kind, domain.high - domain.low))
         self.faults[self.builder.block] = word(-(step.number + 1))
@@ -117,9 +119,11 @@ class _Expand:
         found = split(updates)
         if found is None:
             return self.writer.words_changed(words, updates)
-        words, index = self._updated(words, found.common), self.emitter.value(found.index)
+        words = self._updated(words, found.common)
+        index = self.emitter.value(found.index)
         blocks = {number: self.builder.append_basic_block() for number in found.cases}
-        switch, after = self.builder.switch(index, blocks[found.index.high]), self.builder.append_basic_block()
+        switch = self.builder.switch(index, blocks[found.index.high])
+        after = self.builder.append_basic_block()
         ends = {}
         for number, block in blocks.items():
             switch.add_case(constant(index.type, number), block)
@@ -142,7 +146,9 @@ class WordWriter:
     """Writes the instructions for one word of a state after some updates."""
 
     def __init__(self, emitter: Emitter) -> None:
-        self.emitter, self.builder, self.packing = emitter, emitter.builder, emitter.packing
+        self.emitter = emitter
+        self.builder = emitter.builder
+        self.packing = emitter.packing
 
     def words_changed(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
         """As `changed`, for every word of a state."""
@@ -165,7 +171,9 @@ class WordWriter:
         return result
 
     def _plain(self, base: ir.Value, changes: Changes) -> ir.Value:
-        build, result, kind = self.builder, base, base.type
+        build = self.builder
+        result = base
+        kind = base.type
         if changes.cleared:
             result = build.and_(result, constant(kind, ~changes.cleared & (1 << WORD_BITS) - 1))
         if changes.constant:
@@ -180,7 +188,9 @@ class WordWriter:
 
     def _placed(self, cell: int, expr: Expr) -> ir.Value:
         """The code of a value, where the cell stands."""
-        build, position, value = self.builder, self.packing.positions[cell], self.emitter.value(expr)
+        build = self.builder
+        position = self.packing.positions[cell]
+        value = self.emitter.value(expr)
         low = self.packing.protocol.cells[cell].domain.low
         if expr.sort != BOOL and low:
             value = build.sub(value, constant(self.emitter.number, low))
@@ -204,7 +214,8 @@ class Changes:
             self._add(cell, value)
 
     def _add(self, cell: int, value: Expr) -> None:
-        position, low = self.packing.positions[cell], self.packing.protocol.cells[cell].domain.low
+        position = self.packing.positions[cell]
+        low = self.packing.protocol.cells[cell].domain.low
         match value.op:
             case Op.READ if value.value == cell:
                 return

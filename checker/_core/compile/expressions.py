@@ -30,7 +30,8 @@ def word(value: int) -> ir.Constant:
 def number_type(roots: Iterable[Expr], assigned: Iterable[Scalar] = ()) -> ir.IntType:
     """The machine integer in which nothing overflows: no node below the roots, no code of a cell assigned to."""
     bounds = [(0, 0), *((node.low, node.high) for node in walk(roots)), *((each.low, each.high) for each in assigned)]
-    low, high = min(low for low, _ in bounds), max(high for _, high in bounds)
+    low = min(low for low, _ in bounds)
+    high = max(high for _, high in bounds)
     for bits in (32, 64):
         if high - low < 1 << bits - 1:
             return ir.IntType(bits)

@@ -21,7 +21,8 @@ def load_lanes(builder: ir.IRBuilder, states: ir.Value, count: int, lanes: int) 
 
 def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Value]) -> None:
     """The inverse of `load_lanes`."""
-    lanes, parts = words[0].type.count, list(words)
+    lanes = words[0].type.count
+    parts = list(words)
     while len(parts) > 1:
         if len(parts) % 2:
             parts.append(parts[-1])
@@ -39,7 +40,8 @@ def _picked(builder: ir.IRBuilder, one: ir.Value, other: ir.Value, order: Iterab
 @contextmanager
 def each_lane(builder: ir.IRBuilder, condition: ir.Value) -> Iterator[ir.Value]:
     """A loop over the numbers of the lanes in which a condition holds."""
-    bits, before = builder.zext(builder.bitcast(condition, ir.IntType(condition.type.count)), WORD), builder.block
+    bits = builder.zext(builder.bitcast(condition, ir.IntType(condition.type.count)), WORD)
+    before = builder.block
     test, inside, after = (builder.append_basic_block() for _ in range(3))
     builder.branch(test)
     builder.position_at_end(test)

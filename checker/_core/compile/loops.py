@@ -13,7 +13,9 @@ from tidegauge.checker._core.compile.expressions import WORD, word
 def loop(function: ir.Function, stride: int, body: Callable[[ir.IRBuilder, ir.Value], None]) -> None:
     """`body` for every `stride`-th number below the function's second argument, which is at least 1."""
     builder = Builder(function.append_basic_block("entry"))
-    entry, again, done = builder.block, function.append_basic_block("loop"), function.append_basic_block("done")
+    entry = builder.block
+    again = function.append_basic_block("loop")
+    done = function.append_basic_block("done")
     builder.branch(again)
     builder.position_at_end(again)
     index = builder.phi(WORD)

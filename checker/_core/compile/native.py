@@ -83,7 +83,8 @@ def compile_native(protocol: Protocol, packing: Packing, group: Group | None, ca
     """
     start = time.perf_counter()
     orbits = _orbits(packing, group)
-    identity, functions = tuple(_identity(protocol, packing, orbits)), _functions(_merges(protocol, orbits))
+    identity = tuple(_identity(protocol, packing, orbits))
+    functions = _functions(_merges(protocol, orbits))
     text = partial(_source, protocol, packing, orbits)
     loaded, cached = tiered(cache, CACHE_KIND, identity, text, functions, _WORTH_OPTIMISING)
     return _native(loaded, packing.words, len(protocol.steps), cached, start)

@@ -131,7 +131,8 @@ class Orbits:
         """The cells that may name a member, by scalarset."""
         lowest: dict[tuple[str, int, int, int], int] = defaultdict(int)
         for cell in self.packing.protocol.cells:
-            position, named = self.packing.positions[cell.number], named_by(cell.domain)
+            position = self.packing.positions[cell.number]
+            named = named_by(cell.domain)
             if named is not None and position.bits:
                 lowest[named, position.word, position.bits, cell.domain.low] |= 1 << position.shift
         found: dict[str, list[Fields]] = defaultdict(list)
@@ -165,7 +166,8 @@ def exchanges(packing: Packing, permutation: Permutation) -> tuple[Exchange, ...
     the second neighbouring bits of all sets alike.
     """
     mover = _Mover(packing, permutation)
-    at_once, in_turn = mover.at_once(), mover.in_turn()
+    at_once = mover.at_once()
+    in_turn = mover.in_turn()
     return tuple(at_once if len(at_once) <= len(in_turn) else in_turn)
 
 
@@ -206,7 +208,8 @@ class _Mover:
 
     def _way(self, number: int, image: Path) -> Way | None:
         """None for the upper one of the two cells, which the lower one takes care of, and for a cell that stays."""
-        here, there = self.packing.positions[number], self._target(image)
+        here = self.packing.positions[number]
+        there = self._target(image)
         moves_up = here.bits and (here.word, here.shift) < (there.word, there.shift)
         return (here.word, there.word, there.shift - here.shift) if moves_up else None
 
@@ -296,7 +299,9 @@ class _Keys:
         self, cell: Cell, pattern: Pattern, member: int, first: Position
     ) -> Iterator[tuple[Source, Position, Position]]:
         """What a cell says about a member: source, place there, place in the key."""
-        here, named, own = self._position(cell), named_by(cell.domain), _is_own(pattern)
+        here = self._position(cell)
+        named = named_by(cell.domain)
+        own = _is_own(pattern)
         lowest = Position(here.word, here.shift, 1)
         if named is None or not self._is_moved(named):
             if own:

@@ -31,14 +31,17 @@ LANES: Final = 8
 def emit_predicates(module: ir.Module, protocol: Protocol, packing: Packing) -> None:
     """Add both functions to the module."""
     kind = ir.FunctionType(WORD, [ir.PointerType()])
-    many, one = ir.Function(module, kind, NAME_OF_MANY), ir.Function(module, kind, NAME)
+    many = ir.Function(module, kind, NAME_OF_MANY)
+    one = ir.Function(module, kind, NAME)
     _emit_many(many, protocol, packing)
     _emit_one(one, many, packing.words)
 
 
 def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> None:
     builder = Builder(function.append_basic_block("entry"))
-    conditions, lanes, mask = list(_noteworthy(protocol)), ir.IntType(LANES), word(0)
+    conditions = list(_noteworthy(protocol))
+    lanes = ir.IntType(LANES)
+    mask = word(0)
     words = words_of_many(builder, function.args[0], packing.words)
     emitter = Emitter(builder, packing, number_type(conditions), words)
     for bit, condition in enumerate(conditions):
@@ -55,7 +58,8 @@ def words_of_many(builder: ir.IRBuilder, states: ir.Value, count: int) -> list[i
 def _emit_one(function: ir.Function, many: ir.Function, count: int) -> None:
     """For a single state: eight times the same."""
     builder = Builder(function.append_basic_block("entry"))
-    states, words = builder.alloca(WORD, LANES * count), load_words(builder, function.args[0], count)
+    states = builder.alloca(WORD, LANES * count)
+    words = load_words(builder, function.args[0], count)
     store_words(builder, states, words * LANES)
     builder.ret(builder.call(many, [states]))
 

@@ -17,7 +17,8 @@ def representative_of(native: NativeProtocol) -> Callable[[Words], Words]:
     """The function that turns a packed state into the one that the search stores for its orbit."""
     if not native.canonical:
         return lambda state: state
-    canonical, words = _CANONICAL(native.canonical), ctypes.c_uint64 * native.words
+    canonical = _CANONICAL(native.canonical)
+    words = ctypes.c_uint64 * native.words
 
     def representative(state: Words) -> Words:
         packed = words(*state)
@@ -31,8 +32,12 @@ def representative_of(native: NativeProtocol) -> Callable[[Words], Words]:
 def successors_of(native: NativeProtocol) -> Callable[[Words], list[Words]]:
     """The function that gives a packed state's successors, one for each enabled step, and not their representatives. It
     is for states that a search has expanded already: a step with a model error gives none."""
-    expand, words, room = EXPAND(native.expand), native.words, native.max_successors
-    packed, after, steps = ctypes.c_uint64 * words, (ctypes.c_uint64 * (words * room))(), (ctypes.c_uint16 * room)()
+    expand = EXPAND(native.expand)
+    words = native.words
+    room = native.max_successors
+    packed = ctypes.c_uint64 * words
+    after = (ctypes.c_uint64 * (words * room))()
+    steps = (ctypes.c_uint16 * room)()
 
     def successors(state: Words) -> list[Words]:
         count = expand(packed(*state), after, steps)
@@ -44,7 +49,8 @@ def successors_of(native: NativeProtocol) -> Callable[[Words], list[Words]]:
 
 def mask_of(native: NativeProtocol) -> Callable[[Words], int]:
     """The function that gives the predicates which a packed state meets, one bit each."""
-    violated, words = _VIOLATED(native.violated), ctypes.c_uint64 * native.words
+    violated = _VIOLATED(native.violated)
+    words = ctypes.c_uint64 * native.words
 
     def mask(state: Words) -> int:
         assert native.loaded is not None  # keeps the code alive as long as this function

@@ -31,7 +31,8 @@ def emit_rewrites(
             continue
         before = builder.block
         with builder.if_then(applies):
-            updated, inside = _updated(emitter, step), builder.block
+            updated = _updated(emitter, step)
+            inside = builder.block
         words = [joined(builder, {before: old, inside: new}) for new, old in zip(updated, words, strict=True)]
     return words
 

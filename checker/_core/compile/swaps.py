@@ -40,7 +40,8 @@ class SwapWriter:
         return result
 
     def _sort_two(self, words: Sequence[ir.Value], swap: Swap, keys: list[ir.Value], place: int) -> list[ir.Value]:
-        build, before = self.builder, self.builder.block
+        build = self.builder
+        before = self.builder.block
         one, other = keys[place : place + 2]
         greater = build.icmp_unsigned(">", one, other)
         if isinstance(one.type, ir.VectorType):
@@ -61,7 +62,8 @@ class SwapWriter:
 
     def changes_any(self, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]) -> ir.Value:
         """Whether the swap of some tied neighbours changes the state. `ties` has a bit for each swap."""
-        build, found = self.builder, []
+        build = self.builder
+        found = []
         for swap, tie in zip(swaps, ties, strict=True):
             difference = reduce(build.or_, map(build.xor, words, self.swapped(words, swap)))
             found.append(build.and_(tie, build.icmp_unsigned("!=", difference, constant(difference.type, 0))))
@@ -77,7 +79,8 @@ class SwapWriter:
         return result
 
     def _exchange(self, words: list[ir.Value], exchange: Exchange) -> None:
-        build, distance = self.builder, exchange.distance
+        build = self.builder
+        distance = exchange.distance
         moved = move(build, words[exchange.lower], distance)
         difference = build.and_(build.xor(moved, words[exchange.upper]), constant(moved.type, exchange.mask))
         words[exchange.upper] = build.xor(words[exchange.upper], difference)

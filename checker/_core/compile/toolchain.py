@@ -94,7 +94,8 @@ def _compiled(source: str, speed_level: int | None) -> bytes:
     module = llvm.parse_assembly(source)
     # LLVM 22.1.0 can give a masked vpternlog the wrong truth table. The search loops have no such instruction.
     target = _target_machine(0 if speed_level == 0 else CODE_GENERATION_LEVEL, avx512=bool(speed_level))
-    module.triple, module.data_layout = target.triple, str(target.target_data)
+    module.triple = target.triple
+    module.data_layout = str(target.target_data)
     module.verify()
     if speed_level is None:
         _improve(module, target)

@@ -36,5 +36,6 @@ class Scope:
     def __le__(self, other: Scope) -> bool:
         """Whether the other has all of these runs. Two numbers are never in order, since a rule may read a bound."""
         is_alike = self.rules == other.rules if other.staged is None else self.staged == other.staged
-        own, wider = dict(self.bounds), dict(other.bounds)
+        own = dict(self.bounds)
+        wider = dict(other.bounds)
         return is_alike and all(wider.get(name) in (own.get(name), UNBOUNDED) for name in own | wider)

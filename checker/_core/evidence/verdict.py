@@ -93,7 +93,8 @@ class Recovers(Evidence):
 
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
-        goal, used = certificate.goal, certificate.actions
+        goal = certificate.goal
+        used = certificate.actions
         spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and skip the write at a bound."
         provisos = [f"It is not certain: an ISR may flap forever. {spare}"]
         if custom := [name for name in goal.custom if name in used]:
@@ -126,7 +127,8 @@ class Ran(Evidence):
 def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_errors: bool = False) -> InvariantOutcome:
     """The verdict on a property; `up_to_errors`, in the runs without a model error. Raises `InternalError` for
     evidence that is out of scope or contradictory."""
-    name, is_live = goal.name, isinstance(goal, LivenessProperty)
+    name = goal.name
+    is_live = isinstance(goal, LivenessProperty)
     relevant = [each for each in evidence if _is_about(each, goal, scope)]
     proofs = [each for each in relevant if isinstance(each, Inductive) and not is_live]
     decisive = Recovers if isinstance(goal, Recovery) else Exhausted

@@ -168,7 +168,8 @@ def explore(
         larger = partial(_sharded, functions, most_states=most_states, threads=workers, storage=storage, cache=cache)
     store = partial(VisitedStore, functions, predicates, most_states, cache)
     worth_it = WORTH_SENDING if cluster else 0 if storage and storage.last else WORTH_SHARING
-    watch, ask = _Watch(progress), interrupted or (lambda: False)
+    watch = _Watch(progress)
+    ask = interrupted or (lambda: False)
     optimiser = None if cluster else optimiser_of(functions.code)  # members compile their own code
     return _Search(store(), limits, stop_mask, enough, watch, ask, larger, worth_it, optimiser).run(initial_states)
 
@@ -196,7 +197,8 @@ class _Watch:
 
     def start(self) -> None:
         self._started = time.perf_counter()
-        self._last, self._distinct = 0.0, 0
+        self._last = 0.0
+        self._distinct = 0
         self._resident = resident_memory()
 
     @property
@@ -207,13 +209,16 @@ class _Watch:
     def report(self, store: Store, levels: Sequence[int], limit: int | None) -> None:
         """Report progress, if there is a listener and a report is due. `levels` are the first states of all levels,
         including the one that is being generated."""
-        elapsed, distinct = self.elapsed, len(store)
+        elapsed = self.elapsed
+        distinct = len(store)
         if self._progress is None or elapsed - self._last < PROGRESS_SECONDS:
             return
         rate = (distinct - max(self._distinct, self.kept)) / (elapsed - self._last)
-        self._last, self._distinct = elapsed, distinct
+        self._last = elapsed
+        self._distinct = distinct
         generated = sum(store.steps_taken)
-        resident, sizes = resident_memory(), [end - start for start, end in pairwise(levels)]
+        resident = resident_memory()
+        sizes = [end - start for start, end in pairwise(levels)]
         resident += store.resident
         ahead = forecast(
             sizes,
@@ -258,7 +263,8 @@ class _Search:
         self._taken_before: tuple[int, ...] | None = None  # the successors of all levels but the last that is wanted
         # Where each level starts among the states. The last entry is the level being generated.
         self._levels = [0]
-        self._larger, self._worth_it = larger, worth_it
+        self._larger = larger
+        self._worth_it = worth_it
 
     def run(self, initial_states: Sequence[Sequence[int]]) -> Exploration:
         """Search to the end, whichever it is."""
@@ -296,7 +302,9 @@ class _Search:
     def _share_work(self) -> None:
         """At the end of a level: switch to several workers, or to rows on disk, once that pays off."""
         if self._larger and isinstance(self._store, VisitedStore) and len(self._store) >= self._worth_it:
-            found, larger, self._larger = len(self._store), self._larger, None
+            found = len(self._store)
+            larger = self._larger
+            self._larger = None
             shared = larger(self._store, self._levels)
             if shared is None:
                 return
@@ -360,7 +368,8 @@ class _Search:
 
     def _expand_slice(self, end: int) -> Stopped | None:
         self._count_work()
-        first, started = self._store.cursor, time.perf_counter()
+        first = self._store.cursor
+        started = time.perf_counter()
         pause = self._store.advance(min(end, first + self._slice))
         self._set_pace(self._store.cursor - first, time.perf_counter() - started)
         match pause:
@@ -379,7 +388,8 @@ class _Search:
         """Have the code optimised once that pays off. The states of a resumed search count, and so do those of earlier
         searches with the same code."""
         if self._optimiser is not None:
-            started, new = time.perf_counter(), len(self._store) - self._counted
+            started = time.perf_counter()
+            new = len(self._store) - self._counted
             self._counted += new
             self._optimiser.count(new)
             self._compiling += time.perf_counter() - started
@@ -401,7 +411,8 @@ class _Search:
         return None
 
     def _exploration(self, stopped: Stopped | None) -> Exploration:
-        store, taken = self._store, None if stopped is None else self._taken_before
+        store = self._store
+        taken = None if stopped is None else self._taken_before
         starts = pairwise([*self._levels, len(store)])
         return Exploration(
             level_sizes=tuple(after - start for start, after in starts if after > start),

@@ -15,7 +15,8 @@ def components(graph: Graph) -> Nodes:
     from scipy.sparse import csr_array
     from scipy.sparse.csgraph import connected_components
 
-    size, edges = len(graph), len(graph.targets)
+    size = len(graph)
+    edges = len(graph.targets)
     weights = np.broadcast_to(
         np.float64(1), edges
     )  # of the type that scipy wants, or it would make a copy, and sort it

@@ -43,7 +43,8 @@ class Part:
     def _left_out(self, start: int, way: list[int], is_round: bool = False) -> list[int]:
         """The steps whose fairness condition a walk has not satisfied. A walk that `is_round` may ignore steps that it
         never finds enabled; for other walks it is not yet known which they will."""
-        nodes, taken = [start, *map(int, self.inner.targets[way])], set(self.awaited[way].tolist())
+        nodes = [start, *map(int, self.inner.targets[way])]
+        taken = set(self.awaited[way].tolist())
         met = {step: np.isin(nodes, waiting) for step, waiting in self.waits.items() if step not in taken}
         return [
             step for step, each in met.items() if (not is_round or each.any() if self.is_strong[step] else each.all())
@@ -63,7 +64,8 @@ class Part:
 
     def _taking(self, left_out: list[int], node: int) -> int:
         """An edge from a node that takes one of these steps."""
-        first, end = self.inner.starts[node], self.inner.starts[node + 1]
+        first = self.inner.starts[node]
+        end = self.inner.starts[node + 1]
         return int(first + np.flatnonzero(np.isin(self.awaited[first:end], left_out))[0])
 
     def _back(self, node: int, start: int) -> list[int]:

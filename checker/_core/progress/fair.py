@@ -49,9 +49,12 @@ def _is_of_some(labels: Nodes, alive: Marks, missed: Marks) -> Marks:
 
 def _unjust(region: Region, labels: Nodes, alive: Marks) -> Nodes:
     """The nodes in which a step waits in vain: no run that stays in the node's component is fair to it."""
-    sources, targets = region.whole.sources, region.whole.targets
+    sources = region.whole.sources
+    targets = region.whole.targets
     waiting = np.flatnonzero((region.awaited != OUTSIDE) & alive[sources])
-    nodes, steps, ahead = sources[waiting], region.awaited[waiting], targets[waiting]
+    nodes = sources[waiting]
+    steps = region.awaited[waiting]
+    ahead = targets[waiting]
     parts, sizes = _parts(labels, alive)
     keys = parts[nodes] * len(region.is_strong) + steps
     is_taken = (ahead != OUTSIDE) & alive[ahead] & (labels[ahead] == labels[nodes])

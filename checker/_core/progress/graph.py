@@ -60,7 +60,8 @@ class Graph:
 
     def ahead(self, first: Nodes) -> Marks:
         """What can be reached from some nodes, themselves included."""
-        found, place = np.zeros(len(self), np.bool_), np.empty(len(self), np.int32)
+        found = np.zeros(len(self), np.bool_)
+        place = np.empty(len(self), np.int32)
         found[first], level = True, first
         while len(level):
             reached = self.targets[self.edges_from(level)]

@@ -83,7 +83,8 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
     edges = np.full(len(depths), OUTSIDE, np.int64)
     if region.premised.all():
         return Stems(depths, edges)
-    distances, distance = np.full(len(depths), OUTSIDE, np.int32), 0
+    distances = np.full(len(depths), OUTSIDE, np.int32)
+    distance = 0
     starts = nodes_of(region.premised)
     later = {int(depth): starts[depths[starts] == depth] for depth in np.unique(depths[starts])}
     level: Nodes = starts[:0]
@@ -96,7 +97,8 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
         ways = ways[distances[region.whole.targets[ways]] == OUTSIDE]
         level, first = np.unique(region.whole.targets[ways], return_index=True)
         distance += 1
-        distances[level], edges[level] = distance, ways[first]
+        distances[level] = distance
+        edges[level] = ways[first]
     return Stems(distances, edges)
 
 
@@ -112,10 +114,12 @@ def _stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[
 
 def _part(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:
     """A strongly connected part, and the step of each of its edges."""
-    sources, targets = region.whole.sources, region.whole.targets
+    sources = region.whole.sources
+    targets = region.whole.targets
     inner = region.rounds & nodes[sources] & nodes[targets]
     waiting = np.flatnonzero((region.awaited != OUTSIDE) & nodes[sources])
-    places, numbers = sources[waiting], region.awaited[waiting]
+    places = sources[waiting]
+    numbers = region.awaited[waiting]
     waits = {int(number): places[numbers == number] for number in np.unique(numbers)}
     part = Part(region.whole.keeping(inner), nodes, region.awaited[inner], waits, region.is_strong)
     return part, region.steps[inner]

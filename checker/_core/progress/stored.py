@@ -60,7 +60,8 @@ class StoredGraph:
     def marks(self, conditions: Sequence[Expr]) -> list[Marks]:
         """For each condition the states that meet it."""
         native = compile_truths(self.packing, conditions, self.cache, len(self))
-        count, states = len(self), self.store.states
+        count = len(self)
+        states = self.store.states
         bits = np.zeros((len(conditions), -(-count // LANES)), np.uint8)
         whole = count // LANES * LANES
         for first, some in ((0, states[:whole]), (whole, _padded(states[whole:]))):

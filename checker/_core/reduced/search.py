@@ -109,7 +109,8 @@ def search_reduced(
     original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: ClusterProxy | None
 ) -> Search:
     """Stops where a search of the original would, and when the window of an unbounded search is full."""
-    protocol, invariants = reduced.protocol, len(reduced.protocol.invariants)
+    protocol = reduced.protocol
+    invariants = len(reduced.protocol.invariants)
     window = 1 << invariants - 1 if reduced.budgets else 0
     witnesses = ((1 << len(protocol.witnesses)) - 1) << invariants
     ends = Ends((1 << invariants) - 1 if options.fail_fast else window, 0 if original.invariants else witnesses)

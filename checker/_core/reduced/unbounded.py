@@ -156,7 +156,8 @@ class WindowSearch(ReducedSearch):
     def _replayed(self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]) -> Trace | None:
         with sized_for_proofs():  # a replay packs no states
             protocol = with_situations(self.spec._resized(bounds).protocol())
-        first, renamed = protocol.initial[start], {each.parameter for each in self.reduced.budgets}
+        first = protocol.initial[start]
+        renamed = {each.parameter for each in self.reduced.budgets}
         for goal in (each for each in (*protocol.invariants, *protocol.witnesses) if each.name == name):
             for run in _runs_like(protocol, first, steps, renamed):
                 trace = completed(replay(protocol, goal, first, run))
@@ -166,9 +167,11 @@ class WindowSearch(ReducedSearch):
 
     def _walk(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
         """The initial state and steps of a stored path under constant names, and how much of each bound it uses."""
-        protocol, budgets = self.reduced.protocol, self.reduced.budgets
+        protocol = self.reduced.protocol
+        budgets = self.reduced.budgets
         start = [self.representative(each) for each in protocol.initial].index(path[0])
-        state, steps = protocol.initial[start], []
+        state = protocol.initial[start]
+        steps = []
         used = {each.bound: each.left.high - evaluate(each.left, state) for each in budgets}
         for stored in path[1:]:
             for rewrite in protocol.rewrites:

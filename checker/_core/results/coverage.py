@@ -191,7 +191,8 @@ def coverage_of(guards: Sequence[ActionGuards], counters: Sequence[int], states:
 
 
 def _action_count(guards: ActionGuards, numbers: Iterator[int], states: int) -> ActionCount:
-    enabled, taken = next(numbers), next(numbers)
+    enabled = next(numbers)
+    taken = next(numbers)
     asked = Counter(number for step in guards.steps for number in step)
     conjuncts = tuple(
         ConjunctCount(conjunct, states * asked[number], next(numbers), next(numbers))

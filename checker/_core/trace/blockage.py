@@ -21,9 +21,12 @@ from tidegauge.model.language.protocol import LivenessProperty, Protocol, State,
 from tidegauge.model.language.show import sentence, show_state
 
 #: The states whose guards are examined, the suspects that are tried, and the states of each try.
-_EXAMINED, _TRIED, _EACH_TRY = 60, 60, 150
+_EXAMINED = 60
+_TRIED = 60
+_EACH_TRY = 150
 _MOST_VALUES: Final = 4
-_HANDLER, _BODY = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$", r"\1"
+_HANDLER = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$"
+_BODY = r"\1"
 
 
 class _Suspect(NamedTuple):
@@ -54,7 +57,8 @@ def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Seque
 
 def never_text(stall: Stall) -> str:
     """`Even if faults stop, B never rejoins the ISR.`, and a step that tries in vain."""
-    runs, state = stall.runs, _furthest(stall)[0]
+    runs = stall.runs
+    state = _furthest(stall)[0]
     missed = runs.clause.milestones[stall.states[state]]
     enabled = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helping = (each.step.action for each in enabled if _distance(runs, state, stall.states[state], each))
@@ -70,7 +74,8 @@ def futile_text(stall: Stall) -> str:
 
 def _futile(stall: Stall) -> list[_Suspect]:
     """The steps that assign what is missing, but change nothing."""
-    runs, state = stall.runs, _furthest(stall)[0]
+    runs = stall.runs
+    state = _furthest(stall)[0]
     cells = deciding(runs.clause.milestones[stall.states[state]].expr, state)
     idle = (step for step in runs.enabled(state) if runs.after(step, state) == state)
     return [_Suspect(step, state) for step in idle if any(each.cell in cells for each in step.updates)]
@@ -123,7 +128,9 @@ def _way(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
 def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_Suspect]:
     """A step that would help if it had Kafka's effect comes first. Then come the user's guards, and last those of steps
     that change what is missing and little else."""
-    runs, states, height = stall.runs, _furthest(stall), max(stall.states.values())
+    runs = stall.runs
+    states = _furthest(stall)
+    height = max(stall.states.values())
     if height == len(runs.clause.milestones) or _distance(runs, states[0], height):
         return  # nothing is in the way, and the run only avoids the goal
 
@@ -133,7 +140,8 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
     if height == len(runs.clause.milestones) - 1:
         refused = _suspects(runs, states[:1], runs.clause.writes, usual)
         yield from sorted(refused, key=lambda each: (not is_users(each), len(each.unmet)))
-    states, futile = states[:: 1 + len(states) // _EXAMINED], _futile(stall)
+    states = states[:: 1 + len(states) // _EXAMINED]
+    futile = _futile(stall)
     for each in (*futile, *(_Suspect(step, state) for state in states for step in runs.enabled(state)), *taken[::-1]):
         own = runs.after(each.step, each.state)
         right = usual.after(each.step, each.state, own) or own
@@ -185,7 +193,8 @@ def _custom_line(formula: Formula | None, state: State, usual: Usual) -> SourceL
     """The innermost line of the user's among the parts that give a formula its value."""
     if formula is None:
         return None
-    parts, value = formula.parts, evaluate(formula.expr, state)
+    parts = formula.parts
+    value = evaluate(formula.expr, state)
     if formula.shape in (Shape.ALL, Shape.ANY):
         parts = tuple(each for each in parts if evaluate(each.expr, state) == value)
     inner = next(filter(None, (_custom_line(each, state, usual) for each in parts)), None)
@@ -194,8 +203,10 @@ def _custom_line(formula: Formula | None, state: State, usual: Usual) -> SourceL
 
 def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual) -> str:
     """fetch(follower=B), which is disabled by `require(~own.failed)` in mine.py:9, where replicas[B].failed = yes."""
-    protocol, (step, state, unmet, place) = runs.protocol, suspect
-    now, before = dict(show_state(protocol, state)), [dict(show_state(protocol, each)) for each in history]
+    protocol = runs.protocol
+    (step, state, unmet, place) = suspect
+    now = dict(show_state(protocol, state))
+    before = [dict(show_state(protocol, each)) for each in history]
     cells = sorted({cell for each in unmet for cell in deciding(each, state)})
     lines = {each.place for one, _ in runs.clause.benign for each in one.updates if each.cell in cells}
 

@@ -37,7 +37,10 @@ class Calls:
         self.results: dict[object, list[str]] = defaultdict(list)
         self.custom: list[tuple[str, str, str, list[tuple[object, int]]]] = []
         self._returns: dict[Flow, int] = {}  # plain Python stages every `return`; this is the one that is taken
-        self._protocol, self._step, self._state, self._memo = protocol, step, state, Memo()
+        self._protocol = protocol
+        self._step = step
+        self._state = state
+        self._memo = Memo()
         self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
         stager: Any = protocol._stagers.get(step.action)
         with suppress(TidegaugeError), prints_aside(), watched_by(self._observe):
@@ -47,7 +50,10 @@ class Calls:
     def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
         """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the
         `other`, an assignment that is not `right`, a custom action, and last any function that the step runs."""
-        protocol, theirs, ran, who = self._protocol, other.results if other else {}, [], who or "Kafka's rule"
+        protocol = self._protocol
+        theirs = other.results if other else {}
+        ran = []
+        who = who or "Kafka's rule"
         for name, line, value, sites in self.custom:
             same = (each for at, n in sites if value in self.results[at][n : n + 1] for each in theirs.get(at, ())[n:])
             if value and (usual := next(same, "")):
@@ -58,14 +64,16 @@ class Calls:
         shown = dict(show_state(protocol, after))
         for each in self._step.updates:
             if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
-                line, path = each.place.portable, unit_of(str(protocol.cells[each.cell].path), shown)
+                line = each.place.portable
+                path = unit_of(str(protocol.cells[each.cell].path), shown)
                 yield line, f"{line} sets {path} to {shown[path]}."
         if (place := protocol.action_named[self._step.action].place) and not place.is_ours:
             yield place.portable, f"The step is {self._step.action} ({place.portable})."
         yield from reversed(ran)
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
-        code, caller = frame.f_code, frame.f_back
+        code = frame.f_code
+        caller = frame.f_back
         if code is step_of.__code__:  # a second run may follow, on values that no state has
             sys.setprofile(None)
         if code is Flow.end.__code__ and caller and frame.f_locals["kind"] == "Return" and self._is_reached():
@@ -104,7 +112,8 @@ class Beside:
     """Two protocols. `shared` maps the cells of the first to the other's."""
 
     def __init__(self, own: Protocol, other: Protocol) -> None:
-        self.own, self.other = own, other
+        self.own = own
+        self.other = other
         theirs = {(cell.path, cell.domain): cell.number for cell in other.cells}
         keys = ((cell.number, (cell.path, cell.domain)) for cell in own.cells)
         self.shared = {number: theirs[key] for number, key in keys if key in theirs}
@@ -126,18 +135,22 @@ class Usual(Beside):
     """A design beside Kafka. A protocol that is no design stands beside itself, and so never differs."""
 
     def __init__(self, own: Protocol, spec: Spec | None = None) -> None:
-        other, self._code, self.edits = own, spec.code if spec else (), None
+        other = own
+        self._code = spec.code if spec else ()
+        self.edits = None
         if spec and spec.code:
             traits = traits_of(spec.protocol_source)
             base = traits.without_code(spec.document) or spec.protocol_source
             base = next((each.source for each in traits_of(base).other_choices()), base)  # of a policy
             with prints_aside(), sized_for_proofs():
-                other, self.edits = base.protocol(), traits.edits()
+                other = base.protocol()
+                self.edits = traits.edits()
         super().__init__(own, other)
 
     def after(self, step: Step, state: State, own: State) -> State | None:
         """Where Kafka's step leads, with the custom variables of `own`. None if Kafka refuses it."""
-        twin, before = self.twin(step), self.as_theirs(state, self.other.initial[0])
+        twin = self.twin(step)
+        before = self.as_theirs(state, self.other.initial[0])
         return self.as_own(apply(self.other, twin, before), own) if twin and enabled(twin, before) else None
 
     def is_users(self, place: SourceLocation | None) -> bool:

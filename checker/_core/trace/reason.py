@@ -123,7 +123,8 @@ def _unmet(step: Step, state: State) -> Condition:
 def descend(formula: Formula, state: State) -> tuple[tuple[Binding, ...], list[Formula], Formula, Formula]:
     """The bindings met during the descent, the premises above them all, the part with the last binding, and the part
     where the descent ends."""
-    bindings, scope = list(formula.bindings), formula
+    bindings = list(formula.bindings)
+    scope = formula
     premises: list[Formula] = []
     while (part := _failing_part(formula, state)) is not None:
         if formula.shape is Shape.IMPLIES and not bindings:
@@ -181,7 +182,8 @@ def deciding(root: Expr, state: State) -> frozenset[int]:
     memo: Memo = {}
     found: dict[Expr, frozenset[int]] = {}
     for node in walk([root]):
-        value, parts = evaluate(node, state, memo), node.args
+        value = evaluate(node, state, memo)
+        parts = node.args
         if node.op is Op.IF:
             parts = (parts[0], parts[1] if memo[parts[0]] else parts[2])
         elif node.op is (Op.OR if value else Op.AND):
@@ -253,7 +255,8 @@ def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
     wanted = True
     while expr.op is Op.NOT or expr.op is (Op.AND if wanted else Op.OR):
         if expr.op is Op.NOT:
-            expr, wanted = expr.args[0], not wanted
+            expr = expr.args[0]
+            wanted = not wanted
         else:
             expr = next(part for part in expr.args if bool(evaluate(part, state)) is not wanted)
     return expr, wanted
@@ -270,7 +273,8 @@ def _chosen(expr: Expr, state: State) -> Expr:
 def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:
     """One side of a comparison. A constant is named as the variable that it is compared with would be."""
     if expr.op is Op.CONSTANT and other.op is Op.READ:
-        domain, value = protocol.cells[other.value].domain, expr.value
+        domain = protocol.cells[other.value].domain
+        value = expr.value
         return domain.show(value) if domain.low <= value <= domain.high else shown_outside(domain, value)
     return show_expr(protocol, expr)
 

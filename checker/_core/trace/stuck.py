@@ -24,7 +24,8 @@ def conjuncts(condition: Expr) -> tuple[Expr, ...]:
 
 def _remembering(expr: Expr) -> Callable[[State], int]:
     """Evaluates once for each combination of the values that it reads."""
-    read, known = itemgetter(*cells_read(expr) or (0,)), dict[object, int]()
+    read = itemgetter(*cells_read(expr) or (0,))
+    known = dict[object, int]()
 
     def value(state: State) -> int:
         if (found := known.get(key := read(state))) is None:
@@ -38,7 +39,9 @@ class Runs:
     """The benign runs of a clause."""
 
     def __init__(self, protocol: Protocol, clause: Clause) -> None:
-        self.protocol, self.clause, self.value = protocol, clause, cache(_remembering)
+        self.protocol = protocol
+        self.clause = clause
+        self.value = cache(_remembering)
         self._guards = [
             (step, self.value(counts), [(part, self.value(part)) for part in conjuncts(step.enabled)])
             for step, counts in clause.benign

@@ -191,7 +191,8 @@ def save(trace: Trace, spec: Spec, directory: Path) -> Path:
 def crashes_used(text: str) -> int:
     """How many of the crashes that the bounds allow happen in a trace, by the text of its file."""
     document = json.loads(text)
-    allowed, left = document["bounds"].get("crashes"), document["states"][-1].get("crashes_left")
+    allowed = document["bounds"].get("crashes")
+    left = document["states"][-1].get("crashes_left")
     return allowed - left if isinstance(allowed, int) and isinstance(left, int) else 0
 
 
@@ -246,7 +247,8 @@ def read_document(path: Path, schema: str, kind: str, *also: str) -> dict[str, A
 def _read(path: Path) -> dict[str, Any]:
     where = SourceLocation(str(path), 0)
     if path.suffix == SPEC_SUFFIX and path.is_file():
-        what, instead = "this is TOML, not a trace", f"If it is a spec, check it: tidegauge check {path}"
+        what = "this is TOML, not a trace"
+        instead = f"If it is a spec, check it: tidegauge check {path}"
         raise TraceError(what, where=where, instead=instead)
     document = read_document(path, SCHEMA, "trace", compact.SCHEMA)
     wanted = _KEYS if PROTOCOL in document else (*_KEYS[:3], *_OF_KAFKA, *_KEYS[3:])
@@ -274,8 +276,10 @@ def _uncorrected(document: dict[str, Any], spec: Spec, predicate: str) -> Spec |
 
 
 def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = None) -> StoredTrace:
-    is_given, protocol = protocol is not None, protocol or spec.full_protocol()
-    predicate, is_long = _predicate(protocol, document), document.get(_SHORTEST) is False
+    is_given = protocol is not None
+    protocol = protocol or spec.full_protocol()
+    predicate = _predicate(protocol, document)
+    is_long = document.get(_SHORTEST) is False
     if document["schema"] == compact.SCHEMA:
         return StoredTrace(replace(compact.replayed(document, protocol, predicate), _may_be_long=is_long), spec, "")
     is_same = document["model_hash"] == model_hash(protocol, predicate.name)

@@ -56,7 +56,8 @@ def text_of(kernels: Mapping[Any, Sequence[object]]) -> str:
 
 def _define(module: ir.Module, function: Any, examples: tuple[object, ...]) -> None:
     entry = ir.Function(module, ir.FunctionType(WORD, [WORD.as_pointer()]), function.__name__)
-    stack, builder = ir.IRBuilder(entry.append_basic_block()), Builder(entry.append_basic_block())
+    stack = ir.IRBuilder(entry.append_basic_block())
+    builder = Builder(entry.append_basic_block())
     addresses = (builder.gep(entry.args[0], [WORD(place)]) for place in itertools.count())
     arguments = _each(lambda example: Value(builder.load(next(addresses)), example.signed), examples)
     result = _Frame(function, builder, stack, ()).inline(arguments)
@@ -95,7 +96,10 @@ class _Frame:
     def __init__(self, function: Any, builder: Builder, stack: ir.IRBuilder, callers: tuple[Any, ...]) -> None:
         if function in callers:
             raise TypeError("kernels cannot recurse")
-        self.function, self.builder, self.stack, self.calls = function, builder, stack, (*callers, function)
+        self.function = function
+        self.builder = builder
+        self.stack = stack
+        self.calls = (*callers, function)
         self.body, self.locals = _parsed(function.__code__)
         cells = zip(function.__code__.co_freevars, function.__closure__ or (), strict=True)
         closure = {name: cell.cell_contents for name, cell in cells}

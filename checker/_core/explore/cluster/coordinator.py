@@ -103,7 +103,8 @@ class Whole:
     def place(self, number: int) -> tuple[int, int]:
         """Which member has a state of a shared level, and which of its states that is."""
         level = bisect_right(self.starts, number) - 1 - (len(self.starts) - len(self.shared))
-        left, passed = number - self.starts[level - len(self.shared)], [0] * len(self.kept)
+        left = number - self.starts[level - len(self.shared)]
+        passed = [0] * len(self.kept)
         for pieces in self.shared[:level]:
             for member, count in pieces:
                 passed[member] += count
@@ -153,7 +154,9 @@ class ClusterStore:
         self.predicates = trunk.predicates
         self.faulty_step = 0
         self.resident = self.sent = self.rounds = 0  # bytes of memory, and sent between members; and rounds so far
-        self._functions, self._trunk, self._cluster = functions, trunk, cluster
+        self._functions = functions
+        self._trunk = trunk
+        self._cluster = cluster
         first = (trunk.first(predicate) for predicate in range(trunk.predicates))
         self._trunk_end = Whole(
             starts=(*levels, len(trunk)),
@@ -164,7 +167,8 @@ class ClusterStore:
             steps_taken=trunk.steps_taken,
             first=tuple(-1 if number is None else number for number in first),
         )
-        self._due, self._losses = time.monotonic() + MARK_SECONDS, 0
+        self._due = time.monotonic() + MARK_SECONDS
+        self._losses = 0
         self._fan = 1.0 + functions.max_successors
         self._gather()
         self._shown = self._at
@@ -319,7 +323,9 @@ class ClusterStore:
 
     def _cut(self, after: Whole, this: _Round, new: Sequence[int]) -> Whole:
         """What one core would have found when there was no row left for the next new state."""
-        before, room, piece = self._at, self.capacity - self._at.states, 0
+        before = self._at
+        room = self.capacity - self._at.states
+        piece = 0
         while new[piece] <= room:
             room -= new[piece]
             piece += 1
@@ -417,7 +423,8 @@ def _dealt(states: int, members: int) -> Pieces:
 
 def _taken(left: deque[tuple[int, int]], members: int, most: int) -> Pieces:
     """Take the next pieces, in order, until a member has this many states."""
-    taken, loads = [], [0] * members
+    taken = []
+    loads = [0] * members
     while left:
         member, count = left.popleft()
         room = most - loads[member]

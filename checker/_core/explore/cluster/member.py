@@ -106,8 +106,11 @@ class Member:
 
     def __init__(self, number: int, task: Task, storage: Checkpoint, cache: Cache) -> None:
         """Member `number` of those that have the task, from 0."""
-        self._number, self._task, self._cache = number, task, cache
-        self._native, self._functions = task.functions, addresses_of(task.functions)
+        self._number = number
+        self._task = task
+        self._cache = cache
+        self._native = task.functions
+        self._functions = addresses_of(task.functions)
         self._mine = range(number * task.threads, (number + 1) * task.threads)
         self._storage = storage
         self._at = self._nowhere = Mark((0,), 0, 0, 0, task.functions.words, (0,) * task.threads, (), ())
@@ -136,7 +139,8 @@ class Member:
 
     def _keep(self, states: NDArray[np.uint64]) -> None:
         """Have those of some states, all of them different, that belong to the shards here."""
-        worker, done = self._worker(_SPARE, 0, _SPARE_ROOM), 0
+        worker = self._worker(_SPARE, 0, _SPARE_ROOM)
+        done = 0
         while done < len(states):
             done = worker.expand(self._itself, states.ctypes.data, range(done, len(states)), 0)
             for shard, number in zip(self._shards, self._mine, strict=True):
@@ -144,15 +148,19 @@ class Member:
 
     def _open(self, at: Mark) -> None:
         """Be where a mark says, with what is in the files."""
-        words, storage = self._native.words, self._storage
+        words = self._native.words
+        storage = self._storage
         columns = [storage.column(f"states-{shard}", WORD, words) for shard in range(self._task.threads)]
         self._shards = [
             Shard(self._native, column, self._task.predicates, self._cache, kept)
             for column, kept in zip(columns, at.kept, strict=True)
         ]
-        self._parents, self._steps = storage.column("parents", INDEX), storage.column("steps", STEP)
+        self._parents = storage.column("parents", INDEX)
+        self._steps = storage.column("steps", STEP)
         self._frontier, self._next = self._level(at.start), self._level(at.end)
-        self._at, self._cursor, self._is_over = at, 0, False
+        self._at = at
+        self._cursor = 0
+        self._is_over = False
         self._warm = [at.kept] * 2  # how many states each shard had at the start of the last two levels
         self._rounds: dict[int, _Round] = {}
         self._workers: dict[tuple[int, int], Worker] = {}
@@ -213,13 +221,16 @@ class Member:
     def expand(self, number: int, pieces: Pieces, most: int) -> tuple[tuple[Parcel, ...] | None, ...]:
         """Expand its own of these pieces; `most` is how many successors each thread may well generate. Parcels of all
         threads for each member, none for itself."""
-        own, place = list(self._own(pieces)), number % ROUNDS
-        first, end = self._cursor, own[-1][1].stop if own else self._cursor
+        own = list(self._own(pieces))
+        place = number % ROUNDS
+        first = self._cursor
+        end = own[-1][1].stop if own else self._cursor
         bounds = [first + (end - first) * thread // self._task.threads for thread in range(self._task.threads + 1)]
         shares = [_between(own, *ends) for ends in pairwise(bounds)]
         lanes = list(self._map(partial(self._expanded, place, most), range(self._task.threads), shares))
         workers = [self._workers[place, thread] for thread in range(self._task.threads)]
-        self._rounds[place], self._cursor = _Round(workers, lanes), end
+        self._rounds[place] = _Round(workers, lanes)
+        self._cursor = end
         members = range(self._task.members)
         return tuple(
             None if member == self._number else self._parcels(self._rounds[place], member) for member in members
@@ -236,7 +247,8 @@ class Member:
     def _expanded(self, place: int, most: int, thread: int, pieces: Sequence[tuple[int, range]]) -> list[_Expanded]:
         """What a thread generates, up to a faulty step. If that is too much for its outbox, it begins again with one of
         twice the size."""
-        worker, made = self._worker(place, thread, most), []
+        worker = self._worker(place, thread, most)
+        made = []
         worker.expand(self._functions, 0, range(0), 0)
         for piece, rows in pieces:
             before = _taken(worker)
@@ -267,9 +279,11 @@ class Member:
     def insert(self, number: int, unseen: int, *parcels: tuple[Parcel, ...] | None) -> tuple[Answers, ...]:
         """Keep what is new in all members' parcels, in the order in which one thread alone would have generated it, and
         check it against the predicates in the mask `unseen`. Returns the responses for each member."""
-        this, threads = self._rounds[number % ROUNDS], self._task.threads
+        this = self._rounds[number % ROUNDS]
+        threads = self._task.threads
         lanes = [lane for each in parcels for lane in (self._parcels(this, self._number) if each is None else each)]
-        this.before, (this.parts, last) = self._kept, in_order(lanes)
+        this.before = self._kept
+        (this.parts, last) = in_order(lanes)
         if self._is_over:  # what comes behind a faulty step does not count
             this.parts.clear()
         self._is_over |= last is not None
@@ -289,13 +303,15 @@ class Member:
     ) -> tuple[list[NDArray[np.uint32]], list[int], list[tuple[int, tuple[int, ...]]]]:
         """The response of one local shard: the places of new states for each lane, how many for each part, and the
         first state that met each predicate."""
-        shard, width = self._shards[number], self._native.words
+        shard = self._shards[number]
+        width = self._native.words
         news = [np.empty(len(lane.buckets[number]) // width + 1, np.uint32) for lane in lanes]
         new_counts = np.zeros(len(lanes), np.uint64)
         buckets = []
         for _, lane, place in parts:
             ends = lanes[lane].ends[:, number]
-            words, first = lanes[lane].buckets[number].ctypes.data, int(ends[place - 1]) if place else 0
+            words = lanes[lane].buckets[number].ctypes.data
+            first = int(ends[place - 1]) if place else 0
             buckets.append(
                 Bucket(words, first, int(ends[place]), news[lane].ctypes.data, new_counts.ctypes.data + 8 * lane)
             )
@@ -308,7 +324,8 @@ class Member:
         shard.look_for(unseen)
         if not buckets:
             return []
-        more, limit = sum(bucket.end - bucket.first for bucket in buckets), self._task.memory_limit
+        more = sum(bucket.end - bucket.first for bucket in buckets)
+        limit = self._task.memory_limit
         growth = shard.bytes_for(more) - shard.table_bytes
         if growth > 0 and limit is not None and resident_memory() + growth > limit:
             raise MemoryError
@@ -317,7 +334,9 @@ class Member:
 
     def arrange(self, number: int, *answers: Answers) -> Arranged:
         """Append its own new states to the next level, and report the result of the round."""
-        this, at, last = self._rounds[number % ROUNDS], self._at, answers[0].last
+        this = self._rounds[number % ROUNDS]
+        at = self._at
+        last = answers[0].last
         new = [
             [sum(each) for each in zip(*(answer.to_lanes[thread].new for answer in answers), strict=True)]
             for thread in range(self._task.threads)
@@ -348,7 +367,8 @@ class Member:
 
     def _sent(self, this: _Round, answers: Sequence[Answers]) -> int:
         """Bytes of states that went from here to other members, and of their responses."""
-        filled, mine = [worker.filled for worker in this.workers], self._mine
+        filled = [worker.filled for worker in this.workers]
+        mine = self._mine
         states = sum(map(sum, filled)) - sum(sum(each[mine.start : mine.stop]) for each in filled)
         others = (answer for member, answer in enumerate(answers) if member != self._number)
         news = sum(places.nbytes for answer in others for lane in answer.to_lanes for places in lane.news)
@@ -419,7 +439,8 @@ class Member:
     def _cut_piece(self, row: int, first: int, count: int, steps: NDArray[np.int64], kept: NDArray[np.int64]) -> None:
         """Add what its own states from a row on have generated until there were this many new ones, the first of which
         is `first`, and there was another."""
-        worker, (parent, step) = self._worker(_SPARE, 0, _SPARE_ROOM), self._origin(first + count)
+        worker = self._worker(_SPARE, 0, _SPARE_ROOM)
+        (parent, step) = self._origin(first + count)
         while row < parent - self._at.start:
             row = worker.expand(self._functions, self._frontier.address, range(row, parent - self._at.start), 0)
             steps += worker.steps_taken
@@ -427,7 +448,8 @@ class Member:
             if taken == step:
                 break
             steps[taken] += 1
-        row, end = first - self._at.end, first - self._at.end + count
+        row = first - self._at.end
+        end = first - self._at.end + count
         while row < end:
             worker.forget()
             row = worker.expand(self._itself, self._next.address, range(row, end), 0)

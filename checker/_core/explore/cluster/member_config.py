@@ -70,7 +70,8 @@ class MemberConfig:
     def _storage(self, number: int, replacing: bool) -> Checkpoint:
         folder = self._folder / f"member-{number}"
         identity = {**self.identity, "part": f"{number + 1} of {self.members}, with {self.threads} threads"}
-        resumed, patient_until = self.resumed, time.monotonic() + PATIENCE_SECONDS
+        resumed = self.resumed
+        patient_until = time.monotonic() + PATIENCE_SECONDS
         if replacing:
             resumed = (folder / "identity").exists()
         while True:

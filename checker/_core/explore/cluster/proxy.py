@@ -62,7 +62,8 @@ class ClusterProxy:
     limit interrupts only the waiting, never a message."""
 
     def __init__(self, connection: Connection) -> None:
-        self._connection, self._number = connection, 0
+        self._connection = connection
+        self._number = 0
         self._talking = ThreadPoolExecutor(1)
         self.members, self.threads = self._talking.submit(self._reply).result()
 

@@ -51,7 +51,8 @@ class _Host:
     def join(self, recruits: MemberConfig, number: int, sharing: int, replacing: bool) -> None:
         """Become a member, on a machine that this many members share."""
         self.leave()
-        self._config, self._member = recruits, recruits.member(number, sharing, replacing=replacing)
+        self._config = recruits
+        self._member = recruits.member(number, sharing, replacing=replacing)
 
     def do(self, part: str, *given: Any) -> Any:
         return getattr(self._member, part)(*given)
@@ -81,7 +82,8 @@ class RayCluster:
 
     def __init__(self, places: Sequence[_Place], threads: int) -> None:
         """One member for each place, as soon as there is something to do."""
-        self.members, self.threads = len(places), threads
+        self.members = len(places)
+        self.threads = threads
         self._places = places
         self._actors = [self._actor(number, cores=threads) for number in range(self.members)]
         self._config: MemberConfig | None = None

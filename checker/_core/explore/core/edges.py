@@ -45,7 +45,8 @@ def chosen(
 ) -> tuple[NDArray[np.int64], NDArray[np.int32]]:
     """The wanted edges among wanted nodes, as rows of their own: starts and targets. None leads where another one of
     the same node does. An edge that leads to no node must not be wanted."""
-    met, own_starts = np.full(len(nodes), arrays.NO_PARENT, np.uint32), np.empty(len(starts), np.int64)
+    met = np.full(len(nodes), arrays.NO_PARENT, np.uint32)
+    own_starts = np.empty(len(starts), np.int64)
     own_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
     choice = arrays.Choice(starts, targets, wanted, nodes, met, own_starts, own_targets)
     return own_starts, own_targets[: loop.choose_edges(addresses(choice), len(nodes))]
@@ -67,9 +68,13 @@ def edges_of(
     functions, table, rows = store.parts
     sources = np.ascontiguousarray(sources, np.uint32)
     most = min(sum(store.steps_taken), len(sources) * each)
-    counts, targets, steps = np.zeros(len(sources), np.uint32), np.empty(most, np.uint32), np.empty(most, np.uint16)
+    counts = np.zeros(len(sources), np.uint32)
+    targets = np.empty(most, np.uint32)
+    steps = np.empty(most, np.uint16)
     longest = BATCH + store.native.max_successors
-    loop, batch, done = link_loop(len(functions.width), cache), empty_batch(len(functions.width), longest), 0
+    loop = link_loop(len(functions.width), cache)
+    batch = empty_batch(len(functions.width), longest)
+    done = 0
     for first in range(0, len(sources), SLICE):
         end = min(first + SLICE, len(sources))
         links = arrays.Links(sources, counts, targets[done:], steps[done:])

@@ -36,7 +36,8 @@ def expected_states(levels: Sequence[int]) -> tuple[int, int] | None:
     known = sum(levels)
     if known < FIRST_STATES:
         return None
-    share, growing = levels[-1] / known, levels[-1] > levels[-2]
+    share = levels[-1] / known
+    growing = levels[-1] > levels[-2]
     if share > EARLY or (growing and share < SLOW):
         return None
     return round(known * exp(9 * share**2)), round(known * exp(2 * share + 18 * share**2))

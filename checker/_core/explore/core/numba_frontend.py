@@ -7,14 +7,17 @@ from typing import Any
 
 from tidegauge.checker._core.compile.translator import functions
 
-kernel, part, text_of = functions.kernel, functions.part, functions.text_of
+kernel = functions.kernel
+part = functions.part
+text_of = functions.text_of
 
 
 def intrinsic(signature: Any) -> Callable[[Callable[..., Any]], Any]:
     """Let kernels call what a function emits, given numba's context, the builder and the arguments of a call."""
     from numba.core import registry, types
 
-    context, result = registry.cpu_target.target_context, signature.return_type
+    context = registry.cpu_target.target_context
+    result = signature.return_type
     context.refresh()
 
     def decorate(emit: Callable[..., Any]) -> Any:

@@ -81,20 +81,25 @@ class Ground:
         the monotonic clock, or until a Ctrl-C. `progress` is called with the number done."""
         # Only one walker can stop at the very walk that makes an end.
         walkers = [_Walker(self, stop_mask) for _ in range(1 if stop_mask else workers)]
-        started, counted = time.perf_counter(), 0
-        done, size, stopped = 0, max(1, FIRST_ROUND // max(1, self.depth)), None
+        started = time.perf_counter()
+        counted = 0
+        done = 0
+        size = max(1, FIRST_ROUND // max(1, self.depth))
+        stopped = None
         try:
             with ThreadPoolExecutor(len(walkers)) as pool:  # which waits for all of them, whatever happens
                 while done < walks and stopped is None:
                     counted = self._count_work(walkers, counted)
-                    began, last = time.perf_counter(), min(walks, done + size)
+                    began = time.perf_counter()
+                    last = min(walks, done + size)
                     bounds = [done + (last - done) * place // len(walkers) for place in range(len(walkers) + 1)]
                     before = [walker.track for walker in walkers]
                     ends = list(pool.map(_Walker.go, walkers, bounds, bounds[1:]))
                     faulty = [end for end, walker in zip(ends, walkers, strict=True) if walker.register(AT_FAULT)]
                     if faulty:
                         return _up_to_fault(walkers, before, done, faulty[0], time.perf_counter() - started)
-                    done, size = last, _paced(size, time.perf_counter() - began)
+                    done = last
+                    size = _paced(size, time.perf_counter() - began)
                     progress(done)
                     is_found = any(walker.met & stop_mask for walker in walkers)
                     stopped = (
@@ -142,7 +147,8 @@ class _Walker:
     """Goes walks, one after the other, and keeps count."""
 
     def __init__(self, ground: Ground, stop_mask: int) -> None:
-        functions, depth = ground.functions, ground.depth
+        functions = ground.functions
+        depth = ground.depth
         self._loop = walk_loop(functions.words, ground.cache)
         self._functions = addresses_of(functions)
         self._walks = Walks(

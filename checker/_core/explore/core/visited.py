@@ -112,12 +112,11 @@ class Yielded(enum.Enum):
 
 def successors(functions: NativeFunctions, state: Sequence[int]) -> Iterator[tuple[int, tuple[int, ...]]]:
     """One state's steps, in the order of the compiled code, and what is stored for the state that each leads to."""
-    words, room = functions.words, functions.max_successors
-    packed, after, steps = (
-        (ctypes.c_uint64 * words)(*state),
-        (ctypes.c_uint64 * (words * room))(),
-        (ctypes.c_uint16 * room)(),
-    )
+    words = functions.words
+    room = functions.max_successors
+    packed = (ctypes.c_uint64 * words)(*state)
+    after = (ctypes.c_uint64 * (words * room))()
+    steps = (ctypes.c_uint16 * room)()
     for number in range(_EXPAND(functions.expand)(packed, after, steps)):
         reached = (ctypes.c_uint64 * words)(*after[number * words : (number + 1) * words])
         if functions.canonical:
@@ -139,7 +138,9 @@ class Slots:
     def grow(self, move: Callable[..., int], side_by_side: SideBySide = map) -> Iterator[None]:
         """Double it by the kernel `move`, pausing now and then. Needs to be iterated to the end. OSError if the system
         refuses."""
-        old, area, left = self.table.slots, self._area, []
+        old = self.table.slots
+        area = self._area
+        left = []
         self.table, self._area = empty_table(2 * len(old))
         for slots in side_by_side(partial(self._sweep, move, old, area), range(0, len(old), SWEEP)):
             left += slots
@@ -214,7 +215,9 @@ class VisitedStore:
         return self._advance(0, end)
 
     def _advance(self, given: int, end: int) -> Yielded:
-        table, rows, tally = addresses(self._slots.table), addresses(self._rows), addresses(self._tally)
+        table = addresses(self._slots.table)
+        rows = addresses(self._rows)
+        tally = addresses(self._tally)
         batch = addresses(self._batch)
         return Yielded(self._loop.advance(self._functions, table, rows, batch, given, self._batch_size, tally, end))
 

@@ -39,7 +39,9 @@ MARK_SECONDS: Final = 10.0
 MARK_SHARE: Final = 0.1
 """The largest share of the time that is spent on marks."""
 
-_IDENTITY, _MARKS, _FRONTIER = "identity", "marks", "frontier-"
+_IDENTITY = "identity"
+_MARKS = "marks"
+_FRONTIER = "frontier-"
 
 _SAME_OPTIONS: Final = "Use the spec and options that it was started with"
 _SAME_VERSION: Final = "Resume it with the version of tidegauge that wrote it"
@@ -157,7 +159,8 @@ class Checkpoint(Storage):
 
     def _usable_marks(self) -> list[Mark]:
         """All marks up to the last one of which everything is there; the rest is truncated."""
-        marks, ends = [], [0]
+        marks = []
+        ends = [0]
         for line in (self._path / _MARKS).read_bytes().splitlines(keepends=True):
             digest, _, text = line.removesuffix(b"\n").partition(b" ")
             if digest != _digest(text) or not line.endswith(b"\n"):

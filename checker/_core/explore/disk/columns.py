@@ -107,7 +107,8 @@ class Column:
 
     def find(self, row: Sequence[int], first: int, end: int) -> int:
         """The first of some rows that has these numbers; -1 if there is none."""
-        wanted, stop = bytes((self.kind * self.width)(*row)), end * self.row_bytes
+        wanted = bytes((self.kind * self.width)(*row))
+        stop = end * self.row_bytes
         place = self._area.find(wanted, first * self.row_bytes, stop)
         while place > 0 and place % self.row_bytes:
             place = self._area.find(wanted, place + 1, stop)
@@ -116,9 +117,11 @@ class Column:
     def cool(self, first: int, end: int) -> None:
         """Rows that will hardly be read again need no memory, if they are in a file. Rows that are read occasionally
         may stay cached while the system has free memory; it has more if it does not keep the rest."""
-        start, stop = -(-first * self.row_bytes // mmap.PAGESIZE), end * self.row_bytes // mmap.PAGESIZE
+        start = -(-first * self.row_bytes // mmap.PAGESIZE)
+        stop = end * self.row_bytes // mmap.PAGESIZE
         if self._file is not None and start < stop:
-            place, size = start * mmap.PAGESIZE, (stop - start) * mmap.PAGESIZE
+            place = start * mmap.PAGESIZE
+            size = (stop - start) * mmap.PAGESIZE
             give_back(self._area, place, size)
             if self._order == mmap.MADV_SEQUENTIAL and hasattr(os, "posix_fadvise"):
                 os.posix_fadvise(self._file, place, size, os.POSIX_FADV_DONTNEED)

@@ -75,7 +75,8 @@ def _prefetching(to_write: int) -> Any:
 
     @as_intrinsic()
     def prefetch(builder: Any, words: Any, index: Any) -> None:
-        byte, number = ir.IntType(8).as_pointer(), ir.IntType(32)
+        byte = ir.IntType(8).as_pointer()
+        number = ir.IntType(32)
         kind = ir.FunctionType(ir.VoidType(), [byte, number, number, number])
         ask = builder.module.declare_intrinsic("llvm.prefetch", [byte], kind)
         address = builder.bitcast(_pointer(builder, words, index, _WORD), byte)
@@ -84,13 +85,15 @@ def _prefetching(to_write: int) -> Any:
     return prefetch
 
 
-prefetch, prefetch_to_write = _prefetching(0), _prefetching(1)
+prefetch = _prefetching(0)
+prefetch_to_write = _prefetching(1)
 
 
 @as_intrinsic()
 def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
     """Compare a line of slots with a hash: bits 0 to 7 mark which have its tag, bits 8 to 15 which are empty."""
-    vector, number = ir.VectorType(_WORD, 8), ir.IntType(32)
+    vector = ir.VectorType(_WORD, 8)
+    number = ir.IntType(32)
     loaded = builder.load(_pointer(builder, slots, line, vector), align=64)
     first = builder.insert_element(vector(ir.Undefined), hashed, number(0))
     hashes = builder.shuffle_vector(first, vector(ir.Undefined), ir.VectorType(number, 8)([0] * 8))

@@ -48,7 +48,9 @@ class LevelsInColumns:
 
     def __init__(self, storage: Storage, words: int, at: Mark) -> None:
         """With what the storage has kept of them. OSError if the system refuses."""
-        self._storage, self._start, self._end = storage, at.start, at.end
+        self._storage = storage
+        self._start = at.start
+        self._end = at.end
         self._this, self._next = (storage.column(_name(start), WORD, words) for start in (at.start, at.end))
 
     def write(self, states: int, words: int) -> None:
@@ -77,7 +79,8 @@ class LevelsInColumns:
     def begin(self, end: int) -> None:
         """Expand the next level. What is found then has numbers from `end` on."""
         self._this, self._next = self._next, self._storage.renewed(self._this, _name(end))
-        self._start, self._end = self._end, end
+        self._start = self._end
+        self._end = end
 
     def cool(self, at: Mark) -> None:
         """Neither the states already expanded nor those found for the next level are read for now."""

@@ -54,7 +54,9 @@ class WorkerPool:
     ) -> None:
         """Pieces of the frontier are to have some `piece` successors each; one may have twice as many."""
         self._loop = shard_loop(functions.words, cache)
-        self._map, self._piece, self._steps = side_by_side, piece, functions.steps
+        self._map = side_by_side
+        self._piece = piece
+        self._steps = functions.steps
         self._most_successors = functions.max_successors
         self._fan = 1.0 + functions.max_successors  # successors to be expected of a state
         self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
@@ -84,14 +86,16 @@ class WorkerPool:
         """Expand these states of the frontier: until there is no more, or until a shard might get more than it can
         hold. State 0 would be at the address that is given. New states have numbers from `first` on, and go to the rows
         that `room_for` returns for their number."""
-        threads, count = len(self._batches), len(shards.each)
+        threads = len(self._batches)
+        count = len(shards.each)
         each = max(1, min(int(self._piece / self._fan), len(states) // (4 * threads)))
         pieces = -(-len(states) // each)
         if shards.take_turns:  # each of them has to be there until the last shard has had its turn
             pieces = min(pieces, len(self._outboxes))
         layout = Pieces(states.start, states.stop, each, self._steps, shards.room, 1 if shards.take_turns else 2**32)
         shared = self._round(count)
-        shared.registers[arrays.PIECES], shared.registers[arrays.ROW] = pieces, first
+        shared.registers[arrays.PIECES] = pieces
+        shared.registers[arrays.ROW] = first
         new = [min(shards.room, len(states) * self._most_successors)] * count
         for there in shards.in_turn():
             shared.busy[:] = [number not in there for number in range(count)]
@@ -135,7 +139,8 @@ class WorkerPool:
     ) -> None:
         """One thread's part of a round. Each begins with its own shards, whose tables may still be in its cache.
         `_held` keeps the owners of the addresses alive: after a Ctrl-C there may be no other reference to them."""
-        batch, taken = addresses(self._batches[thread]), ctypes.addressof(self._taken[thread])
+        batch = addresses(self._batches[thread])
+        taken = ctypes.addressof(self._taken[thread])
         start = thread * len(shared.next) // len(self._batches)
         while stopped := self._loop.share(
             functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start

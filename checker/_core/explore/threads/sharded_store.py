@@ -93,7 +93,8 @@ class ShardedStore:
         ]
         self._shards = Shards(shards, self._map, threads)
         self._storage = storage
-        self._parents, self._steps = storage.column("parents", INDEX), storage.column("steps", STEP)
+        self._parents = storage.column("parents", INDEX)
+        self._steps = storage.column("steps", STEP)
         self._initial = [visited.state(number) for number in range(levels[1] if len(levels) > 1 else len(visited))]
         self._threads = threads
         self._start_pool(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
@@ -126,7 +127,8 @@ class ShardedStore:
         return levels
 
     def _taken_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
-        states, rows = len(visited), addresses(visited.parts[2])
+        states = len(visited)
+        rows = addresses(visited.parts[2])
         self._parents.write(states, rows.parents)
         self._steps.write(states, rows.steps)
         self._keep(rows.words, states)
@@ -146,7 +148,8 @@ class ShardedStore:
         if self._shards.is_one:
             self._shards.each[0].have(words, states)
             return
-        itself, done = self._functions._replace(expand=0, canonical=0), 0
+        itself = self._functions._replace(expand=0, canonical=0)
+        done = 0
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
         while done < states:
             done = worker.expand(itself, words, range(done, states), 0)
@@ -224,7 +227,8 @@ class ShardedStore:
     @property
     def disk(self) -> Disk | None:
         """What is free there, and what a state takes."""
-        free, columns = self._parents.free, (self._shards.each[0].words, self._parents, self._steps)
+        free = self._parents.free
+        columns = (self._shards.each[0].words, self._parents, self._steps)
         return None if free is None else Disk(free, sum(column.row_bytes for column in columns))
 
     def make_do(self, limit: int) -> bool:
@@ -246,7 +250,8 @@ class ShardedStore:
 
     def _first(self, states: int) -> tuple[int, ...]:
         """For each predicate the first state that met it, of all up to number `states`."""
-        at, first = self._at, list(self._at.first)
+        at = self._at
+        first = list(self._at.first)
         for shard in self._shards.each:
             for predicate, row in shard.met(at.unseen):
                 number = self._number(shard, row, states)
@@ -260,10 +265,12 @@ class ShardedStore:
     def _cut(self, after: Mark) -> Mark:
         """What one worker would have found when there was no row left for the next new state: nothing that was
         generated from that one on counts."""
-        at, last = self._at, self.capacity
+        at = self._at
+        last = self.capacity
         parent, step = self._noted(last)
         steps = at.steps_taken
-        worker, row = Worker(self._native, 1, ROUND, self._cache), at.cursor
+        worker = Worker(self._native, 1, ROUND, self._cache)
+        row = at.cursor
         while row < parent:
             row = worker.expand(self._functions, self._levels.expanded, range(row, parent), row)
             steps = _summed(steps, worker.steps_taken)

@@ -136,7 +136,9 @@ class Shard:
         assert self._slots is not None
         self.words.make_room(len(self) + sum(bucket.end - bucket.first for bucket in buckets))
         rows = Rows(self.words.address, 0, 0, 2**32 - 1)
-        table, batch, tally = addresses(self._slots.table), addresses(self._batch), addresses(self._tally)
+        table = addresses(self._slots.table)
+        batch = addresses(self._batch)
+        tally = addresses(self._tally)
         fields = len(Bucket._fields) + 1  # the last one is how many states were new
         given = (WORD * (len(buckets) * fields))(*(number for bucket in buckets for number in (*bucket, 0)))
         self._loop.insert(self._judging, table, rows, batch, addressof(given), len(buckets), BATCH, tally)
@@ -151,7 +153,8 @@ class Shards:
         self.each = shards
         self.room = 0
         """The most states that a round may bring to each."""
-        self._map, self._threads = side_by_side, threads
+        self._map = side_by_side
+        self._threads = threads
         self._budget: int | None = None
 
     @property
@@ -208,7 +211,8 @@ class Shards:
     def in_turn(self) -> Iterator[range]:
         """The numbers of those whose tables are there: first of all that stay, which have grown before, then of some
         others at a time, until everyone was there."""
-        staying, count = self._staying, len(self.each)
+        staying = self._staying
+        count = len(self.each)
         yield range(staying)
         for first in range(staying, count, self._threads):
             numbers = range(first, min(first + self._threads, count))
@@ -253,7 +257,9 @@ class Worker:
 
     def expand_more(self, functions: Functions, frontier: int, piece: range, number: int) -> int:
         """The same behind what is in the outbox already."""
-        batch, outbox, tally = addresses(self._batch), addresses(self._outbox), addresses(self._tally)
+        batch = addresses(self._batch)
+        outbox = addresses(self._outbox)
+        tally = addresses(self._tally)
         self._loop.expand(functions, frontier, piece.start, piece.stop, number, batch, BATCH, outbox, tally)
         return int(self._outbox.registers[arrays.CURSOR])
 
@@ -283,7 +289,8 @@ class Worker:
         """Record a remote shard's response: the places of the new states."""
         from numpy import ctypeslib
 
-        start, places = shard * (self._outbox.room + 1), ctypeslib.as_array(self._outbox.news)
+        start = shard * (self._outbox.room + 1)
+        places = ctypeslib.as_array(self._outbox.news)
         places[start : start + len(news)] = news
         places[start + len(news)] = arrays.NO_PARENT
 
@@ -295,7 +302,8 @@ class Worker:
 
 def bucket_of(outbox: Outbox, shard: int) -> Bucket:
     """All that there is in an outbox for a shard."""
-    size, room = sizeof(outbox.words) // outbox.shards, outbox.room
+    size = sizeof(outbox.words) // outbox.shards
+    room = outbox.room
     return Bucket(
         words=addressof(outbox.words) + shard * size,
         first=0,

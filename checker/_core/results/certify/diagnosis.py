@@ -61,7 +61,8 @@ def counterexample(
     """Minimised, and confirmed by the evaluator; none if no step is known to break the claim."""
     if cause.state is None or cause.step is None:
         return None
-    step, hypothesis = protocol.steps[cause.step], conjunction(cause.assumed)
+    step = protocol.steps[cause.step]
+    hypothesis = conjunction(cause.assumed)
     claim = next((each for each in (*protocol.lemmas, *protocol.properties) if each.name == cause.name), None)
     state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state, _preferring)
     if isinstance(claim, StepInvariant):
@@ -81,7 +82,8 @@ def _minimised(
 ) -> State:
     """Brings one cell after the other, lengths of sequences first, as close to its initial value as it can get."""
     now = arbitrary(protocol.cells)
-    after, within = now.after(step.updates), now.circuit.within
+    after = now.after(step.updates)
+    within = now.circuit.within
     broken = (after.in_domains(), -after.holds(claim.expr)) if claim else (-after.in_domains(),)
     if isinstance(claim, StepInvariant):
         broken = (now.holds(claim.violation(step)),)
@@ -91,7 +93,8 @@ def _minimised(
             state = answer.state
             solver.assume(now.holds(preferred))
         for cell in sorted(protocol.cells, key=lambda each: not isinstance(each.path.parts[-1], Length)):
-            value, initial = now.values[cell.number], protocol.initial[0][cell.number]
+            value = now.values[cell.number]
+            initial = protocol.initial[0][cell.number]
             for distance in range(abs(state[cell.number] - initial)):
                 answer = solver.prove(-within(value, initial - distance, initial + distance))
                 if isinstance(answer, Refuted):
@@ -116,13 +119,15 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
     if not wanted:
         return found
     limits = replace(options, max_states=options.max_states or SMALL_SEARCH, reductions=False, workers=1)
-    protocol, clock = replace(protocol, invariants=tuple(wanted), witnesses=(), progress=()), limits.clock(observer)
+    protocol = replace(protocol, invariants=tuple(wanted), witnesses=(), progress=())
+    clock = limits.clock(observer)
     try:
         symmetry = symmetry_report(protocol, limits, clock)
         search = searched(protocol, symmetry.certificate if symmetry else None, limits, clock)
     except LimitReached as reached:
         return replace(found, stopped=reached.stopped)
-    traces, explored = {each.name: trace for each in wanted if (trace := search.trace_to(each))}, search.exploration
+    traces = {each.name: trace for each in wanted if (trace := search.trace_to(each))}
+    explored = search.exploration
     if not traces and (fault := search.fault()):
         return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(fault).what))
 

@@ -88,7 +88,8 @@ class Review:
             yield f"  Its terms: {listed(setback.terms)}. Restate any that your design changes."
 
     def _step(self, found: InductionCounterexample) -> Iterator[str]:
-        protocol, place = found.protocol, custom_place(found.protocol, found.step.action)
+        protocol = found.protocol
+        place = custom_place(found.protocol, found.step.action)
         yield from self._values(protocol, protocol.initial[0], found.before)
         step = f"{step_text(protocol, found.step)}{f' at {place}' if place else ''}"
         yield f"  {step} then sets:" if found.after else f"  {step}: {found.fault}."
