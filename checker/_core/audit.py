@@ -20,8 +20,10 @@ if TYPE_CHECKING:
 
 
 def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str | InconclusiveReason:
-    """Search again without symmetry, and compare: what was found in a sentence, or why it is not known. Raises
-    `InternalError` if anything differs."""
+    """Search again without symmetry, and compare the two searches.
+
+    Returns a sentence on the result, or the reason why the audit is incomplete. Raises `InternalError` if they differ.
+    """
     if not reduced.exploration.complete:
         return InconclusiveReason(ReasonKind.REQUEST, "The audit was skipped because the search is not complete.")
     try:
@@ -39,8 +41,10 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
 
 
 def _compare(reduced: Search, full: Search, group: Group) -> None:
-    """The search under symmetry must store exactly one state of every orbit. They are listed in plain Python: the
-    canonical form is what is in question."""
+    """Check that the search under symmetry stored exactly one state of every orbit.
+
+    Orbits are enumerated in plain Python, because the compiled canonical form is what is being audited.
+    """
     from tidegauge.checker._core.explore.reference import orbit_under
 
     stored = set(_packed_states(reduced))

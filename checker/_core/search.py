@@ -52,7 +52,7 @@ ANYWHERE: Final = Predicate("", Formula(Shape.ATOM, FALSE), None, "")
 
 @dataclass(frozen=True, slots=True)
 class Search:
-    """A finished search, and what it takes to read it."""
+    """A finished search, with what is needed to unpack its states."""
 
     protocol: Protocol
     packing: Packing
@@ -64,17 +64,20 @@ class Search:
         return self.packing.unpack(self.packed_representative(self.packing.pack(state)))
 
     def steps_to(self, predicate: Predicate) -> int | None:
-        """How many steps it takes to where an invariant is violated or a witness is reached, as the evaluator confirms;
-        none if the search met no such state."""
+        """The length of `trace_to(predicate)`, or None if there is no such trace."""
         trace = self.trace_to(predicate)
         return None if trace is None else len(trace.steps)
 
     def trace_to(self, predicate: Predicate) -> Trace | None:
-        """A shortest trace to where an invariant is violated or a witness is reached, replayed by the evaluator; none
-        if the search met no such state. Raises `InternalError` if the evaluator does not agree."""
+        """A shortest trace that violates the invariant or reaches the witness, or None if the search found none.
+
+        The evaluator replays it. Raises `InternalError` if it does not agree with the search.
+        """
         predicates = (*self.protocol.invariants, *self.protocol.witnesses)
         seen = self.exploration.first[predicates.index(predicate)]
-        return None if seen is None else confirmed(self.trace_to_state(predicate, seen.index))
+        if seen is None:
+            return None
+        return confirmed(self.trace_to_state(predicate, seen.index))
 
     def trace_to_state(self, predicate: Predicate, index: int) -> Trace:
         """A shortest trace to a stored state, in the replicas' own names."""
@@ -84,14 +87,14 @@ class Search:
         return replay(self.protocol, predicate, start, steps)
 
     def fault(self) -> ModelFault | None:
-        """The model error that a step causes, with the steps that lead to it; none if the search met none."""
+        """The model error that the search ran into, with the steps that lead to it, or None."""
         if self.exploration.fault is None:
             return None
         return fault_after(self.trace_to_state(ANYWHERE, self.exploration.fault.index))
 
 
 def by_action(protocol: Protocol, steps_taken: Sequence[int]) -> dict[str, int]:
-    """How often each action was taken, of how often each step was."""
+    """Add up the counts of steps for each action."""
     taken = dict.fromkeys((action.name for action in protocol.actions), 0)
     for step, count in zip(protocol.steps, steps_taken, strict=True):
         taken[step.action] += count
@@ -99,8 +102,10 @@ def by_action(protocol: Protocol, steps_taken: Sequence[int]) -> dict[str, int]:
 
 
 def confirmed(trace: Trace) -> Trace:
-    """The trace, if the evaluator agrees that its invariant is violated at the end, or its witness reached. Raises
-    `InternalError` if it does not."""
+    """Return the trace, once the evaluator agrees that it violates its invariant or reaches its witness.
+
+    Raises `InternalError` otherwise.
+    """
     trace = completed(trace)
     if trace.is_counterexample is trace.is_of_witness:
         met = "reached" if trace.is_of_witness else "violated"
@@ -124,7 +129,7 @@ def fault_after(trace: Trace) -> ModelFault:
 
 @dataclass(frozen=True, slots=True)
 class Prepared:
-    """A protocol with its proof and its machine code, to be searched as often as one likes."""
+    """A compiled protocol, which can be searched any number of times."""
 
     protocol: Protocol
     packing: Packing
@@ -156,10 +161,14 @@ class Prepared:
         storage: Storage | None = None,
         cluster: Callable[[], Cluster] | None = None,
     ) -> Search:
-        """Search from all initial states, or from some of them, as far as the limits in `options` allow. The search
-        ends with the level on which one of the invariants in `stop_mask` is violated: bit i is invariant i; or all
-        predicates in `enough` are met, invariants first. States are kept in `storage`, else where `options` have their
-        scratch; or by the members of a cluster, once they are needed."""
+        """Search from `initial`, by default all initial states, as far as the limits in `options` allow.
+
+        The search ends after the level in which any predicate in `stop_mask` is met, or the last of those in `enough`.
+        In both masks, bit i stands for predicate i, and invariants come before witnesses.
+
+        States are kept in `storage`, or else in the options' scratch folder, if any. A `cluster` takes them over once
+        it is needed.
+        """
         from tidegauge.checker._core.compile.python_calls import representative_of
         from tidegauge.checker._core.explore.breadth_first import explore
 
@@ -167,9 +176,11 @@ class Prepared:
             from tidegauge.checker._core.explore.disk.columns import Storage
 
             storage = Storage(options.scratch)
+        if initial is None:
+            initial = self.protocol.initial
         exploration = explore(
             self.functions,
-            [self.packing.pack(state) for state in (self.protocol.initial if initial is None else initial)],
+            [self.packing.pack(state) for state in initial],
             predicates=len(self.protocol.invariants) + len(self.protocol.witnesses),
             stop_mask=stop_mask,
             enough=enough,
@@ -192,7 +203,7 @@ def prepare(protocol: Protocol, options: Options = DEFAULTS, observer: Observer 
 
 
 def symmetry_report(protocol: Protocol, options: Options, clock: Clock) -> SymmetryReport | None:
-    """What z3 can prove; none where there is nothing to permute, or symmetry is not wanted."""
+    """Prove as much symmetry as possible. Returns None if there is nothing to permute, or symmetry is off."""
     if options.symmetry == "off" or all(scalarset.size < 2 for scalarset in protocol.scalarsets):
         return None
     from tidegauge.checker._core.prove.prover import prove_symmetry, unproved
@@ -229,9 +240,10 @@ class Ends(NamedTuple):
 
 
 def _ends(protocol: Protocol, options: Options) -> Ends:
-    wants_all = protocol.invariants or protocol.progress or options.wants_all
+    """When a search may end early: at a violation with `--fail-fast`, or once it has all that is asked for."""
+    needs_every_state = protocol.invariants or protocol.progress or options.wants_all
     stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
-    return Ends(stop_mask, 0 if wants_all else (1 << len(protocol.witnesses)) - 1)
+    return Ends(stop_mask, enough=0 if needs_every_state else (1 << len(protocol.witnesses)) - 1)
 
 
 def searched(
@@ -242,8 +254,10 @@ def searched(
     cluster: ClusterProxy | None = None,
     ends: Ends | None = None,
 ) -> Search:
-    """Compile the protocol and search all of it, here or on a cluster; or until its witnesses are reached, if it has no
-    properties."""
+    """Compile the protocol and search it, here or on a cluster.
+
+    A protocol without properties is searched only until its witnesses are reached.
+    """
     folder = states_folder(options)
     identity = {**_identity(protocol, certificate), **recorded(options._origin, protocol, certificate)}
     storage = _storage(folder, identity, options) if folder and not cluster else None
@@ -262,7 +276,7 @@ def searched(
 
 @contextmanager
 def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
-    """The cluster that the options name, if they name one. Raises `MissingError` if it cannot be had."""
+    """Connect to the cluster that the options name, if any. Raises `MissingError` if Ray cannot be loaded."""
     if options.cluster is None:
         yield None
         return
@@ -283,7 +297,7 @@ def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
 def _recruited(
     cluster: ClusterProxy, prepared: Prepared, group: Group | None, identity: Mapping[str, Any], options: Options
 ) -> Callable[[], Cluster]:
-    """The members for this search, available on demand."""
+    """Return a function that starts the cluster's members for this search."""
     from tidegauge.checker._core.compile.native import portable
     from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
 
@@ -330,7 +344,7 @@ def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCe
 
 
 def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Storage:
-    """Where the states of a search go. Raises `UsageError` if they cannot, or if what is there is of another search."""
+    """Open the scratch folder or checkpoint. Raises `UsageError` if that fails, or if it belongs to another search."""
     from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
     from tidegauge.checker._core.explore.disk.columns import Storage
 
@@ -340,8 +354,11 @@ def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Sto
 
 
 def _limits(options: Options, on_disk: bool) -> Limits:
-    """The limits of a search. One on disk leaves half of the memory to the system's page cache: tables that left no
-    memory for that would be slower than tables that take turns in memory."""
+    """The limits of a search.
+
+    A search on disk leaves half of the memory to the system's page cache. Starving that cache would be slower than
+    letting the tables take turns in memory.
+    """
     from tidegauge.checker._core.explore.breadth_first import Limits
 
     memory = options.memory_limit or most_memory(sharing=2 if on_disk else 1)

@@ -1,4 +1,4 @@
-"""The runs that a question or some evidence is about. Which properties are selected is no part of it."""
+"""The runs that a question or a piece of evidence is about, whichever properties are selected."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class Scope:
-    """A scope of all sizes has no `staged` protocol. The `rules` identify it, and they determine the assumption."""
+    """A set of runs: those of one staged protocol, or those of some rules at all sizes.
+
+    For all sizes, `staged` is None. The `rules` then identify the scope, and they also determine its assumption.
+    """
 
     staged: tuple[object, ...] | None = field(repr=False)
     bounds: tuple[tuple[str, int | str], ...]
@@ -23,18 +26,28 @@ class Scope:
 
     @classmethod
     def of(cls, protocol: Protocol, spec: Spec | None = None) -> Scope:
-        """If the spec is unbounded, `protocol` is its window."""
+        """The runs of one staged protocol. If the spec is unbounded, `protocol` is its finite window."""
         staged = protocol.variables, protocol.initial, protocol.steps, protocol.rewrites, protocol._assumes
-        return replace(cls.of_any(spec.unbounded, spec), staged=staged) if spec else cls(staged, (), None)
+        if spec:
+            return replace(cls.of_any(spec.unbounded, spec), staged=staged)
+        return cls(staged, (), None)
 
     @classmethod
     def of_any(cls, bounds: Collection[str], spec: Spec) -> Scope:
-        """The spec's rules with any values of these bounds."""
+        """The runs of the spec's rules, for any values of these bounds."""
         stated = tuple((name, UNBOUNDED if name in bounds else value) for name, value in spec.used_bounds().items())
-        return cls(None, stated, (spec.model_document(), spec.code), spec.document.data.get("method") == SIZELESS)
+        return cls(
+            staged=None,
+            bounds=stated,
+            rules=(spec.model_document(), spec.code),
+            is_chosen=spec.document.data.get("method") == SIZELESS,
+        )
 
     def __le__(self, other: Scope) -> bool:
-        """Whether the other has all of these runs. Two numbers are never in order, since a rule may read a bound."""
+        """Whether the other scope includes all of these runs.
+
+        Each bound must be equal or unbounded there. A larger number is not enough, since a rule may read a bound.
+        """
         is_alike = self.rules == other.rules if other.staged is None else self.staged == other.staged
         own = dict(self.bounds)
         wider = dict(other.bounds)

@@ -1,4 +1,4 @@
-"""What a method can establish, and the one function that makes a verdict of it."""
+"""The kinds of evidence that a method can yield, and `judged`, the one function that turns them into a verdict."""
 
 from __future__ import annotations
 
@@ -27,14 +27,20 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Evidence:
+    """Something that a method has established about these goals, in the runs of this scope."""
+
     scope: Scope
     goals: Sequence[Predicate]
 
     def covers(self, goal: Predicate) -> bool:
+        """Whether this is about the goal. The formula must match too, since two goals may share a name."""
         return any(each.name == goal.name and each.expr is goal.expr for each in self.goals)
 
     def carries_to(self, scope: Scope) -> bool:
-        """A run is one of every wider scope, and what is true of all runs is true of fewer."""
+        """Whether this is also evidence in another scope.
+
+        A run that exists also exists in every wider scope. What is true of all runs is true in every narrower one.
+        """
         return self.scope <= scope if isinstance(self, Reached | Ran) else scope <= self.scope
 
     def require_for(self, scope: Scope) -> None:
@@ -52,7 +58,7 @@ class Reached(Evidence):
     trap: int | None = None
 
     def placed(self) -> Trace:
-        """The trace with its bounds. That of an unbounded search has them already."""
+        """The trace, labelled with the scope's bounds. A trace of an unbounded search already has its own."""
         numbers = tuple((name, value) for name, value in self.scope.bounds if isinstance(value, int))
         return replace(self.trace, bounds=numbers) if numbers == self.scope.bounds else self.trace
 
@@ -66,19 +72,25 @@ class Exhausted(Evidence):
 
 @dataclass(frozen=True)
 class Inductive(Evidence):
-    """The goals are true in every state that is reached without a model error. `in_domains` rules such errors out.
-    Only this module makes one, and only from a prover's certificate."""
+    """A proof that the goals are true in every state that is reached without a model error.
+
+    `in_domains` says that no such error can happen. Only this module makes one, and only from a prover's certificate.
+    """
 
     in_domains: bool
 
     @classmethod
     def of(cls, certificate: InductionCertificate, protocol: Protocol, spec: Spec | None) -> Inductive:
+        """The evidence of a proof at fixed bounds. Raises `InternalError` if it was made for another protocol."""
         certificate.require_for(protocol)
         return cls(Scope.of(protocol, spec and spec.window()), certificate.proved, certificate.in_domains)
 
     @classmethod
     def for_all_sizes(cls, certificate: SizelessCertificate, spec: Spec) -> Inductive:
-        """`spec` has the bounds at which the proof began. The certificate says which of them were unknown in it."""
+        """The evidence of a proof for all sizes.
+
+        `spec` has the bounds at which the proof began, and the certificate says which of them the proof left unknown.
+        """
         with sized_for_proofs():
             if certificate.model_hash != spec.full_protocol().content_hash:
                 raise InternalError(f"the proof for all sizes was made for another protocol than that of {spec.name}")
@@ -87,12 +99,13 @@ class Inductive(Evidence):
 
 @dataclass(frozen=True)
 class Recovers(Evidence):
-    """Every reachable state can recover. `provisos` are sentences on what that does and does not mean."""
+    """A proof that every reachable state can recover. `provisos` are sentences on the limits of that claim."""
 
     provisos: tuple[str, ...]
 
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
+        """The evidence of a proof of recovery, with a proviso for each doubtful action that its plan uses."""
         goal = certificate.goal
         used = certificate.actions
         spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and skip the write at a bound."
@@ -106,7 +119,7 @@ class Recovers(Evidence):
 
 
 class Receipt:
-    """What the store keeps of a certificate. Its key must include the formulas of the goals."""
+    """What the cache keeps of a certificate: the names of the proved goals. So its key must include their formulas."""
 
     def __init__(self, certificate: InductionCertificate, goals: Sequence[Predicate]) -> None:
         proved = {(each.name, each.expr) for each in certificate.proved}
@@ -114,6 +127,7 @@ class Receipt:
         self._in_domains = certificate.in_domains
 
     def proof(self, scope: Scope, goals: Sequence[Predicate]) -> Inductive:
+        """The stored proof as evidence again."""
         return Inductive(scope, [each for each in goals if each.name in self._names], self._in_domains)
 
 
@@ -125,47 +139,60 @@ class Ran(Evidence):
 
 
 def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_errors: bool = False) -> InvariantOutcome:
-    """The verdict on a property; `up_to_errors`, in the runs without a model error. Raises `InternalError` for
-    evidence that is out of scope or contradictory."""
-    name = goal.name
-    is_live = isinstance(goal, LivenessProperty)
+    """Return the verdict on a property, given all the evidence.
+
+    A trace makes it `violated`, and a complete search or a proof that covers the scope makes it `holds`. Otherwise it
+    is `inconclusive`. With `up_to_errors`, only runs without a model error count. Raises `InternalError` for evidence
+    that is out of scope or contradictory.
+    """
+    is_liveness = isinstance(goal, LivenessProperty)
     relevant = [each for each in evidence if _is_about(each, goal, scope)]
-    proofs = [each for each in relevant if isinstance(each, Inductive) and not is_live]
+    # Induction is about single states, so it says nothing about liveness.
+    proofs = [each for each in relevant if isinstance(each, Inductive) and not is_liveness]
+    # A search cannot show recovery: its steps include faults, and it has no spare epochs.
     decisive = Recovers if isinstance(goal, Recovery) else Exhausted
     searches: list[Evidence] = [each for each in relevant if isinstance(each, decisive)]
     traces = [each for each in relevant if isinstance(each, Reached)]
     if any(trace.carries_to(each.scope) for trace in traces for each in (*proofs, *searches)):
-        raise InternalError(f"{name} has both a proof and a counterexample")
+        raise InternalError(f"{goal.name} has both a proof and a counterexample")
+
     complete = [*(each for each in proofs if each.in_domains or up_to_errors), *searches]
     found = _best(traces) or next((each for each in complete if each.carries_to(scope)), None)
+    # Even an inconclusive verdict states the bounds at which the property is known to hold.
     known = found or next(iter(complete), None)
-    bounds = known.scope.bounds if known and scope.is_chosen else ()
-    outcome = partial(InvariantOutcome, name, is_about_runs=is_live, _bounds=bounds)
+    bounds: tuple[tuple[str, int | str], ...] = ()
+    if known and scope.is_chosen:
+        bounds = known.scope.bounds
+
+    outcome = partial(InvariantOutcome, goal.name, is_about_runs=is_liveness, _bounds=bounds)
     if isinstance(found, Reached):
-        return outcome(
-            Verdict.VIOLATED, found.placed() if bounds else found.trace, trap=found.trap, method=found.method
-        )
+        shown = found.placed() if bounds else found.trace
+        return outcome(Verdict.VIOLATED, shown, trap=found.trap, method=found.method)
     if isinstance(found, Recovers):
         return outcome(Verdict.HOLDS, method=PROOF, _provisos=found.provisos)
     if isinstance(found, Exhausted):
         return outcome(Verdict.HOLDS, remark=found.remark)
-    return outcome(Verdict.HOLDS, method=PROOF) if found else outcome(Verdict.INCONCLUSIVE)
+    if found:
+        return outcome(Verdict.HOLDS, method=PROOF)
+    return outcome(Verdict.INCONCLUSIVE)
 
 
 def _is_about(evidence: Evidence, goal: Predicate, scope: Scope) -> bool:
-    """A property has a formula for each size, so across sizes its name identifies it. A bounded proof is no error in a
-    question about all sizes, although it does not decide it."""
+    """Whether the evidence is about the goal. Raises `InternalError` if it is, but in an unrelated scope."""
+    # A property has another formula at each size, so across sizes only its name identifies it.
     is_across = scope.staged is None or evidence.scope.staged is None
     is_about = any(each.name == goal.name for each in evidence.goals) if is_across else evidence.covers(goal)
+    # A proof at fixed bounds does not decide a question about all sizes, but it is no error there.
     if is_about and not (scope.staged is None and evidence.scope <= scope):
         evidence.require_for(scope)
     return is_about
 
 
 def best_trace(goal: Predicate, evidence: Iterable[Evidence]) -> Reached | None:
+    """The best of the traces that the evidence has for this goal, if there is any."""
     return _best([each for each in evidence if isinstance(each, Reached) and each.covers(goal)])
 
 
 def _best(found: Sequence[Reached]) -> Reached | None:
-    """The latest of those that are known to be shortest, else the shortest."""
+    """The latest of the traces that are known to be shortest, or else the shortest of the others."""
     return min(reversed(found), key=lambda each: (each.method != SEARCH, len(each.trace.steps)), default=None)

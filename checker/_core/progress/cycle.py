@@ -1,7 +1,7 @@
-"""A fair cycle through a strongly connected component, as short as breadth-first search makes it.
+"""Builds a short fair cycle in a strongly connected component.
 
-The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: the shortest path to where the
-fairness condition of a neglected step can be satisfied, and so on, and then the shortest path back.
+The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: a shortest path to where the fairness
+condition of a neglected step can be satisfied, and so on, and then a shortest path back.
 """
 
 from __future__ import annotations
@@ -16,9 +16,14 @@ from tidegauge.checker._core.progress.graph import Graph, Marks, Nodes
 
 @dataclass(frozen=True)
 class Part:
-    """`inner` are the edges of the part, `nodes` marks its nodes. `awaited` has for each edge the number of the step
-    that it takes, if it is waited for, else -1. `waits` has for each such step the nodes in which it is waited for, and
-    `is_strong` says whether it needs strong fairness."""
+    """A strongly connected component that has a fair cycle. A step is *awaited* where fairness applies to it.
+
+    inner       the component's edges
+    nodes       marks its nodes
+    awaited     for each edge, the number of its step if that is awaited, or else -1
+    waits       for each such step, the nodes in which it is awaited
+    is_strong   for each such step, whether its fairness is strong
+    """
 
     inner: Graph
     nodes: Marks
@@ -28,59 +33,75 @@ class Part:
 
     def cycle(self, start: int) -> list[int]:
         """The edges of a fair cycle, from a node back to it."""
-        way = self._back(start, start)
-        return self._tour(start) if self._left_out(start, way, is_round=True) else way
+        path = self._path_back(start, start)
+        if self._neglected(start, path, is_cycle=True):
+            return self._tour(start)
+        return path
 
     def _tour(self, start: int) -> list[int]:
-        way: list[int] = []
-        while left_out := self._left_out(start, way):
-            way += self._way(self._end(start, way), self._goals(left_out))
-            if self._left_out(start, way) == left_out:  # being here is not enough: the step has to be taken
-                way.append(self._taking(left_out, self._end(start, way)))
-        end = self._end(start, way)
-        return way if way and end == start else way + self._back(end, start)
+        """A cycle that satisfies one neglected fairness condition after another, and then returns to the start."""
+        path: list[int] = []
+        while neglected := self._neglected(start, path):
+            path += self._shortest_path(self._end(start, path), self._goals(neglected))
+            if self._neglected(start, path) == neglected:  # being here is not enough: the step has to be taken
+                path.append(self._edge_taking(neglected, self._end(start, path)))
+        end = self._end(start, path)
+        if path and end == start:
+            return path
+        return path + self._path_back(end, start)
 
-    def _left_out(self, start: int, way: list[int], is_round: bool = False) -> list[int]:
-        """The steps whose fairness condition a walk has not satisfied. A walk that `is_round` may ignore steps that it
-        never finds enabled; for other walks it is not yet known which they will."""
-        nodes = [start, *map(int, self.inner.targets[way])]
-        taken = set(self.awaited[way].tolist())
-        met = {step: np.isin(nodes, waiting) for step, waiting in self.waits.items() if step not in taken}
-        return [
-            step for step, each in met.items() if (not is_round or each.any() if self.is_strong[step] else each.all())
-        ]
+    def _neglected(self, start: int, path: list[int], is_cycle: bool = False) -> list[int]:
+        """The steps whose fairness condition this path does not satisfy.
 
-    def _goals(self, left_out: list[int]) -> Marks:
-        """Where the fairness condition of one of these steps can be satisfied: it is enabled, or a weakly fair one is
+        A finished cycle may ignore a strongly fair step that is never enabled on it. An unfinished path may not, since
+        the step may be enabled on the rest.
+        """
+        nodes = [start, *map(int, self.inner.targets[path])]
+        taken = set(self.awaited[path].tolist())
+        neglected = []
+        for step, waiting in self.waits.items():
+            if step in taken:
+                continue
+            is_awaited = np.isin(nodes, waiting)
+            if self.is_strong[step]:
+                if not is_cycle or is_awaited.any():
+                    neglected.append(step)
+            elif is_awaited.all():
+                neglected.append(step)
+        return neglected
+
+    def _goals(self, neglected: list[int]) -> Marks:
+        """The nodes at which one of these steps can be treated fairly: it can be taken, or is weakly fair and
         disabled."""
         goals = np.zeros(len(self.nodes), np.bool_)
-        goals[self.inner.sources[np.isin(self.awaited, left_out)]] = True
-        for step in left_out:
+        goals[self.inner.sources[np.isin(self.awaited, neglected)]] = True
+        for step in neglected:
             if not self.is_strong[step]:
-                free = self.nodes.copy()
-                free[self.waits[step]] = False
-                goals |= free
+                disabled = self.nodes.copy()
+                disabled[self.waits[step]] = False
+                goals |= disabled
         return goals
 
-    def _taking(self, left_out: list[int], node: int) -> int:
+    def _edge_taking(self, neglected: list[int], node: int) -> int:
         """An edge from a node that takes one of these steps."""
         first = self.inner.starts[node]
         end = self.inner.starts[node + 1]
-        return int(first + np.flatnonzero(np.isin(self.awaited[first:end], left_out))[0])
+        return int(first + np.flatnonzero(np.isin(self.awaited[first:end], neglected))[0])
 
-    def _back(self, node: int, start: int) -> list[int]:
+    def _path_back(self, node: int, start: int) -> list[int]:
         """The shortest path back to the start, of one edge at least."""
-        last = np.flatnonzero(self.inner.targets == start)
+        closing_edges = np.flatnonzero(self.inner.targets == start)
         before = np.zeros(len(self.nodes), np.bool_)
-        before[self.inner.sources[last]] = True
-        way = self._way(node, before)
-        end = self._end(node, way)
-        return [*way, int(last[self.inner.sources[last] == end][0])]
+        before[self.inner.sources[closing_edges]] = True
+        path = self._shortest_path(node, before)
+        end = self._end(node, path)
+        return [*path, int(closing_edges[self.inner.sources[closing_edges] == end][0])]
 
-    def _way(self, node: int, goals: Marks) -> list[int]:
-        way = self.inner.way(node, goals)
-        assert way is not None, "in a strongly connected part there is a way to everywhere"
-        return way
+    def _shortest_path(self, node: int, goals: Marks) -> list[int]:
+        path = self.inner.way(node, goals)
+        assert path is not None, "in a strongly connected part there is a way to everywhere"
+        return path
 
-    def _end(self, start: int, way: list[int]) -> int:
-        return int(self.inner.targets[way[-1]]) if way else start
+    def _end(self, start: int, path: list[int]) -> int:
+        """The node at which a path from `start` ends."""
+        return int(self.inner.targets[path[-1]]) if path else start

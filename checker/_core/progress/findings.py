@@ -1,7 +1,4 @@
-"""The results of a finished search for progress properties: that they hold, or a counterexample.
-
-Nothing is believed before the evaluator has replayed it.
-"""
+"""Checks liveness properties on the graph of a finished search. The evaluator replays every counterexample."""
 
 from __future__ import annotations
 
@@ -34,8 +31,10 @@ _Found: TypeAlias = tuple[Trace, int] | str
 def progress_outcomes(
     search: Search, options: Options, clock: Clock
 ) -> tuple[list[InvariantOutcome], InconclusiveReason | None]:
-    """The outcome of each progress property, and why some are unknown, if time or memory ran out. Raises what
-    `Findings.outcome` raises."""
+    """The outcome of each liveness property, and the reason if time or memory ran out before all were checked.
+
+    Raises `InternalError` if the evaluator rejects a counterexample.
+    """
     scope = Scope.of(search.protocol)
     found, reason = Findings(search, options.kept())._evidence(scope, clock)
     return [judged(scope, each, found) for each in search.protocol.progress], reason
@@ -49,11 +48,12 @@ class Findings:
     cache: Cache = field(repr=False)
 
     def outcome(self, liveness: LivenessProperty) -> InvariantOutcome:
-        """Whether a property holds, else how it is violated. Raises `InternalError` if the evaluator does not agree."""
+        """The outcome of one property. Raises `InternalError` if the evaluator rejects its counterexample."""
         scope = Scope.of(self.search.protocol)
         return judged(scope, liveness, [self._about(liveness, scope)])
 
     def _evidence(self, scope: Scope, clock: Clock) -> tuple[list[Evidence], InconclusiveReason | None]:
+        """The evidence on each property, and the reason if that was interrupted. An incomplete search gives none."""
         found: list[Evidence] = []
         if self.search.exploration.complete and self.search.protocol.progress:
             try:
@@ -66,16 +66,18 @@ class Findings:
         return found, None
 
     def _about(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
+        """The evidence on one property."""
         if isinstance(liveness, Recovery):  # the graph has faults among its steps, and no spare epochs
             return Exhausted(scope, ())
         try:
-            found = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_ways(liveness)
+            found = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_reachability(liveness)
         except StaleTraceError as error:
             what = f"the search says that {liveness.name} is violated, and the evaluator does not agree: {error}"
             raise InternalError(what) from error
         if isinstance(found, str):
             return Exhausted(scope, (liveness,), remark=found)
-        return Reached(scope, (liveness,), found[0], trap=found[1])
+        trace, trap = found
+        return Reached(scope, (liveness,), trace, trap=trap)
 
     @cached_property
     def _graph(self) -> StoredGraph:
@@ -85,8 +87,8 @@ class Findings:
     def _fair(self) -> FairSteps:
         return FairSteps.of(self.search.protocol, self._graph)
 
-    def _of_ways(self, liveness: LivenessProperty) -> _Found:
-        """Whether the goal is reachable from every state, else the nearest state from which it is not."""
+    def _of_reachability(self, liveness: LivenessProperty) -> _Found:
+        """Check that the goal is reachable from every state. A counterexample leads to the nearest where it is not."""
         (goal,) = self._graph.marks([liveness.expr])
         lost = lost_states(self._graph, goal)
         if not len(lost):
@@ -95,7 +97,7 @@ class Findings:
         return self.search.trace_to_state(liveness, nearest), trap_size(self._graph, lost, nearest)
 
     def _of_conjuncts(self, liveness: LivenessProperty) -> _Found:
-        """The first violation of a conjunct. A remark is kept only if it is true of all of them."""
+        """Check each conjunct, up to the first violation. A remark is kept only if it is true of all of them."""
         remarks = set()
         for found in map(self._of_runs, liveness.conjuncts):
             if not isinstance(found, str):
@@ -104,7 +106,7 @@ class Findings:
         return remarks.pop() if len(remarks) == 1 else ""
 
     def _of_runs(self, liveness: LivenessProperty) -> _Found:
-        """Whether every fair run satisfies the property, else one that cycles without ever doing so."""
+        """Check that every fair run satisfies the property. A counterexample is a lasso."""
         region = region_of(self._graph, liveness, self._fair, self.search.protocol.goes_on)
         lasso = find_lasso(self._graph, region)
         if lasso is None:

@@ -18,7 +18,7 @@ Marks: TypeAlias = "NDArray[np.bool_]"
 
 @dataclass(frozen=True)
 class Graph:
-    """`starts` has one entry more than there are nodes."""
+    """A directed graph. `starts` has one entry more than there are nodes."""
 
     starts: NDArray[np.int64]
     targets: Nodes
@@ -51,29 +51,34 @@ class Graph:
         return Graph(starts, self.sources[order])
 
     def edges_from(self, nodes: Nodes) -> NDArray[np.int64]:
-        """The places of all edges that start from some nodes, in their order."""
+        """The indices of all edges that start from these nodes, in the order of the nodes."""
         counts = self.starts[nodes + 1] - self.starts[nodes]
         ends = np.cumsum(counts)
         shifts = np.repeat(self.starts[nodes] - (ends - counts), counts)
-        places: NDArray[np.int64] = np.arange(len(shifts), dtype=np.int64) + shifts
-        return places
+        indices: NDArray[np.int64] = np.arange(len(shifts), dtype=np.int64) + shifts
+        return indices
 
     def ahead(self, first: Nodes) -> Marks:
-        """What can be reached from some nodes, themselves included."""
+        """Mark the nodes that can be reached from `first`, themselves included."""
         found = np.zeros(len(self), np.bool_)
         place = np.empty(len(self), np.int32)
-        found[first], level = True, first
+        found[first] = True
+        level = first
         while len(level):
             reached = self.targets[self.edges_from(level)]
             reached = reached[~found[reached]]
             found[reached] = True
-            place[reached] = numbers = np.arange(len(reached), dtype=np.int32)
-            level = reached[place[reached] == numbers]  # each once
+            # Drop duplicates without sorting: only one write to each entry of `place` survives.
+            numbers = np.arange(len(reached), dtype=np.int32)
+            place[reached] = numbers
+            level = reached[place[reached] == numbers]
         return found
 
     def way(self, start: int, goals: Marks) -> list[int] | None:
-        """The edges, by their indices, of a shortest path from a node to one of the goals: no edge if it is one itself.
-        None if there is no path."""
+        """The edges of a shortest path from `start` to one of the goals, by index, or None if there is no path.
+
+        The path is empty if `start` is a goal.
+        """
         arrived = np.full(len(self), -1, np.int64)  # by which edge
         level = np.array([start], np.int32)
         known = np.zeros(len(self), np.bool_)
@@ -82,14 +87,17 @@ class Graph:
             edges = self.edges_from(level)
             edges = edges[~known[self.targets[edges]]]
             reached, first = np.unique(self.targets[edges], return_index=True)
-            arrived[reached], known[reached], level = edges[first], True, reached
+            arrived[reached] = edges[first]
+            known[reached] = True
+            level = reached
         if not len(level):
             return None
         return self._walked_back(int(level[goals[level]][0]), start, arrived)
 
     def _walked_back(self, node: int, start: int, arrived: NDArray[np.int64]) -> list[int]:
-        way: list[int] = []
+        """The path from `start` to the node, given the edge by which each node was reached."""
+        path: list[int] = []
         while node != start:
-            way.append(int(arrived[node]))
-            node = self.source_of(way[-1])
-        return way[::-1]
+            path.append(int(arrived[node]))
+            node = self.source_of(path[-1])
+        return path[::-1]

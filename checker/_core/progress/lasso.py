@@ -1,7 +1,7 @@
-"""Lassos: a stem to a state where a property's goal is pending, and a fair cycle that never reaches the goal.
+"""Finds a lasso: a stem to a state where a property's goal is pending, and a fair cycle that violates the property.
 
-The stem is a shortest one to any state from which a run can stay; the cycle takes the shortest path from each step that
-is waited for to the next. Where nothing is waited for, there is no cycle: the system may just stop.
+The stem is a shortest path to such a cycle. In a state where no fair step is enabled, the cycle is empty, since the
+system may simply stop there.
 """
 
 from __future__ import annotations
@@ -25,8 +25,10 @@ SHORTEST_ROUND: Final = 2
 
 @dataclass(frozen=True, slots=True)
 class Lasso:
-    """The steps of a run by their numbers, from an initial state on, which is packed; those from `loop` on are repeated
-    for ever. `size` is how many states the part has in which the run stays."""
+    """A run from the packed state `initial`, as step numbers. The steps from index `loop` on repeat forever.
+
+    `size` is the number of states in the component in which the run stays.
+    """
 
     initial: Words
     steps: tuple[int, ...]
@@ -36,28 +38,34 @@ class Lasso:
 
 @dataclass(frozen=True, slots=True)
 class Stems:
-    """For each node the steps from the start to it, having met the premise, and the edge by which it was reached; -1 if
-    the search's own path to it will do. `distances` are -1 for nodes that are not reached so."""
+    """For each node, a shortest path to it along which the goal has been pending since the premise was true.
+
+    `distances` has its length, or -1 if there is no such path. `edges` has its last edge, or -1 if it is the path that
+    the search stored.
+    """
 
     distances: NDArray[np.int32]
     edges: NDArray[np.int64]
 
 
 def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
-    """A run that violates the property; none if every fair run satisfies it."""
+    """A fair run that violates the property, or None if there is none. Of a stop and a cycle, the shorter is chosen."""
     stems = _stems(graph, region)
-    owed = stems.distances >= 0
-    stops = owed & region.resting & region.missed
+    pending = stems.distances >= 0
+    stops = pending & region.resting & region.missed
     if not stops.any():
-        return _round(graph, region, stems)
+        return _cycling_run(graph, region, stems)
     initial, stem = _stem(graph, region, stems, _nearest(stems, stops))
-    stop = Lasso(initial, stem, len(stem), 1)
-    way_round = _round(graph, region, stems) if len(stem) > SHORTEST_ROUND else None
-    return way_round if way_round and len(way_round.steps) < len(stem) else stop
+    stop = Lasso(initial, stem, loop=len(stem), size=1)
+    if len(stem) > SHORTEST_ROUND:
+        cycle = _cycling_run(graph, region, stems)
+        if cycle and len(cycle.steps) < len(stem):
+            return cycle
+    return stop
 
 
-def _round(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
-    """A run that goes round for ever."""
+def _cycling_run(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
+    """A fair run that ends in a cycle, or None if there is none."""
     parts = fair_parts(region, stems.distances >= 0)
     if parts is None:
         return None
@@ -65,20 +73,18 @@ def _round(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
     nodes = parts == parts[start]
     part, steps = _part(region, nodes)
     initial, stem = _stem(graph, region, stems, start)
-    return Lasso(initial, (*stem, *map(int, steps[part.cycle(start)])), len(stem), int(nodes.sum()))
+    cycle = map(int, steps[part.cycle(start)])
+    return Lasso(initial, (*stem, *cycle), loop=len(stem), size=int(nodes.sum()))
 
 
 def _nearest(stems: Stems, wanted: Marks) -> int:
-    """The first node of the shortest distance."""
+    """The first of the wanted nodes that have the shortest stem."""
     nodes = nodes_of(wanted)
     return int(nodes[stems.distances[nodes].argmin()])
 
 
-# Stems
-
-
 def _stems(graph: StoredGraph, region: Region) -> Stems:
-    """The shortest paths to each node that pass through one with the premise and stay in the region from there on."""
+    """Find the stems by a breadth-first search in the region. A node with the premise joins it at its own depth."""
     depths = (np.searchsorted(graph.levels, region.states, side="right") - 1).astype(np.int32)
     edges = np.full(len(depths), OUTSIDE, np.int64)
     if region.premised.all():
@@ -86,19 +92,19 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
     distances = np.full(len(depths), OUTSIDE, np.int32)
     distance = 0
     starts = nodes_of(region.premised)
-    later = {int(depth): starts[depths[starts] == depth] for depth in np.unique(depths[starts])}
+    starts_by_depth = {int(depth): starts[depths[starts] == depth] for depth in np.unique(depths[starts])}
     level: Nodes = starts[:0]
-    while later or len(level):
-        fresh = later.pop(distance, starts[:0])
+    while starts_by_depth or len(level):
+        fresh = starts_by_depth.pop(distance, starts[:0])
         fresh = fresh[distances[fresh] == OUTSIDE]
         distances[fresh] = distance
-        ways = region.whole.edges_from(np.concatenate((level, fresh)))
-        ways = ways[region.inside[ways]]
-        ways = ways[distances[region.whole.targets[ways]] == OUTSIDE]
-        level, first = np.unique(region.whole.targets[ways], return_index=True)
+        leaving = region.whole.edges_from(np.concatenate((level, fresh)))
+        leaving = leaving[region.inside[leaving]]
+        leaving = leaving[distances[region.whole.targets[leaving]] == OUTSIDE]
+        level, first = np.unique(region.whole.targets[leaving], return_index=True)
         distance += 1
         distances[level] = distance
-        edges[level] = ways[first]
+        edges[level] = leaving[first]
     return Stems(distances, edges)
 
 

@@ -1,8 +1,7 @@
-"""From which states a goal is still reachable, and from which it is not.
+"""Finds the states from which a goal can no longer be reached. They are called *lost*, and the others *good*.
 
-Nearly every state has a path to the goal, and nearly always the search has seen it: the tree of first steps that every
-store keeps is part of the graph, so whatever leads to a state with such a path has one too. That is one pass over an
-array. The edges of the rest are looked at in a few more passes, until nothing new is found.
+Nearly every state is good, and the search's tree of parents usually shows it, since the parent of a good state is good.
+That takes one pass over an array. A few passes over the edges of the remaining states find the rest.
 """
 
 from __future__ import annotations
@@ -23,10 +22,10 @@ PASSES: Final = 64
 def lost_states(graph: StoredGraph, goal: Marks) -> Some:
     """The states from which no path leads to one that meets the goal."""
     good = goal.copy()
-    _note_ancestors(graph, good)
-    is_known = _look_ahead(graph, good)
-    left = _missing(good)
-    return left if is_known else left[_without_way(graph, left, good)]
+    _mark_ancestors(graph, good)
+    is_known = _mark_predecessors(graph, good)
+    left = _unmarked(good)
+    return left if is_known else left[_without_path(graph, left, good)]
 
 
 def trap_size(graph: StoredGraph, lost: Some, state: int) -> int:
@@ -35,26 +34,28 @@ def trap_size(graph: StoredGraph, lost: Some, state: int) -> int:
     return int(inner.ahead(np.searchsorted(lost, [state]).astype(np.int32)).sum())
 
 
-def _missing(good: Marks) -> Some:
+def _unmarked(good: Marks) -> Some:
     return np.flatnonzero(~good).astype(np.uint32)
 
 
-def _look_ahead(graph: StoredGraph, good: Marks) -> bool:
-    """Whatever has a step that leads to a good state is good: up and down through all that are left. Returns whether
-    that came to an end."""
-    edges = graph.edges(_missing(good))
+def _mark_predecessors(graph: StoredGraph, good: Marks) -> bool:
+    """Mark each state that has a step to a good one, in passes of alternating direction.
+
+    Returns whether a pass found nothing new, so that all good states are marked.
+    """
+    edges = graph.edges(_unmarked(good))
     return any(mark_sources(edges, good, graph.loop, backwards=number % 2 == 0) == 0 for number in range(PASSES))
 
 
-def _note_ancestors(graph: StoredGraph, good: Marks) -> None:
-    """Every state on the search's first path to a good state is good."""
+def _mark_ancestors(graph: StoredGraph, good: Marks) -> None:
+    """Mark every state on the search's own path to a good state as good."""
     parents = graph.store.parents
     for start, end in reversed(list(pairwise(graph.levels))[1:]):
         good[parents[start:end][good[start:end]]] = True
 
 
-def _without_way(graph: StoredGraph, left: Some, good: Marks) -> Marks:
-    """Of the states that are left, those from which all edges lead only to one another."""
+def _without_path(graph: StoredGraph, left: Some, good: Marks) -> Marks:
+    """Mark those of the states in `left` that have no path to a good one, by a backward search."""
     edges = graph.edges(left)
     is_good = good[edges.targets]
     whole = _graph_of(edges, len(graph))
@@ -64,8 +65,10 @@ def _without_way(graph: StoredGraph, left: Some, good: Marks) -> Marks:
 
 
 def _graph_of(edges: Edges, size: int) -> Graph:
-    """Edges between their sources, numbered anew; `size` is how many states there are. An edge that leads elsewhere
-    leads to node 0."""
+    """The graph of the edges' sources, renumbered from 0. An edge to any other state leads to node 0.
+
+    `size` is the number of all states.
+    """
     numbers = np.zeros(size, np.int32)
     numbers[edges.sources] = np.arange(len(edges.sources), dtype=np.int32)
     return Graph(edges.starts, numbers[edges.targets])

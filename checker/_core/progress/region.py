@@ -26,8 +26,13 @@ OUTSIDE = -1
 
 @dataclass(frozen=True)
 class FairSteps:
-    """The steps that are waited for, numbered from 0 on in `numbers`, which has -1 for all others. Steps of which any
-    will do have one number, if there are such. Some are waited for only in some states."""
+    """The fairness conditions of a protocol. A step is *awaited* in a state if it is enabled and one of them applies.
+
+    numbers       for each step, the number of its condition, or -1 if it has none
+    is_strong     for each condition, whether it is strong fairness
+    only_in       for each step that is fair only in some states, those states
+    any_will_do   whether some steps share a condition, which taking any of them satisfies
+    """
 
     numbers: NDArray[np.int32]
     is_strong: Marks
@@ -36,7 +41,7 @@ class FairSteps:
 
     @classmethod
     def of(cls, protocol: Protocol, graph: StoredGraph) -> FairSteps:
-        """Those of a protocol."""
+        """Number the protocol's fairness conditions, and find the states in which each applies."""
         fair = [step for steps in protocol.awaited for step in steps]
         numbers = np.full(len(protocol.steps), OUTSIDE, np.int32)
         for number, steps in enumerate(protocol.awaited):
@@ -45,10 +50,10 @@ class FairSteps:
         marks = dict(zip(conditions, graph.marks(conditions), strict=True)) if conditions else {}
         only_in = {step.number: marks[step.fair_where] for step in fair if step.fair_where in marks}
         strong = [protocol.action_named[step.action].fairness is Fairness.STRONG for step, *_ in protocol.awaited]
-        return cls(numbers, np.array(strong, np.bool_), only_in, len(fair) > len(strong))
+        return cls(numbers, np.array(strong, np.bool_), only_in, any_will_do=len(fair) > len(strong))
 
     def awaited(self, edges: Edges, sources: Nodes) -> NDArray[np.int32]:
-        """For each edge the number of its step, if that is waited for in the edge's source."""
+        """For each edge, the number of its fairness condition if that applies in the edge's source, or else -1."""
         found = self.numbers[edges.steps]
         for step, states in self.only_in.items():
             places = np.flatnonzero(edges.steps == step)
@@ -59,11 +64,20 @@ class FairSteps:
 
 @dataclass(frozen=True)
 class Region:
-    """`states` are the nodes, by their indices in the search. `whole` has all their edges; those that lead out of the
-    region have no target. Of each edge there is the step, and its number among those that are `awaited`, or none; where
-    `any_will_do`, edges from one node may have the same.
-    `missed` are the nodes without the goal, `premised` those with the premise. A run that is `undisturbed` goes round
-    on awaited edges only. One that `goes_on` stops only where there is no edge."""
+    """The part of the state graph in which a property's goal is pending.
+
+    states        for each node, its index in the search
+    whole         all edges from these nodes; those that leave the region have the target -1
+    steps         for each edge, its step
+    awaited       for each edge, the number of its fairness condition, or -1
+    is_strong     as in `FairSteps`
+    any_will_do   as in `FairSteps`
+    missed        the nodes in which the goal is false
+    premised      the nodes in which the premise is true
+    undisturbed   whether a cycle may use only awaited edges
+    goes_on       whether a run may stop only at a node without edges
+    loop          the compiled code that filters edges
+    """
 
     states: Some
     whole: Graph
@@ -79,22 +93,22 @@ class Region:
 
     @cached_property
     def inside(self) -> Marks:
-        """The edges that lead to nodes."""
+        """The edges that stay in the region."""
         found: Marks = self.whole.targets != OUTSIDE
         return found
 
     @cached_property
     def rounds(self) -> Marks:
-        """The edges on which a run may go for ever."""
+        """The edges that a cycle may use."""
         return self.inside & (self.awaited != OUTSIDE) if self.undisturbed else self.inside
 
     def bonds(self, nodes: Marks) -> Graph:
-        """These edges among some nodes, of those between two nodes one."""
+        """The graph of the edges among these nodes that a cycle may use, without parallel edges."""
         return Graph(*chosen(self.whole.starts, self.whole.targets, self.rounds, nodes, self.loop))
 
     @cached_property
     def resting(self) -> Marks:
-        """The nodes in which nothing is waited for: the system may stop there."""
+        """The nodes in which no step is awaited, so that the system may stop there."""
         before = np.zeros(len(self.awaited) + 1, np.int32)
         np.cumsum((self.awaited != OUTSIDE) | self.goes_on, out=before[1:])
         counts = before[self.whole.starts]
@@ -111,10 +125,10 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
     """The states in which a property's goal may be pending, whether or not the premise was met on the path to them."""
     premise = TRUE if liveness.premise is None else liveness.premise.expr
     goal, premised = graph.marks([liveness.expr, premise])
-    is_owed = np.ones(len(graph), np.bool_) if liveness.course is Course.EVENTUALLY_ALWAYS else ~goal
-    states = np.flatnonzero(is_owed).astype(np.uint32)
+    is_pending = np.ones(len(graph), np.bool_) if liveness.course is Course.EVENTUALLY_ALWAYS else ~goal
+    states = np.flatnonzero(is_pending).astype(np.uint32)
     edges = graph.edges(states)
-    whole = Graph(edges.starts, _renumbered(edges, is_owed))
+    whole = Graph(edges.starts, _renumbered(edges, is_pending))
     return Region(
         states=states,
         whole=whole,
@@ -130,12 +144,12 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
     )
 
 
-def _renumbered(edges: Edges, is_owed: Marks) -> Nodes:
+def _renumbered(edges: Edges, is_pending: Marks) -> Nodes:
     """The targets of edges, as nodes of the region."""
-    if len(edges.sources) == len(is_owed):
+    if len(edges.sources) == len(is_pending):
         return edges.targets.view(np.int32)
-    places = np.cumsum(is_owed, dtype=np.int32) - 1
-    places[~is_owed] = OUTSIDE
+    places = np.cumsum(is_pending, dtype=np.int32) - 1
+    places[~is_pending] = OUTSIDE
     return places[edges.targets]
 
 

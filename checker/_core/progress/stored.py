@@ -49,7 +49,7 @@ class StoredGraph:
 
     @cached_property
     def loop(self) -> LinkLoop:
-        """What walks along edges."""
+        """The compiled loops that work on edges."""
         return link_loop(self.store.states.shape[1], self.cache)
 
     @cached_property
@@ -64,19 +64,20 @@ class StoredGraph:
         states = self.store.states
         bits = np.zeros((len(conditions), -(-count // LANES)), np.uint8)
         whole = count // LANES * LANES
-        for first, some in ((0, states[:whole]), (whole, _padded(states[whole:]))):
-            if len(some):
-                place = bits[:, first // LANES :].ctypes.data
-                _TRUTHS(native.truths)(some.ctypes.data, len(some), place, bits.shape[1])
+        # The machine code reads `LANES` states at a time, so the remainder is padded and passed separately.
+        for first, batch in ((0, states[:whole]), (whole, _padded(states[whole:]))):
+            if len(batch):
+                address = bits[:, first // LANES :].ctypes.data
+                _TRUTHS(native.truths)(batch.ctypes.data, len(batch), address, bits.shape[1])
         return [np.unpackbits(row, count=count, bitorder="little").view(np.bool_) for row in bits]
 
     def edges(self, sources: Some, each: int | None = None) -> Edges:
-        """Where the steps of some states lead; only the first few steps of `each`, if that many are enough."""
+        """The edges from these states. With `each`, at most that many from each state."""
         return edges_of(self.store, sources, each, self.cache)
 
 
 def _padded(states: NDArray[np.uint64]) -> NDArray[np.uint64]:
-    """The last few states, with nothing behind them up to a multiple of eight."""
+    """The last few states, padded with zeros to a whole vector of `LANES` states."""
     if not len(states):
         return states
     whole = np.zeros((LANES, states.shape[1]), np.uint64)

@@ -12,15 +12,15 @@ from tidegauge.checker.spec._internal.choice import traits_of
 
 
 def advised(spec: Spec, outcome: Outcome) -> Outcome:
-    """With a pointer to the proof for all sizes, if no larger limit would let an unbounded search settle the rest."""
+    """Add advice to try a proof for all sizes, if no larger limit would let an unbounded search finish."""
     if outcome.explored.stopped not in (Stopped.CUSTOM_CODE, Stopped.UNPROVED, Stopped.WINDOW_FULL):
         return outcome
-    left = [each.name for each in outcome.invariants if each.verdict is Verdict.INCONCLUSIVE]
-    return replace(outcome, _advice=proof_advice(spec, left))
+    undecided = [each.name for each in outcome.invariants if each.verdict is Verdict.INCONCLUSIVE]
+    return replace(outcome, _advice=proof_advice(spec, undecided))
 
 
 def proof_advice(spec: Spec, invariants: Sequence[str]) -> str:
-    """Empty where `certify --all-sizes` would refuse the spec, or there is nothing to prove."""
+    """A sentence that suggests `certify --all-sizes`. Empty if that would refuse the spec, or has nothing to prove."""
     traits = traits_of(spec.protocol_source)
     if not invariants or not traits.is_shipped or traits.has_initial():
         return ""

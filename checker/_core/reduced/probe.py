@@ -1,4 +1,7 @@
-"""The unreduced search that comes first. It finishes a small protocol, and finds the near targets of a large one."""
+"""The probe: a short search without reductions, which runs first.
+
+It finishes a small protocol. In a large one, it finds the violations and witnesses that are near the start.
+"""
 
 from __future__ import annotations
 
@@ -23,14 +26,19 @@ _CACHE_KIND: Final = "probes"
 
 @dataclass(frozen=True, slots=True)
 class Large:
-    """A protocol with more than `Options.reduce_above` states. `settled` has a shortest trace to each violation and
-    witness among those states: reductions need not preserve these."""
+    """The result of a probe that ran out of states: the protocol has more than `Options.reduce_above`.
+
+    `settled` has a shortest trace to each violation and witness that it found. Reductions need not preserve these.
+    """
 
     settled: Mapping[str, Trace]
 
 
 def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock) -> Search | Large:
-    """The search itself if it ends first. It runs on this machine and writes no checkpoint."""
+    """Search up to `options.reduce_above` states, on this host and without a checkpoint.
+
+    Returns the search if it ends for any other reason, and otherwise `Large`, which is cached.
+    """
     limits = options.reduce_above, options.depth, options.fail_fast
     key = key_of(code_hash(__name__), protocol.content_hash, repr(symmetry and symmetry.group), repr(limits))
     if (stored := options.kept().load(_CACHE_KIND, key)) is not None:
@@ -38,7 +46,8 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
             return _restored(protocol, json.loads(stored))
     scratch = None if options.cluster else options.scratch
     local = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
-    if options.checkpoint or options.resume:  # there a memory limit moves states to disk, and ends nothing
+    if options.checkpoint or options.resume:
+        # With a checkpoint, a memory limit only moves states to disk. So it must not end the probe either.
         local = replace(local, memory_limit=None)
     search = searched(protocol, symmetry, local, clock)
     if search.exploration.stopped is not Stopped.MAX_STATES:
@@ -51,8 +60,10 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
 
 
 def interruption_of(found: Search | Large) -> Stopped | None:
-    """Ctrl-C or the time limit, if one of them ended the probe: then no further work may start."""
-    stopped = None if isinstance(found, Large) else found.exploration.stopped
+    """Ctrl-C or the time limit, if one of them ended the probe. No further work may start after either."""
+    if isinstance(found, Large):
+        return None
+    stopped = found.exploration.stopped
     return stopped if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT) else None
 
 
@@ -65,6 +76,7 @@ def settled_by(found: Search | Large) -> Mapping[str, Trace]:
 
 
 def _restored(protocol: Protocol, paths: Mapping[str, list[list[int]]]) -> Large:
+    """Rebuild a cached result. Each trace is replayed and confirmed, so the cache is not trusted for them."""
     named = {each.name: each for each in (*protocol.invariants, *protocol.witnesses)}
     return Large(
         {

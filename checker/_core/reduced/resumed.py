@@ -1,4 +1,5 @@
-"""A resumed search has the reductions that it began with, whatever this release would choose. They are proved again."""
+"""Gives a resumed search the reductions that it began with, whatever this release would choose, and proves them
+again."""
 
 from __future__ import annotations
 
@@ -21,7 +22,7 @@ def reduced_as_begun(
     settled: Collection[str],
     unbounded: Collection[str] = (),
 ) -> Reduced:
-    """As `reduce_protocol`, for a new search or the one in `options.resume`."""
+    """Reduce the protocol as `reduce_protocol` does. With `options.resume`, use the checkpoint's reductions."""
 
     def reduced_by(declared: Declared) -> Reduced:
         declaring = replace(protocol, reductions=lambda: declared)

@@ -1,4 +1,4 @@
-"""A search of a reduced protocol, read as a search of the original."""
+"""Searches a reduced protocol, and presents the result as a search of the original."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ PROVING: Final = "proving reductions"
 
 @dataclass(frozen=True, slots=True)
 class ReducedSearch(Search):
-    """`protocol` is the original, on which every trace is replayed. The stored states are those of `reduced`."""
+    """A search that stored the states of `reduced`. Every trace is replayed on `protocol`, which is the original."""
 
     reduced: Reduced
     settled: Mapping[str, Trace]
@@ -37,7 +37,9 @@ class ReducedSearch(Search):
             return self.settled[predicate.name]
         names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
         seen = self.exploration.first[names.index(predicate.name)]
-        return None if seen is None else self._trace_at(predicate, seen.index)
+        if seen is None:
+            return None
+        return self._trace_at(predicate, seen.index)
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
         return confirmed(self.trace_to_state(predicate, index))
@@ -52,7 +54,10 @@ class CutShort(LimitReached):
 
 
 def may_reduce(protocol: Protocol, options: Options) -> bool:
-    """The proofs cover invariants and witnesses. Liveness, coverage and audits need every state and step."""
+    """Whether reductions may be used.
+
+    They are proved to preserve invariants and witnesses only. Liveness, coverage and audits need every state and step.
+    """
     is_wanted = options.reductions and options.symmetry == "on"
     return is_wanted and protocol.reductions is not None and not protocol.progress and not options.wants_all
 
@@ -70,7 +75,10 @@ def best_search(
         return searched(protocol, symmetry, options, clock, cluster)
 
     stays_small = options.max_states is not None and options.max_states <= options.reduce_above
-    if not may_reduce(protocol, options) or (was_begun_as(protocol, options.resume) if options.resume else stays_small):
+    if not may_reduce(protocol, options):
+        return unreduced()
+    # A checkpoint that was begun without reductions must be resumed without them.
+    if was_begun_as(protocol, options.resume) if options.resume else stays_small:
         return unreduced()
     states_folder(options)  # refuses conflicting options before any work
     # A resumed search must arrive at the reductions it began with, whatever its limits are now.
@@ -82,7 +90,8 @@ def best_search(
         if stopped := interruption_of(found):
             with clock.phase("replaying", to_the_end=True):
                 raise CutShort(stopped, settled_by(found))
-        del found  # its memory
+        # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
+        del found  # frees its memory
         return unreduced()
     if _ends_in_this_level(protocol, found.settled, begun):
         return unreduced()
@@ -98,6 +107,7 @@ def best_search(
 
 
 def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
+    """Whether the probe has found all that the search is waiting for, so that reductions would not pay."""
     if options._until and options._until <= settled.keys():
         return True
     if protocol.invariants:
@@ -108,10 +118,17 @@ def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], option
 def search_reduced(
     original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: ClusterProxy | None
 ) -> Search:
-    """Stops where a search of the original would, and when the window of an unbounded search is full."""
+    """Search the reduced protocol.
+
+    It stops where a search of the original would, and also when the window of an unbounded search is full.
+    """
     protocol = reduced.protocol
     invariants = len(reduced.protocol.invariants)
-    window = 1 << invariants - 1 if reduced.budgets else 0
+    # With budgets, the last invariant says that the window is not full.
+    window_full = 1 << (invariants - 1) if reduced.budgets else 0
     witnesses = ((1 << len(protocol.witnesses)) - 1) << invariants
-    ends = Ends((1 << invariants) - 1 if options.fail_fast else window, 0 if original.invariants else witnesses)
+    ends = Ends(
+        stop_mask=(1 << invariants) - 1 if options.fail_fast else window_full,
+        enough=0 if original.invariants else witnesses,
+    )
     return searched(protocol, reduced.certificate, options, clock, cluster, ends)

@@ -1,4 +1,8 @@
-"""A search for any number of epochs or crashes. It runs in a finite window, whose unused part is given back."""
+"""A search for any number of epochs or crashes.
+
+It runs in a *window*, which is the protocol at finite bounds. A reduction renames the epochs in each state, so that
+those no longer in use can be used again. If the window never fills, the search has covered every number.
+"""
 
 from __future__ import annotations
 
@@ -46,8 +50,11 @@ def unbounded_search(
     clock: Clock,
     cluster: ClusterProxy | None,
 ) -> ReducedSearch:
-    """`protocol` is the spec's window. The search is complete only if the renaming is proved and the window never
-    fills. Raises `UsageError` for what needs an unreduced search."""
+    """Search `protocol`, which is the spec's window, for any value of the unbounded bounds.
+
+    The search is complete only if the renaming is proved and the window never fills. Raises `UsageError` if the options
+    or properties need an unreduced search.
+    """
     if not may_reduce(protocol, options):
         raise UsageError(
             "an unbounded search needs reductions, and checks only invariants and witnesses",
@@ -65,7 +72,8 @@ def unbounded_search(
         with clock.phase(PROVING):
             reduced = reduced_as_begun(protocol, symmetry, options, settled, spec.unbounded)
         is_proved = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
-        if not (obstacle or (reduced.budgets and (is_hurried or is_proved()))):
+        may_be_complete = not obstacle and reduced.budgets and (is_hurried or is_proved())
+        if not (obstacle or may_be_complete):
             obstacle = _announced(Stopped.UNPROVED, spec, clock)
     except KeyboardInterrupt as interruption:
         raise LimitReached(reason_of(interruption), PROVING) from interruption
@@ -75,16 +83,18 @@ def unbounded_search(
     stopped = search.exploration.stopped
     if not reduced.budgets:
         stopped = Stopped.UNPROVED if stopped in (None, Stopped.MAX_STATES) else stopped
-    elif search.exploration.first[len(reduced.protocol.invariants) - 1] is not None:
+    elif search.exploration.first[len(reduced.protocol.invariants) - 1] is not None:  # the window's own invariant
         stopped = Stopped.WINDOW_FULL
     elif stopped is None:
         try:
-            stopped = obstacle or (Stopped.UNPROVED if is_hurried and not is_proved() else None)
+            if obstacle:
+                stopped = obstacle
+            elif is_hurried and not is_proved():
+                stopped = Stopped.UNPROVED
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
     exploration = replace(search.exploration, stopped=stopped)
-    parts = protocol, search.packing, exploration, search.packed_representative, reduced, settled
-    return WindowSearch(*parts, spec)
+    return WindowSearch(protocol, search.packing, exploration, search.packed_representative, reduced, settled, spec)
 
 
 def settled_witnesses(
@@ -97,6 +107,7 @@ def settled_witnesses(
 def _probed(
     protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
 ) -> Mapping[str, Trace]:
+    """The traces that a short unreduced search finds, by name. Raises `LimitReached` if it is interrupted."""
     found = probe(protocol, symmetry, replace(options, reduce_above=_PROBE_STATES, fail_fast=False), clock)
     if stopped := interruption_of(found):
         raise LimitReached(stopped, "searching")
@@ -104,14 +115,20 @@ def _probed(
 
 
 def _plain_witnesses(spec: Spec, probed: Mapping[str, Trace]) -> Mapping[str, Trace]:
-    """Violations and queries are left to the unbounded search, which may have a shorter trace."""
+    """The traces to witnesses other than queries.
+
+    Violations and queries are left to the unbounded search, which may find a shorter trace.
+    """
     return {name: trace for name, trace in probed.items() if trace.is_of_witness and name not in spec.sought}
 
 
 def _is_proved_beyond_window(
     spec: Spec, reduced: Reduced, settled: Mapping[str, Trace], options: Options, clock: Clock
 ) -> bool:
-    """Before it is normalised, a state holds more epochs than the window, so the proofs are repeated where they fit."""
+    """Whether the same reductions and symmetry can be proved in a wider window.
+
+    That is needed because a state may hold more epochs than the window has, until it is normalised.
+    """
     if "epochs" not in spec.unbounded:
         return True
     try:
@@ -123,11 +140,13 @@ def _is_proved_beyond_window(
     with clock.phase(PROVING):
         symmetry = report.certificate if report else None
         again = reduced_as_begun(wide, symmetry, options, settled, spec.unbounded)
-    used, proved = ([each for each in one.certificate.results if each.is_used] for one in (reduced, again))
+    used = [each for each in reduced.certificate.results if each.is_used]
+    proved = [each for each in again.certificate.results if each.is_used]
     return used == proved and reduced.certificate.group == again.certificate.group
 
 
 def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
+    """Warn that the obstacle keeps this search from being complete, and return the obstacle."""
     lack = "end in `holds`" if spec.invariants else "show that a state is unreachable"
     message = f"{spec.name}: this search can find a trace but cannot {lack}: {obstacle.text}."
     warn_cannot_hold(clock.observer, f"{message} {proof_advice(spec, spec.invariants)}".rstrip())
@@ -136,12 +155,15 @@ def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
 
 @dataclass(frozen=True, slots=True)
 class WindowSearch(ReducedSearch):
-    """Its traces are replayed on the unreduced protocol with as many epochs and crashes as each one takes."""
+    """An unbounded search. Each trace is replayed on the unreduced protocol, with the epochs and crashes it needs."""
 
     spec: Spec
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
-        """None for a violation that exists only because of the window's size; such a search is never complete."""
+        """The trace to a stored state, at bounds that fit it.
+
+        Returns None for a violation that exists only because of the window's size. Such a search is never complete.
+        """
         start, steps, used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
         if not self.reduced.budgets or self.spec.code or self.spec.queries:
             window = self.spec.all_bounds()
@@ -154,6 +176,7 @@ class WindowSearch(ReducedSearch):
         raise InternalError(f"the unbounded search meets {predicate.name}, and the evaluator finds no such run")
 
     def _replayed(self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]) -> Trace | None:
+        """Replay the steps at these bounds, with any values of renamed parameters that violate or reach the goal."""
         with sized_for_proofs():  # a replay packs no states
             protocol = with_situations(self.spec._resized(bounds).protocol())
         first = protocol.initial[start]
@@ -166,7 +189,10 @@ class WindowSearch(ReducedSearch):
         return None
 
     def _walk(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
-        """The initial state and steps of a stored path under constant names, and how much of each bound it uses."""
+        """Follow a stored path without permuting the replicas.
+
+        Returns the index of its initial state, its steps, and how much of each bound it uses.
+        """
         protocol = self.reduced.protocol
         budgets = self.reduced.budgets
         start = [self.representative(each) for each in protocol.initial].index(path[0])
@@ -175,14 +201,16 @@ class WindowSearch(ReducedSearch):
         used = {each.bound: each.left.high - evaluate(each.left, state) for each in budgets}
         for stored in path[1:]:
             for rewrite in protocol.rewrites:
-                state = apply(protocol, rewrite, state) if enabled(rewrite, state) else state
+                if enabled(rewrite, state):
+                    state = apply(protocol, rewrite, state)
             found = next((each for each in successors(protocol, state) if self.representative(each[1]) == stored), None)
             if found is None:
                 raise InternalError("the search took a step that the evaluator does not know")
+            step, after = found
             for each in budgets:
-                used[each.bound] += evaluate(each.left, state) - evaluate(each.left, found[1])
-            steps.append(found[0])
-            state = found[1]
+                used[each.bound] += evaluate(each.left, state) - evaluate(each.left, after)
+            steps.append(step)
+            state = after
         return start, steps, used
 
 
