@@ -1,4 +1,5 @@
-"""How a verdict was reached or missed. Reports print it, and plans and caches ask whether lemmas were learned."""
+"""How a verdict was reached, or why it was not. Reports print this, and plans and caches read whether lemmas were
+learned."""
 
 from __future__ import annotations
 
@@ -16,7 +17,10 @@ SCENARIO: Final = "a scenario"
 
 @dataclass(frozen=True)
 class RuledOut:
-    """Smaller bounds at which a search was complete. `spec` has the lines that gate on them, if the edit runs there."""
+    """Smaller bounds at which a complete search found no violation.
+
+    `spec` has the lines of a spec that would gate on these bounds. It is empty if the edit does not run there.
+    """
 
     bounds: Mapping[str, int]
     states: int
@@ -26,7 +30,9 @@ class RuledOut:
 
 @dataclass(frozen=True)
 class Account:
-    replayed: str = ""  # one of the above, if the counterexample needed no search
+    """The details behind an outcome, beyond its verdicts."""
+
+    replayed: str = ""  # `LISTED`, `LAST`, `KNOWN` or `SCENARIO`, if the counterexample needed no search
     sliced: Sliced | None = None
     learned: int = 0  # the number of learned lemmas that the proof has
     guesses: str = ""  # their source, if they were guessed
@@ -34,5 +40,5 @@ class Account:
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
     to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
-    is_reviewed: bool = False  # then those lines have the states too
+    is_reviewed: bool = False  # whether `to_write` includes the states
     ruled_out: RuledOut | None = None

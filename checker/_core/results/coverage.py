@@ -1,11 +1,11 @@
 """Coverage: how often each action is enabled, and how often each condition of a guard disables it.
 
-A *conjunct* is one condition of what an action requires, as it stands on a line of the source. It *decides alone* where
-it is false and everything else that the step requires is true: only there does the conjunct keep the step from being
-enabled. One that never decides alone could be left out, and the same steps would be enabled in the same states.
+A *conjunct* is one condition of a guard, as written on a line of the source. It *decides alone* where it is false and
+the rest of the guard is true. A conjunct that never decides alone is redundant: without it, the same steps would be
+enabled in the same states.
 
-What is counted are pairs of a reachable state and a step. This file says what there is to count; the counting is done
-by machine code, over all states.
+The counts are of pairs of a reachable state and a step. This file lists what to count and reads the counters, which
+machine code fills.
 """
 
 from __future__ import annotations
@@ -27,9 +27,11 @@ LONGEST_SHOWN: Final = 200
 
 @dataclass(frozen=True, slots=True)
 class Conjunct:
-    """One condition that an action requires. `part` counts the conditions that stand on its line, from 1; `shown` is
-    the condition in the first step that has it, and `is_one_of_several` says that it is not the only one there. There
-    is no place for what was required by code without a file."""
+    """One condition of an action's guard.
+
+    `place` is None for code without a file. `part` numbers the conditions on its line, from 1, and `is_one_of_several`
+    says that the line has others. `shown` is its text in the first step that has it.
+    """
 
     action: str
     place: SourceLocation | None
@@ -40,8 +42,13 @@ class Conjunct:
 
 @dataclass(frozen=True, slots=True)
 class ActionGuards:
-    """What the steps of one action require: for each step its conditions, by the number of their conjunct. Likewise,
-    `chosen` has the conditions of the `choices` that an action makes with `where`; one in a loop has several."""
+    """The conditions of one action.
+
+    conjuncts   the conditions of its guard
+    steps       for each step, the expression of each conjunct, by the conjunct's number
+    choices     its calls of `where`
+    chosen      for each step, the conditions of each choice, by its number; a choice in a loop has several
+    """
 
     action: Action
     conjuncts: tuple[Conjunct, ...]
@@ -51,8 +58,7 @@ class ActionGuards:
 
 
 def guards_of(protocol: Protocol) -> tuple[ActionGuards, ...]:
-    """What there is to count of a protocol, action by action. What the parameters of a step settle by themselves is
-    not among it: the step does not ask."""
+    """List the conditions to count, for each action. Those that a step's parameters already decide are left out."""
     return tuple(_guards_of(protocol, action) for action in protocol.actions)
 
 
@@ -71,8 +77,9 @@ def _guards_of(protocol: Protocol, action: Action) -> ActionGuards:
 def _choices_of(
     protocol: Protocol, action: Action
 ) -> tuple[tuple[Conjunct, ...], tuple[dict[int, tuple[Expr, ...]], ...]]:
-    """Every `where` of an action, in the order of the lines; and for each step its conditions."""
+    """Return an action's calls of `where`, in the order of their lines, and each step's conditions for them."""
     steps = [step for step in protocol.steps if step.action == action.name]
+    # In reverse, so that the first occurrence of a choice overwrites the later ones.
     first = {(each.place, each.site): each.expr for step in reversed(steps) for each in reversed(step.choices)}
     order = sorted(first, key=lambda key: (str(key[0] and key[0].file), key[0].line if key[0] else 0, key[1]))
     on_line: Counter[SourceLocation | None] = Counter()
@@ -102,8 +109,8 @@ def _parts(step: Step) -> dict[_Key, Expr]:
         (place, number): expr for _, parts in numbered_parts(step) for expr, place, number in parts
     }
     known = set(placed.values())
-    nowhere = dict.fromkeys(each.expr for each in step.guard if each.place is None and each.expr not in known)
-    return {**placed, **{(None, number): expr for number, expr in enumerate(nowhere, start=1)}}
+    unplaced = dict.fromkeys(each.expr for each in step.guard if each.place is None and each.expr not in known)
+    return {**placed, **{(None, number): expr for number, expr in enumerate(unplaced, start=1)}}
 
 
 def _conjunct(protocol: Protocol, step: Step, key: _Key, expr: Expr) -> Conjunct:
@@ -115,8 +122,7 @@ def _conjunct(protocol: Protocol, step: Step, key: _Key, expr: Expr) -> Conjunct
 
 @dataclass(frozen=True, slots=True)
 class ConjunctCount:
-    """Pairs of a state and a step: in which the conjunct was asked, in which it was false, and in which it was false
-    and nothing else was."""
+    """The numbers of pairs of a state and a step in which a conjunct is evaluated, is false, and decides alone."""
 
     conjunct: Conjunct
     asked: int
@@ -126,8 +132,7 @@ class ConjunctCount:
 
 @dataclass(frozen=True, slots=True)
 class ChoiceCount:
-    """A `where`: in how many steps taken its condition is true, and in how many it is false. In a loop each condition
-    counts."""
+    """How often the condition of a `where` is true and false in the steps taken. Each turn of a loop counts."""
 
     conjunct: Conjunct
     true: int
@@ -136,8 +141,11 @@ class ChoiceCount:
 
 @dataclass(frozen=True, slots=True)
 class ActionCount:
-    """In how many states some step of the action is enabled, and how many steps can be taken in all states together;
-    `steps` is how many the action has."""
+    """The coverage of one action.
+
+    `steps` is the number of its steps, `enabled` the number of states in which any is enabled, and `taken` the number
+    of pairs of a state and an enabled step.
+    """
 
     action: str
     place: SourceLocation | None
@@ -150,8 +158,10 @@ class ActionCount:
 
 @dataclass(frozen=True, slots=True)
 class Coverage:
-    """`states` is how many states were counted over: all of them, even if the search stored states up to symmetry.
-    Unless it is `complete`, there may be further states."""
+    """The coverage of all actions. Unless it is `complete`, further states may be reachable.
+
+    `states` counts every state, even if the search stored them up to symmetry.
+    """
 
     states: int
     actions: tuple[ActionCount, ...]
@@ -159,22 +169,26 @@ class Coverage:
 
     @property
     def undecided(self) -> tuple[ConjunctCount, ...]:
-        """The conjuncts that never decide anything, of actions with any step enabled; known only of all states.
+        """The conjuncts that never decide alone. Empty unless the search is complete.
 
-        Where no step of an action is enabled, all the rest of its guard hangs on what keeps it so.
+        Actions that are never enabled are left out, since one false conjunct there makes all the others look redundant.
         """
+        if not self.complete:
+            return ()
         counts = (count for action in self.actions if action.taken for count in action.conjuncts)
-        return tuple(count for count in counts if count.alone == 0) if self.complete else ()
+        return tuple(count for count in counts if count.alone == 0)
 
     @property
     def one_sided(self) -> tuple[ChoiceCount, ...]:
-        """The choices that always come out the same, in actions with any step enabled; known only of all states."""
+        """The choices that always come out the same, in actions that are taken. Empty unless the search is complete."""
+        if not self.complete:
+            return ()
         counts = (count for action in self.actions if action.taken for count in action.choices)
-        return tuple(count for count in counts if not (count.true and count.false)) if self.complete else ()
+        return tuple(count for count in counts if not (count.true and count.false))
 
     @property
     def never_enabled(self) -> tuple[str, ...]:
-        """Actions with steps of which none is ever enabled; known only of all states."""
+        """The actions that have steps, of which none is ever enabled. Empty unless the search is complete."""
         return tuple(each.action for each in self.actions if each.steps and not each.taken and self.complete)
 
 
@@ -184,8 +198,11 @@ def counters_of(guards: Sequence[ActionGuards]) -> int:
 
 
 def coverage_of(guards: Sequence[ActionGuards], counters: Sequence[int], states: int, complete: bool) -> Coverage:
-    """Read the counters: of each action the states in which it is enabled and the steps that can be taken, then of each
-    of its conjuncts how often it is false, and how often alone; then of each choice how often it is true, and false."""
+    """Read the counters that the machine code has filled.
+
+    Each action has a pair (enabled, taken), then a pair (false, decides alone) for each conjunct, and then a pair
+    (true, false) for each choice.
+    """
     numbers = iter(counters)
     return Coverage(states, tuple(_action_count(each, numbers, states) for each in guards), complete)
 
@@ -195,10 +212,10 @@ def _action_count(guards: ActionGuards, numbers: Iterator[int], states: int) -> 
     taken = next(numbers)
     asked = Counter(number for step in guards.steps for number in step)
     conjuncts = tuple(
-        ConjunctCount(conjunct, states * asked[number], next(numbers), next(numbers))
+        ConjunctCount(conjunct, asked=states * asked[number], false=next(numbers), alone=next(numbers))
         for number, conjunct in enumerate(guards.conjuncts)
     )
-    choices = tuple(ChoiceCount(choice, next(numbers), next(numbers)) for choice in guards.choices)
+    choices = tuple(ChoiceCount(choice, true=next(numbers), false=next(numbers)) for choice in guards.choices)
     action = guards.action
     return ActionCount(action.name, action.place, len(guards.steps), enabled, taken, conjuncts, choices)
 
@@ -208,8 +225,13 @@ def _action_count(guards: ActionGuards, numbers: Iterator[int], states: int) -> 
 
 @dataclass(frozen=True, slots=True)
 class VacuityReport:
-    """For each invariant that holds, a mutant that violates it. `safe` are those that none of the `tried` mutants
-    violates, `unknown` those for which some search reached a limit before it could decide."""
+    """Whether each invariant that holds can be violated by any of the `tried` mutants.
+
+    threatened   the invariants that a mutant violates, each with that mutant
+    safe         those that no mutant violates
+    unknown      those for which some search reached a limit
+    fallen       those that the protocol itself violates
+    """
 
     threatened: Mapping[str, Mutant]
     safe: tuple[str, ...]

@@ -1,7 +1,7 @@
-"""Whether an invariant that holds was put to the test.
+"""Finds out whether an invariant that holds was *exercised*: whether the search reached states that could violate it.
 
-An invariant may declare the situations that exercise it. They join the search as ordinary witnesses, so symmetry and
-reductions are proved to preserve them, and are taken out of the outcome again.
+An invariant may declare such situations. They join the search as ordinary witnesses, so symmetry and reductions are
+proved to preserve them. Afterwards they are removed from the outcome.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
 
 
 def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
-    """Whether the checkpoint is of exactly this protocol. It resumes as it began: without situations or reductions."""
+    """Whether the checkpoint is of exactly this protocol. If so, it must resume without situations or reductions."""
     with suppress(OSError):
         files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
         return any(file.is_file() and protocol.content_hash.encode() in file.read_bytes() for file in files)
@@ -43,14 +43,17 @@ def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
 
 
 def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> Outcome:
-    """The outcome for `protocol`, given that of `searched`, which `with_situations` made of it."""
+    """Turn the outcome of `searched`, which `with_situations` made from `protocol`, into the outcome of `protocol`."""
     met = {witness.expr: outcome.witnesses.get(witness.name) is not None for witness in searched.witnesses}
+    # An incomplete search does not show that a situation is unreachable.
     reached = {expr: is_met for expr, is_met in met.items() if is_met or outcome.explored.complete}
     reached |= {TRUE: True, FALSE: False}
     exercises = {invariant.name: _exercise(invariant, reached) for invariant in protocol.invariants}
 
     def rebased(trace: Trace) -> Trace:
-        return trace if trace.bounds and trace.protocol.steps != protocol.steps else replace(trace, protocol=protocol)
+        if trace.bounds and trace.protocol.steps != protocol.steps:
+            return trace  # an unbounded search replayed it at other bounds
+        return replace(trace, protocol=protocol)
 
     def restored(found: InvariantOutcome) -> InvariantOutcome:
         exercise = exercises.get(found.name) if found.verdict is Verdict.HOLDS else None
@@ -66,7 +69,7 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
 
 
 def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcome:
-    """`missing` has, by property, a threshold of the user's code that is out of reach."""
+    """Mark properties that hold as not exercised. `missing` has, by name, the user's threshold that is out of reach."""
     found = (
         replace(each, exercise=missing[each.name]) if each.verdict is Verdict.HOLDS and each.name in missing else each
         for each in outcome.invariants
@@ -75,6 +78,7 @@ def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcom
 
 
 def _exercise(invariant: Predicate, reached: Mapping[Expr, bool]) -> Exercise | None:
+    """Whether all situations of the invariant were reached. None if that is unknown, or if it declares none."""
     for situation in invariant.situations:
         if reached.get(situation.expr) is False:
             return Exercise(reached=False, situation=" ".join(situation.summary.split()), bound=situation.bound)

@@ -1,14 +1,13 @@
-"""Mutants of a protocol, each with one rule weakened: their list, and one protocol that contains them all.
+"""Mutants of a protocol, each with one rule weakened, and one protocol that contains them all.
 
-A mutant changes one place of the source, in every step of one action that comes from it:
+A mutant changes one place of the source, in every step of one action. It does one of these:
 
-- a requirement is dropped: one condition of a conjunction, quantifiers as a whole;
-- a comparison is loosened: `<=` for `<`;
-- an assignment is forgotten.
+- it drops one condition of a guard, where a quantifier counts as one;
+- it loosens a comparison from `<` to `<=`;
+- it omits an assignment.
 
-`mutant_schema` puts all of them into one protocol with one cell more, which never changes: in the initial states where
-it is 0 the protocol is what it was, where it is `n` it is the n-th mutant. So machine code is made once
-for all.
+`mutant_schema` combines them into one protocol, so that machine code is compiled only once. That has one more cell,
+which never changes: 0 selects the original, and `n` the n-th mutant.
 """
 
 from __future__ import annotations
@@ -46,8 +45,11 @@ class Change(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Mutant:
-    """One change at one place of one action. `part` counts the conditions that stand on that line, from 1; `shown` is
-    the condition in the first step that has it, and `is_one_of_several` says that it is not the only one there."""
+    """One change at one place of one action.
+
+    `part` numbers the conditions on that line, from 1, and `is_one_of_several` says that the line has others. `shown`
+    is the condition's text in the first step that has it.
+    """
 
     action: str
     place: SourceLocation
@@ -67,7 +69,7 @@ class Mutant:
 
     @property
     def function(self) -> str:
-        """The name of the function that the line stands in; empty if the file cannot be read."""
+        """The name of the function that contains the line, or an empty string if the file cannot be read."""
         lines = source_text(self.place.file).split("\n")[: self.place.line]
         depth = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
         heads = (_HEAD.match(each) for each in reversed(lines[:-1]))
@@ -110,10 +112,10 @@ def _mutants_of_step(step: Step) -> Iterator[tuple[Mutant, Expr | None]]:
 
 
 def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_Numbered]]]:
-    """The conditions that have a place, each with its parts, their places, and numbers among those of one line.
+    """Yield each condition of a step that has a place, with its parts. Each part has its place and its number there.
 
-    Parts that these parameters make true are counted, so that numbers mean the same in every step, but left out. What
-    is required a second time goes by the place of the first: dropping only one of the two would change nothing.
+    Parts that the step's parameters make true are left out but still counted, so numbers mean the same in every step. A
+    repeated part gets the place of its first occurrence, since dropping only one of the two would change nothing.
     """
     counts: Counter[SourceLocation] = Counter()
     first_places: dict[Expr, tuple[SourceLocation, int]] = {}
@@ -130,7 +132,7 @@ def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_Numbered]]]:
 
 
 def _parts(formula: Formula) -> Iterator[Formula]:
-    """The conditions of a conjunction; what a quantifier makes of its values stays together."""
+    """The conjuncts of a formula. A quantifier counts as one, although staging has expanded it."""
     if formula.shape is Shape.ALL and not any(part.bindings for part in formula.parts):
         for part in formula.parts:
             yield from _parts(part)
@@ -159,11 +161,12 @@ def mutant_schema(protocol: Protocol, mutants: Sequence[Mutant]) -> Protocol:
 
 
 def initial_states_of(schema: Protocol, number: int) -> tuple[State, ...]:
-    """Where one mutant of a schema starts: 0 is the protocol itself, then come the mutants in order."""
+    """The initial states of one mutant in a schema. Mutants are numbered from 1, and 0 is the original."""
     return tuple(state for state in schema.initial if state[-1] == number)
 
 
 def _with_mutants(protocol: Protocol, step: Step, spots: Mapping[_Spot, Expr]) -> Step:
+    """The step with all its mutations. `spots` has, for each, the condition that the selector chooses it."""
     if not spots:
         return step
     changed = {id(condition): _guarded(condition, parts, spots) for condition, parts in numbered_parts(step)}

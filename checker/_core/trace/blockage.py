@@ -1,4 +1,9 @@
-"""Why a run makes no progress: the guard or effect without which it would. Nothing here changes a verdict."""
+"""Explains why a run makes no progress, by finding a guard or effect without which it would. No verdict depends on
+this.
+
+`stuck.py` defines benign runs, milestones and heights. A step is *futile* if it assigns what the next milestone needs,
+but changes nothing.
+"""
 
 from __future__ import annotations
 
@@ -20,16 +25,19 @@ from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import LivenessProperty, Protocol, State, Step
 from tidegauge.model.language.show import sentence, show_state
 
-#: The states whose guards are examined, the suspects that are tried, and the states of each try.
-_EXAMINED = 60
-_TRIED = 60
-_EACH_TRY = 150
+_EXAMINED: Final = 60  # states whose guards are examined
+_TRIED: Final = 60  # suspects of one rank that are tried
+_EACH_TRY: Final = 150  # states that are visited in each try
 _MOST_VALUES: Final = 4
+#: A guard that is registered as a lambda is quoted by its body.
 _HANDLER = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$"
 _BODY = r"\1"
 
 
 class _Suspect(NamedTuple):
+    """A step in a state, which may be to blame. If it is disabled, `unmet` has its false conditions, written at
+    `place`."""
+
     step: Step
     state: State
     unmet: tuple[Expr, ...] = ()
@@ -37,8 +45,11 @@ class _Suspect(NamedTuple):
 
 
 class Obstacle(NamedTuple):
-    """`attempt` leads from the end of a trace as far as recovery gets. `place` is a line of the user's that keeps the
-    `disabled` step from following."""
+    """What keeps a run from making progress.
+
+    `attempt` leads from the end of the trace as far as recovery gets. `place` is a line of the user's that keeps the
+    `disabled` step from following.
+    """
 
     text: str
     attempt: tuple[Step, ...] = ()
@@ -48,7 +59,7 @@ class Obstacle(NamedTuple):
 
 
 def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
-    """The states that a counterexample to any other liveness property stays in."""
+    """Present the cycle of a liveness counterexample as a stall, whose one milestone is the property's goal."""
     fair = tuple((step, step.fair_where) for some in protocol.awaited for step in some)
     steps = fair if liveness.wants_fairness and fair else tuple((step, TRUE) for step in protocol.steps)
     runs = Runs(protocol, Clause((liveness,), steps))
@@ -56,24 +67,32 @@ def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Seque
 
 
 def never_text(stall: Stall) -> str:
-    """`Even if faults stop, B never rejoins the ISR.`, and a step that tries in vain."""
+    """Describe a stall, as in `Even if faults stop, B never rejoins the ISR.` Add any futile or helpful step."""
     runs = stall.runs
     state = _furthest(stall)[0]
     missed = runs.clause.milestones[stall.states[state]]
     enabled = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helping = (each.step.action for each in enabled if _distance(runs, state, stall.states[state], each))
-    hint = (f" {name} may help, but does not count unless it is marked fair." for name in islice(helping, 1))
-    return f"{runs.clause.setting}, {missed.summary}.{futile_text(stall)}{''.join(hint)}"
+    text = f"{runs.clause.setting}, {missed.summary}.{futile_text(stall)}"
+    if name := next(helping, None):
+        text += f" {name} may help, but does not count unless it is marked fair."
+    return text
 
 
 def futile_text(stall: Stall) -> str:
-    own, some = stall.runs.protocol, _futile(stall)[:1]  # the cause says more of an edited step
-    tried = (step_text(own, e.step) if own._edited_step else sentence(own, e.step, e.state, e.state) for e in some)
-    return "".join(f" Changes nothing: {each.rstrip('.')}." for each in tried)
+    """A sentence on the first futile step, with a leading space. Empty if there is none."""
+    futile = _futile(stall)
+    if not futile:
+        return ""
+    protocol = stall.runs.protocol
+    step, state, *_ = futile[0]
+    # An edited step is only named, since the trace's cause says more about it.
+    text = step_text(protocol, step) if protocol._edited_step else sentence(protocol, step, state, state)
+    return f" Changes nothing: {text.rstrip('.')}."
 
 
 def _futile(stall: Stall) -> list[_Suspect]:
-    """The steps that assign what is missing, but change nothing."""
+    """The futile steps in the furthest state of the stall."""
     runs = stall.runs
     state = _furthest(stall)[0]
     cells = deciding(runs.clause.milestones[stall.states[state]].expr, state)
@@ -82,7 +101,7 @@ def _futile(stall: Stall) -> list[_Suspect]:
 
 
 def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
-    """The step from which every state of the trace is stuck, and whether the state before it is known not to be."""
+    """Return the step after which every state of the trace is stuck, and whether the one before is known not to be."""
     known = set(stall.states)
     for number in range(len(states) - 1, 0, -1):
         try:
@@ -96,38 +115,46 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
 
 
 def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual, is_stuck: bool) -> Obstacle:
-    """Finds the likeliest. If there is none, its text is empty."""
+    """The likeliest obstacle to progress. Its text is empty if none is found."""
     found = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
     is_ahead = found and found.state in stall.states
     goal = found.state if found and is_ahead else _furthest(stall)[0]
-    attempt = _way(stall.runs, history[-1], goal) if is_stuck else ()
+    attempt: tuple[Step, ...] = ()
+    if is_stuck:
+        attempt = _benign_path(stall.runs, history[-1], goal)
     if found is None:
         return Obstacle("", attempt)
     text = _text(stall.runs, found, history, usual)
     if not found.unmet:
-        return Obstacle(text, (*attempt, found.step) if is_ahead and is_stuck else attempt, changed=found.step)
+        if is_ahead and is_stuck:
+            attempt += (found.step,)
+        return Obstacle(text, attempt, changed=found.step)
     place = found.place if usual.is_users(found.place) else None
     if usual.edits and usual.after(found.step, found.state, found.state):
         place = usual.edits.line(found.step.action, found.place)
     return Obstacle(text, attempt, found.step, place)
 
 
-def _way(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
-    """A shortest benign run."""
-    ways: dict[State, tuple[Step, ...]] = {start: ()}
-    for state in (queue := [start]):
-        if goal in ways or len(ways) > MOST_STATES:
+def _benign_path(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
+    """The steps of a shortest benign run from `start` to `goal`. Empty if none is found."""
+    paths: dict[State, tuple[Step, ...]] = {start: ()}
+    queue = [start]
+    for state in queue:
+        if goal in paths or len(paths) > MOST_STATES:
             break
         for step in runs.enabled(state):
-            if (new := runs.after(step, state)) not in ways:
-                ways[new] = (*ways[state], step)
+            if (new := runs.after(step, state)) not in paths:
+                paths[new] = (*paths[state], step)
                 queue.append(new)
-    return ways.get(goal, ())
+    return paths.get(goal, ())
 
 
 def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_Suspect]:
-    """A step that would help if it had Kafka's effect comes first. Then come the user's guards, and last those of steps
-    that change what is missing and little else."""
+    """Yield the steps that may be to blame for the stall, the likeliest first.
+
+    If only the last milestone is missing, the refused writes come first. Next are the steps that would help if they had
+    Kafka's effect, and last the disabled steps that would help if they were enabled.
+    """
     runs = stall.runs
     states = _furthest(stall)
     height = max(stall.states.values())
@@ -142,19 +169,27 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
         yield from sorted(refused, key=lambda each: (not is_users(each), len(each.unmet)))
     states = states[:: 1 + len(states) // _EXAMINED]
     futile = _futile(stall)
-    for each in (*futile, *(_Suspect(step, state) for state in states for step in runs.enabled(state)), *taken[::-1]):
+    enabled = (_Suspect(step, state) for state in states for step in runs.enabled(state))
+    for each in (*futile, *enabled, *taken[::-1]):
         own = runs.after(each.step, each.state)
-        right = usual.after(each.step, each.state, own) or own
-        if right != own and (each in futile or (_distance(runs, right, height) and not _distance(runs, own, height))):
+        kafkas = usual.after(each.step, each.state, own) or own
+        if kafkas == own:
+            continue
+        if each in futile or (_distance(runs, kafkas, height) and not _distance(runs, own, height)):
             yield each
+
+    # The cells that decide each milestone that is reached, and the next one.
     *met, missed = (deciding(each.expr, states[0]) for each in runs.clause.milestones[: height + 1])
 
     def rank(each: _Suspect) -> tuple[int, ...]:
+        """The user's guards come first. Then prefer steps that change what is missing, and little that is reached."""
         cells = {one.cell for one in each.step.updates}
         aim = not cells & missed, sum(bool(cells & one) for one in met)
-        return (0, len(each.unmet), *aim) if is_users(each) else (1, each.state != states[0], *aim, len(each.unmet))
+        if is_users(each):
+            return (0, len(each.unmet), *aim)
+        return (1, each.state != states[0], *aim, len(each.unmet))
 
-    # Where a step is futile or gone, to ignore a guard of Kafka's would only be a detour.
+    # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
     is_detour = futile or usual.other.action_named.keys() - usual.own.action_named.keys()
     suspects = (each for each in _suspects(runs, states, runs.clause.benign, usual) if not is_detour or is_users(each))
     for _, alike in groupby(sorted(suspects, key=rank), rank):
@@ -163,16 +198,17 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
 
 
 def _furthest(stall: Stall) -> list[State]:
-    """The states, those first in which least is left to do."""
+    """The states of the stall, beginning with those that are nearest to recovery."""
     tests = [stall.runs.value(each.expr) for each in stall.runs.clause.milestones]
     return sorted(stall.states, key=lambda state: [test(state) for test in tests])[::-1]
 
 
 def _suspects(runs: Runs, states: list[State], steps: Sequence[tuple[Step, Expr]], usual: Usual) -> Iterator[_Suspect]:
+    """Yield the steps that only one or two conditions disable in one of these states, once for each such set."""
     seen = set()
-    for step, counts in steps:
+    for step, is_benign in steps:
         parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
-        for state in filter(runs.value(counts), states):
+        for state in filter(runs.value(is_benign), states):
             unmet = tuple(part for part in parts if not runs.value(part)(state))
             if 0 < len(unmet) <= 2 and (step.number, unmet) not in seen:
                 seen.add((step.number, unmet))
@@ -181,11 +217,17 @@ def _suspects(runs: Runs, states: list[State], steps: Sequence[tuple[Step, Expr]
 
 
 def _distance(runs: Runs, start: State, height: int, forced: _Suspect | None = None) -> int:
-    """How many states it takes to get higher by a step that ignores its false guards; 0 if that fails."""
+    """How many states a search from `start` visits until it gets above `height`, or 0 if it does not.
+
+    A `forced` step is taken first, and its false conditions are ignored from then on.
+    """
     with suppress(ModelFault):
-        start, waived = (runs.after(forced.step, start), forced.unmet) if forced else (start, ())
+        waived: tuple[Expr, ...] = ()
+        if forced:
+            start = runs.after(forced.step, start)
+            waived = forced.unmet
         reached = enumerate(islice(runs.reach([start], waived=waived), _EACH_TRY), start=1)
-        return next((count for count, (_, own) in reached if own > height), 0)
+        return next((count for count, (_, new_height) in reached if new_height > height), 0)
     return 0
 
 
@@ -202,27 +244,47 @@ def _custom_line(formula: Formula | None, state: State, usual: Usual) -> SourceL
 
 
 def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual) -> str:
-    """fetch(follower=B), which is disabled by `require(~own.failed)` in mine.py:9, where replicas[B].failed = yes."""
+    """Describe an obstacle.
+
+    For example: fetch(follower=B), which is disabled by `require(~own.failed)` in mine.py:9, where replicas[B].failed =
+    yes before the step.
+    """
     protocol = runs.protocol
-    (step, state, unmet, place) = suspect
+    step, state, unmet, place = suspect
     now = dict(show_state(protocol, state))
     before = [dict(show_state(protocol, each)) for each in history]
     cells = sorted({cell for each in unmet for cell in deciding(each, state)})
     lines = {each.place for one, _ in runs.clause.benign for each in one.updates if each.cell in cells}
 
     def since(path: str) -> int:
+        """The step since which the variable has had its present value."""
         return max((at + 1 for at, each in enumerate(before) if each[path] != now[path]), default=0)
 
     paths = sorted(dict.fromkeys(unit_of(str(protocol.cells[cell].path), now) for cell in cells), key=since)
     if len(paths) > _MOST_VALUES:
         paths = [*filter(since, paths)] or paths
-    values = [
-        f"{at} = {now[at]}" + (f" (since step {since(at)})" if 0 < since(at) < len(before) else "") for at in paths
-    ]
-    found = f", where {listed(values[-_MOST_VALUES:])} before the step" if values else ""
-    own = usual.difference(step, state, place)
-    guard = f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}" if place and not own else ""
+    values = []
+    for path in paths:
+        value = f"{path} = {now[path]}"
+        if 0 < since(path) < len(before):
+            value += f" (since step {since(path)})"
+        values.append(value)
+
+    difference = usual.difference(step, state, place)
+    text = step_text(protocol, step)
+    if unmet:
+        text += ", which is disabled"
+    if place and not difference:
+        text += f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}"
+    if values:
+        text += f", where {listed(values[-_MOST_VALUES:])} before the step"
+    text += "."
+
     assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
-    kafka = "Kafka takes this step." if unmet and usual.after(step, state, state) else ""
-    first = f"{step_text(protocol, step)}{', which is disabled' if unmet else ''}{guard}{found}."
-    return " ".join(filter(None, (first, own or (assigned and f"It may be waiting for {assigned} to run."), kafka)))
+    if difference:
+        text += f" {difference}"
+    elif assigned:
+        text += f" It may be waiting for {assigned} to run."
+    if unmet and usual.after(step, state, state):
+        text += " Kafka takes this step."
+    return text

@@ -11,10 +11,11 @@ from tidegauge.model.language.show import to_json
 
 
 def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], Trace], is_lasso: bool) -> Trace:
-    """The trace that `follow` gives from some initial state. `start` is the stored initial state, as JSON.
+    """Return the trace that `follow` gives from some initial state. `start` is the stored initial state, as JSON.
 
-    A trace that is found is real. A failure means something only if initial states extend the stored one; otherwise it
-    is an `UndecidedTraceError`. So is that of a lasso, whose cycle a new variable may merely have made longer.
+    Any trace that is found is real. A failure refutes the stored trace only if some initial state extends the stored
+    one, and is otherwise an `UndecidedTraceError`. The failure of a lasso is always undecided, since a new variable may
+    merely have made its cycle longer.
     """
     matching = [state for state in protocol.initial if _extends(to_json(protocol, state), start)]
     failures = []

@@ -1,4 +1,4 @@
-"""The last step of a counterexample to a step invariant, or of a trace that is to end with an action."""
+"""Adds the last step to a trace whose goal is about a step, since a search finds only the state before it."""
 
 from __future__ import annotations
 
@@ -10,12 +10,16 @@ from tidegauge.model.language.evaluate import enabled
 
 
 def completed(trace: Trace) -> Trace:
-    """A search finds the state from which a step invariant can be violated. This adds the step that does it."""
+    """Add the step that violates a step invariant, or that takes the wanted action. Other traces stay as they are."""
     invariant = trace.predicate
     if isinstance(invariant, Taken) and trace.is_counterexample:
-        last = [e for e in trace.protocol.steps if e.action == invariant.name and enabled(e, trace.states[-1])]
+        last = [
+            each for each in trace.protocol.steps if each.action == invariant.name and enabled(each, trace.states[-1])
+        ]
         return replay(trace.protocol, invariant, trace.states[0], (*trace.steps, *last[:1]))
     if not isinstance(invariant, StepInvariant) or trace.is_counterexample:
         return trace
     step = violating_step(trace.protocol, invariant, trace.states[-1])
-    return trace if step is None else replay(trace.protocol, invariant, trace.states[0], (*trace.steps, step))
+    if step is None:
+        return trace
+    return replay(trace.protocol, invariant, trace.states[0], (*trace.steps, step))

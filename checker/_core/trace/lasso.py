@@ -22,8 +22,11 @@ MOST_STATES: Final = 1_000
 def refutes(
     protocol: Protocol, liveness: LivenessProperty, steps: Sequence[Step], states: Sequence[State], loop: int | None
 ) -> bool:
-    """Whether a replayed trace violates a liveness property: either it repeats forever from state number `loop`, or it
-    ends where the goal is no longer reachable. For the latter, up to `MOST_STATES` states are examined."""
+    """Whether a replayed trace violates a liveness property.
+
+    Either it repeats forever from state number `loop`, or it ends where the goal is no longer reachable. For the
+    latter, up to `MOST_STATES` states are examined.
+    """
     if isinstance(liveness, Recovery):
         return loop is None and stall_at(protocol, liveness, states[-1]) is not None
     if loop is None:
@@ -33,29 +36,29 @@ def refutes(
         return False
     must_go_on = protocol.goes_on and not liveness.undisturbed
     if must_go_on and loop == len(steps) and any(changes(protocol, step, states[-1]) for step in protocol.steps):
-        return False
+        return False  # the run stops, although it could go on
     if liveness.undisturbed and not all(map(partial(awaited, protocol), steps[loop:], states[loop:])):
         return False
     if liveness.course is Course.EVENTUALLY_ALWAYS:
         return any(missed[loop:])
-    return all(missed[loop:]) and (liveness.premise is None or _is_owed(liveness, states, missed))
+    return all(missed[loop:]) and (liveness.premise is None or _is_pending(liveness, states, missed))
 
 
 def _is_trap(protocol: Protocol, liveness: LivenessProperty, state: State) -> bool:
-    """Whether the search from a state found no path to the goal."""
+    """Whether a search of up to `MOST_STATES` states from this one finds no path to the goal."""
     known = {state: None}
-    left = [state]
-    while left and len(known) < MOST_STATES:
-        state = left.pop()
+    waiting = [state]
+    while waiting and len(known) < MOST_STATES:
+        state = waiting.pop()
         if evaluate(liveness.expr, state):
             return False
         new = [after for _, after in successors(protocol, state) if after not in known]
         known.update(dict.fromkeys(new))
-        left += new
-    return not any(evaluate(liveness.expr, state) for state in left)
+        waiting += new
+    return not any(evaluate(liveness.expr, state) for state in waiting)
 
 
-def _is_owed(liveness: LivenessProperty, states: Sequence[State], missed: Sequence[bool]) -> bool:
+def _is_pending(liveness: LivenessProperty, states: Sequence[State], missed: Sequence[bool]) -> bool:
     """Whether the premise holds in a state after which the goal is never met."""
     last_met = max((number for number, miss in enumerate(missed) if not miss), default=-1)
     premise = liveness.premise
@@ -64,16 +67,18 @@ def _is_owed(liveness: LivenessProperty, states: Sequence[State], missed: Sequen
 
 def _is_fair(protocol: Protocol, steps: Sequence[Step], states: Sequence[State]) -> bool:
     """Whether repeating this loop forever satisfies every fairness condition."""
-    return all(_is_fair_to(protocol, some, steps, states) for some in protocol.awaited)
+    return all(_is_fair_to(protocol, group, steps, states) for group in protocol.awaited)
 
 
-def _is_fair_to(protocol: Protocol, some: Sequence[Step], steps: Sequence[Step], states: Sequence[State]) -> bool:
+def _is_fair_to(protocol: Protocol, group: Sequence[Step], steps: Sequence[Step], states: Sequence[State]) -> bool:
     """Whether the loop is fair to a group of steps: it takes any one of them, or fairness does not require it to."""
-    waiting = [[step for step in some if awaited(protocol, step, state)] for state in states]
+    waiting = [[step for step in group if awaited(protocol, step, state)] for state in states]
     if any(taken in waits for taken, waits in zip(steps, waiting, strict=False)):
         return True
-    is_strong = protocol.action_named[some[0].action].fairness is Fairness.STRONG
-    return not any(waiting) if is_strong else not all(waiting)
+    is_strong = protocol.action_named[group[0].action].fairness is Fairness.STRONG
+    if is_strong:
+        return not any(waiting)
+    return not all(waiting)
 
 
 # What would have to be fair for a run to be ruled out
@@ -82,16 +87,19 @@ def _is_fair_to(protocol: Protocol, some: Sequence[Step], steps: Sequence[Step],
 def left_undone(
     protocol: Protocol, liveness: LivenessProperty, steps: Sequence[Step], states: Sequence[State]
 ) -> Iterator[str]:
-    """The steps that a run could have taken instead of looping forever or stopping. One sentence each for steps without
-    fairness, steps whose fairness other steps satisfy, and steps that weak fairness does not force."""
+    """Yield sentences on the steps that a run could have taken instead of looping forever or stopping.
+
+    There is one each for steps without fairness, steps whose fairness other steps satisfy, and steps that weak fairness
+    does not force.
+    """
     idle: list[Step] = []
     passed_over: list[Step] = []
     interrupted: list[Step] = []
-    as_good = {step for some in protocol.awaited if any(step in steps for step in some) for step in some}
+    already_fair = {step for group in protocol.awaited if any(step in steps for step in group) for step in group}
     for step in (each for each in protocol.steps if each not in steps):
         waits = [awaited(protocol, step, state) for state in states]
         if any(waits):
-            (passed_over if step in as_good else interrupted).append(step)
+            (passed_over if step in already_fair else interrupted).append(step)
         elif not liveness.undisturbed and all(changes(protocol, step, state) for state in states):
             idle.append(step)
     if idle:
@@ -105,6 +113,6 @@ def left_undone(
 
 
 def _named(protocol: Protocol, steps: Sequence[Step]) -> str:
-    """Steps by their actions; one that is alone, with its parameters."""
+    """List the steps by action. An action's only step is shown with its parameters."""
     found = {step.action: [each for each in steps if each.action == step.action] for step in steps}
     return listed([step_text(protocol, each[0]) if len(each) == 1 else name for name, each in found.items()])

@@ -1,4 +1,5 @@
-"""On a run, a state invariant is judged by the state reached and a step invariant by the step that led there."""
+"""Evaluates a predicate at the end of a run: a state invariant on its last state, and a step invariant on its last
+step."""
 
 from __future__ import annotations
 
@@ -9,7 +10,10 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
 def holds_on_arrival(predicate: Predicate, before: State | None, state: State, memo: Memo | None = None) -> bool:
-    """`before` is none for an initial state; `memo` is that of `state`."""
+    """Whether the predicate holds on arriving in `state` from `before`, which is None for an initial state.
+
+    `memo` has values in `state`.
+    """
     if isinstance(predicate, StepInvariant):
         return before is None or bool(evaluate(predicate.relation.expr, predicate.pair(before, state)))
     if isinstance(predicate, Taken):

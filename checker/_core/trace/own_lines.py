@@ -1,4 +1,5 @@
-"""What the user's lines do in one step, and what Kafka does there. The step is staged again to watch its calls."""
+"""Compares what the user's lines do in one step with what Kafka does there. The step is staged again to watch its
+calls."""
 
 from __future__ import annotations
 
@@ -30,8 +31,11 @@ from tidegauge.model.language.show import differences, show_state
 
 
 class Calls:
-    """`results` has the values that each call site received. `custom` has each call of a function in the `files` from
-    outside them: its name, line and result, and the sites that were waiting for it, the innermost first."""
+    """The function calls that one step makes in one state.
+
+    `results` has the values that each call site received. `custom` has each call into the user's `files` from outside
+    them: its name, line and result, and the call sites on the stack, the innermost first.
+    """
 
     def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
         self.results: dict[object, list[str]] = defaultdict(list)
@@ -48,19 +52,29 @@ class Calls:
                 stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
 
     def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
-        """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the
-        `other`, an assignment that is not `right`, a custom action, and last any function that the step runs."""
+        """Yield the user's lines in this step, each with a sentence, the likeliest to be wrong first.
+
+        The order is: a rule whose result differs from that in `other`, an assignment whose value differs from that in
+        the state `right`, a custom action, and last any other function that the step runs.
+        """
         protocol = self._protocol
         theirs = other.results if other else {}
-        ran = []
         who = who or "Kafka's rule"
+        ran = []
         for name, line, value, sites in self.custom:
-            same = (each for at, n in sites if value in self.results[at][n : n + 1] for each in theirs.get(at, ())[n:])
-            if value and (usual := next(same, "")):
-                if usual != value:
-                    yield line, f"{name} ({line}) returns {value}; {who} returns {usual}."
-            else:
-                ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
+            # Where a call site passed this value on, find what the same site received in the other protocol.
+            counterparts = (
+                result
+                for site, turn in sites
+                if value in self.results[site][turn : turn + 1]
+                for result in theirs.get(site, ())[turn:]
+            )
+            if not value:
+                ran.append((line, f"The step runs {name} ({line})."))
+            elif not (usual := next(counterparts, "")):
+                ran.append((line, f"{name} ({line}) returns {value}."))
+            elif usual != value:
+                yield line, f"{name} ({line}) returns {value}; {who} returns {usual}."
         shown = dict(show_state(protocol, after))
         for each in self._step.updates:
             if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
@@ -72,13 +86,16 @@ class Calls:
         yield from reversed(ran)
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
+        """Record a call's result. Python's profiler calls this while the step is staged."""
         code = frame.f_code
         caller = frame.f_back
         if code is step_of.__code__:  # a second run may follow, on values that no state has
             sys.setprofile(None)
         if code is Flow.end.__code__ and caller and frame.f_locals["kind"] == "Return" and self._is_reached():
             self._returns.setdefault(frame.f_locals["self"], caller.f_lineno)
-        if event != "return" or not caller or is_language(code.co_filename) or is_language(caller.f_code.co_filename):
+        if event != "return" or not caller:
+            return
+        if is_language(code.co_filename) or is_language(caller.f_code.co_filename):
             return
         value = self._shown(result)
         if self._is_users(code.co_filename) and self._is_reached():
@@ -91,10 +108,11 @@ class Calls:
         self.results[caller.f_code, caller.f_lineno].append(value)
 
     def _is_reached(self) -> bool:
+        """Whether this state takes the branch that is being staged. Staging runs every branch."""
         return bool(drafts and evaluate(drafts[-1]._scope, self._state, self._memo))
 
     def _shown(self, value: Any) -> str:
-        """Its value in the state; empty if it has none."""
+        """The value in this state, as text. Empty for a kind of value that cannot be shown."""
         if isinstance(value, Scalarlike):
             code = evaluate(value.expr, self._state, self._memo)
             return str(bool(code)) if isinstance(value, Truth) else value.domain.show(code)
@@ -104,12 +122,14 @@ class Calls:
         if is_dataclass(value) and not isinstance(value, type):
             parts = {each.name: getattr(value, each.name) for each in fields(value)}
             if all(isinstance(each, Scalarlike | int) for each in parts.values()):
-                return f"{type(value).__name__}({', '.join(f'{k}={self._shown(v)}' for k, v in parts.items())})"
+                shown = ", ".join(f"{name}={self._shown(part)}" for name, part in parts.items())
+                return f"{type(value).__name__}({shown})"
         return str(value) if isinstance(value, int) else ""
 
 
 class Beside:
-    """Two protocols. `shared` maps the cells of the first to the other's."""
+    """Two protocols to compare. `shared` maps the cells of `own` to the cells of `other` with the same path and
+    domain."""
 
     def __init__(self, own: Protocol, other: Protocol) -> None:
         self.own = own
@@ -119,26 +139,30 @@ class Beside:
         self.shared = {number: theirs[key] for number, key in keys if key in theirs}
 
     def as_own(self, theirs: State, own: State) -> State:
-        """A state of the first, with the other's values of the shared variables."""
+        """The state `own`, with the shared variables taken from `theirs`."""
         return tuple(theirs[self.shared[cell]] if cell in self.shared else value for cell, value in enumerate(own))
 
     def as_theirs(self, own: State, theirs: State) -> State:
+        """The state `theirs`, with the shared variables taken from `own`."""
         values = {other: own[cell] for cell, other in self.shared.items()}
         return tuple(values.get(cell, value) for cell, value in enumerate(theirs))
 
     def twin(self, own: Step) -> Step | None:
+        """The other protocol's step with the same action and arguments, if there is one."""
         number = self.other.step_numbers.get((own.action, own.arguments))
         return None if number is None else self.other.steps[number]
 
 
 class Usual(Beside):
-    """A design beside Kafka. A protocol that is no design stands beside itself, and so never differs."""
+    """A user's design, compared with Kafka. A protocol without user's code is compared with itself, so nothing
+    differs."""
 
     def __init__(self, own: Protocol, spec: Spec | None = None) -> None:
         other = own
-        self._code = spec.code if spec else ()
+        self._code: Collection[Path] = ()
         self.edits = None
         if spec and spec.code:
+            self._code = spec.code
             traits = traits_of(spec.protocol_source)
             base = traits.without_code(spec.document) or spec.protocol_source
             base = next((each.source for each in traits_of(base).other_choices()), base)  # of a policy
@@ -148,19 +172,30 @@ class Usual(Beside):
         super().__init__(own, other)
 
     def after(self, step: Step, state: State, own: State) -> State | None:
-        """Where Kafka's step leads, with the custom variables of `own`. None if Kafka refuses it."""
+        """The state after Kafka's version of the step, with the custom variables of `own`. None if Kafka disables
+        it."""
         twin = self.twin(step)
         before = self.as_theirs(state, self.other.initial[0])
-        return self.as_own(apply(self.other, twin, before), own) if twin and enabled(twin, before) else None
+        if twin and enabled(twin, before):
+            return self.as_own(apply(self.other, twin, before), own)
+        return None
 
     def is_users(self, place: SourceLocation | None) -> bool:
-        is_custom = self.edits.is_edited if self.edits else lambda each: not each.portable.startswith("model/")
-        return place is not None and is_custom(place)
+        """Whether the user wrote or edited this line."""
+        if place is None:
+            return False
+        if self.edits:
+            return self.edits.is_edited(place)
+        return not place.portable.startswith("model/")
 
     def difference(self, step: Step, state: State, guard: SourceLocation | None) -> str:
-        """The user's line by which a step of Kafka's has another effect, or a false `guard`. Empty if none is found."""
+        """Sentences on the user's line that gives a step of Kafka's another effect, or makes its `guard` false.
+
+        Empty if none is found.
+        """
         after = state if guard else apply(self.own, step, state)
-        if not ((twin := self.twin(step)) and (right := self.after(step, state, after))):
+        twin = self.twin(step)
+        if not (twin and (right := self.after(step, state, after))):
             return ""
         if self.edits and guard:
             return f"The edit at {self.edits.line(step.action, guard).portable} is in the way."
@@ -171,4 +206,6 @@ class Usual(Beside):
         found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
         text = "" if self.is_users(guard) else next((text for _, text in found), "")
         left = ", ".join(f"{e.path}={e.before} (here {e.after})" for e in differences(self.own, right, after))
-        return text if guard or "rule returns" in text else f"{text} Kafka leaves {left}.".lstrip()
+        if guard or "rule returns" in text:
+            return text
+        return f"{text} Kafka leaves {left}.".lstrip()

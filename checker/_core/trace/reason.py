@@ -1,12 +1,11 @@
-"""Why an invariant fails in a state: the failing part of its formula, and what that part looks at.
+"""Explains why an invariant fails in a state: which part of its formula is false, and what that part reads.
 
-The formula is walked from the top: of a conjunction the first false part, of an implication the false consequence, of a
-disjunction (all parts false) as far down as it stays a single path. On the way the values of quantified variables are
-collected: which replica, which offset. What the part reads for these values is reported with it, and so is what the
-premise of the whole invariant reads.
+The formula is walked from the top. The walk enters the first false part of a conjunction, the consequence of an
+implication, and a disjunction that has only one part. On the way it collects the values of quantified variables, such
+as a replica or an offset. The result lists what the failing part reads, and what the invariant's premise reads.
 
-A condition is quoted as its author wrote it, however many lines it takes. Which comparison in it is false is stated in
-the names of the protocol's variables.
+A condition is quoted as its author wrote it, however many lines it takes. The false comparison in it is stated in the
+names of the protocol's variables.
 """
 
 from __future__ import annotations
@@ -39,10 +38,16 @@ class Reading:
 
 @dataclass(frozen=True, slots=True)
 class Reason:
-    """`where` is the line on which the failing part begins (file relative to its package), `text` the line itself,
-    `condition` the whole part on one line. `comparison` is what in it is false, with its values; empty if nothing so
-    small can be named. Of a deadlock, `missing` says of each action what it would take; of a run without progress,
-    which guard is in the way."""
+    """Why a condition is false.
+
+    bindings     the values of the quantified variables
+    where        the file, relative to its package, and the line on which the failing part begins
+    text         that line
+    condition    the whole failing part, on one line
+    comparison   the false comparison in it, with its values; empty if no single one is to blame
+    readings     the variables that it reads
+    missing      for a deadlock, what each action lacks; for a run without progress, the guard in the way
+    """
 
     bindings: tuple[Binding, ...]
     where: str
@@ -54,13 +59,15 @@ class Reason:
 
     @property
     def bindings_text(self) -> str:
-        """`replica = B, offset = 1`. A variable of an outer loop counts as bound again in an inner one."""
+        """The bindings as text, such as `replica = B, offset = 1`. One that an inner loop repeats is shown once."""
         return ", ".join(dict.fromkeys(f"{binding.name} = {binding.shown}" for binding in self.bindings))
 
 
 def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: State | None = None) -> Reason:
-    """Why `predicate` is false in `state` or, if it is a step invariant, of the step from `before` to `state`. Raises
-    `ValueError` if it is true."""
+    """Explain why `predicate` is false in `state`. Raises `ValueError` if it is true.
+
+    A step invariant is explained for the step from `before` to `state`.
+    """
     if isinstance(predicate, StepInvariant) and before is not None:
         one = Record(**protocol.variables)
         both = replace(protocol, variables={"before": one, "after": one})
@@ -69,7 +76,9 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
     if evaluate(predicate.expr, state):
         raise ValueError(f"{predicate.name} holds in this state")
     reason = _reason(protocol, predicate.formula, predicate.place, state)
-    return replace(reason, missing=tuple(_missing(protocol, state))) if predicate.name == NO_DEADLOCK else reason
+    if predicate.name == NO_DEADLOCK:
+        return replace(reason, missing=tuple(_missing(protocol, state)))
+    return reason
 
 
 def obstacle(protocol: Protocol, step: Step, state: State) -> Reason:
@@ -98,22 +107,26 @@ def _missing(protocol: Protocol, state: State) -> Iterator[str]:
     nearest: dict[str, tuple[int, Step]] = {}
     for step in protocol.steps:
         unmet = sum(not evaluate(condition.expr, state) for condition in step.guard)
-        if unmet < nearest.get(step.action, (unmet + 1, step))[0]:
+        if step.action not in nearest or unmet < nearest[step.action][0]:
             nearest[step.action] = unmet, step
     for _, step in nearest.values():
         condition = _unmet(step, state)
         required = quoted(condition.place) if condition.place else "a condition that has no line"
-        comparison = _comparison(protocol, condition.expr, state)
-        yield f"{step_text(protocol, step)}: {required}{f'; false condition: {comparison}' if comparison else ''}"
+        if comparison := _comparison(protocol, condition.expr, state):
+            required += f"; false condition: {comparison}"
+        yield f"{step_text(protocol, step)}: {required}"
 
 
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
-    """The requirement of a step that a state does not meet: the first false condition, its line, and what in it is
-    false."""
+    """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
     unmet = _unmet(step, state)
     comparison = _comparison(protocol, unmet.expr, state)
-    required = f"The failing guard is {quoted(unmet.place)} in {unmet.place.portable}" if unmet.place else ""
-    return ", ".join(filter(None, (required, f"false condition: {comparison}" if comparison else "")))
+    parts = []
+    if unmet.place:
+        parts.append(f"The failing guard is {quoted(unmet.place)} in {unmet.place.portable}")
+    if comparison:
+        parts.append(f"false condition: {comparison}")
+    return ", ".join(parts)
 
 
 def _unmet(step: Step, state: State) -> Condition:
@@ -121,8 +134,11 @@ def _unmet(step: Step, state: State) -> Condition:
 
 
 def descend(formula: Formula, state: State) -> tuple[tuple[Binding, ...], list[Formula], Formula, Formula]:
-    """The bindings met during the descent, the premises above them all, the part with the last binding, and the part
-    where the descent ends."""
+    """Walk down to the innermost part that makes a formula false.
+
+    Returns the bindings on the way, the premises above the first binding, the part that has the last binding, and that
+    innermost part.
+    """
     bindings = list(formula.bindings)
     scope = formula
     premises: list[Formula] = []
@@ -131,19 +147,24 @@ def descend(formula: Formula, state: State) -> tuple[tuple[Binding, ...], list[F
             premises.append(formula.parts[0])
         formula = part
         bindings += part.bindings
-        scope = part if part.bindings else scope
+        if part.bindings:
+            scope = part
     return tuple(bindings), premises, scope if bindings else formula, formula
 
 
 def _readable(scope: Formula, part: Formula, start: SourceLocation | None) -> SourceLocation | None:
-    """The line of the part if it stands in the file where all begins, else that of a scope around it, or where it
-    begins: a line of a helper speaks of names that no reader has met."""
+    """Choose the line to quote: that of the failing part, if it is in the same file as the whole condition.
+
+    Otherwise it is that of the enclosing scope or of the whole, since a helper's line has names that the reader has not
+    met.
+    """
     if part.place and start and part.place.file == start.file:
         return part.place
     return start if scope is part else scope.place or start
 
 
 def _failing_part(formula: Formula, state: State) -> Formula | None:
+    """The part that makes a false formula false, or None if no single part does."""
     match formula.shape:
         case Shape.ALL:
             return next(part for part in formula.parts if not evaluate(part.expr, state))
@@ -158,7 +179,7 @@ def _failing_part(formula: Formula, state: State) -> Formula | None:
 
 
 def _readings(protocol: Protocol, parts: list[Formula], state: State) -> tuple[Reading, ...]:
-    """The variables that the parts read; of a sequence or set always the whole."""
+    """The variables that the parts read, with their values. A sequence or set is always shown whole."""
     shown = dict(show_state(protocol, state))
     cells = {cell for part in parts for expr in _looked_at(part) for cell in cells_read(expr)}
     units = {unit_of(str(protocol.cells[cell].path), shown) for cell in cells}
@@ -166,7 +187,10 @@ def _readings(protocol: Protocol, parts: list[Formula], state: State) -> tuple[R
 
 
 def _looked_at(formula: Formula) -> Iterator[Expr]:
-    """The parts of a formula that are worth listing: what steps can be taken depends on nearly everything."""
+    """The expressions whose variables are worth listing.
+
+    Those about enabled steps are left out, since they read nearly everything.
+    """
     if _asks_about_steps(formula):
         yield from (expr for part in formula.parts for expr in _looked_at(part))
     else:
@@ -178,7 +202,10 @@ def _asks_about_steps(formula: Formula) -> bool:
 
 
 def deciding(root: Expr, state: State) -> frozenset[int]:
-    """Few cells whose values alone give the expression its value: one false conjunct is enough, and one branch."""
+    """A small set of cells whose values alone determine the expression's value in this state.
+
+    One false conjunct decides a conjunction, one true disjunct a disjunction, and only the branch that is taken counts.
+    """
     memo: Memo = {}
     found: dict[Expr, frozenset[int]] = {}
     for node in walk([root]):
@@ -188,12 +215,14 @@ def deciding(root: Expr, state: State) -> frozenset[int]:
             parts = (parts[0], parts[1] if memo[parts[0]] else parts[2])
         elif node.op is (Op.OR if value else Op.AND):
             parts = (min((each for each in parts if memo[each] == value), key=lambda each: len(found[each])),)
-        found[node] = frozenset([node.value] if node.op is Op.READ else ()).union(*(found[each] for each in parts))
+        found[node] = frozenset().union(*(found[each] for each in parts))
+        if node.op is Op.READ:
+            found[node] |= {node.value}
     return found[root]
 
 
 def unit_of(path: str, units: Iterable[str]) -> str:
-    """Of the paths that `show_state` names, that of the whole set or sequence that a cell belongs to."""
+    """The path of the whole set or sequence that a cell belongs to, among the `units` that `show_state` names."""
     return max((unit for unit in units if path == unit or path.startswith((f"{unit}[", f"{unit}."))), key=len)
 
 
@@ -201,7 +230,7 @@ def unit_of(path: str, units: Iterable[str]) -> str:
 
 
 def quoted(place: SourceLocation) -> str:
-    """The expression that begins with this line, on one line; the line as it stands if none does."""
+    """The source of the expression that begins on this line, joined into one line. Without one, the line itself."""
     try:
         found = _written_at(source_text(place.file), place.line)
     except (ValueError, SyntaxError):  # the file has changed since the call that staged it
@@ -218,7 +247,8 @@ def _written_at(text: str, line: int) -> str:
 
 
 def _expressions_at(text: str, line: int) -> Iterator[ast.expr]:
-    """The expressions that a line begins with, the outermost first; of a statement its value."""
+    """Yield the expressions that begin a line, the outermost first. For an assignment or `return`, that is its
+    value."""
     indent = [len(each.encode()) - len(each.lstrip().encode()) for each in text.split("\n")]
     for node in ast.walk(ast.parse(text)):  # breadth first, hence the outermost first
         if isinstance(node, ast.Return | ast.Assign | ast.AnnAssign) and node.lineno == line and node.value:
@@ -234,7 +264,7 @@ _TURNED: Final = {"<": ">", "≥": "≤"}
 
 
 def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
-    """`replicas[B].log.length > 0, which would be 0 > 0`."""
+    """Describe the false comparison in an expression: `replicas[B].log.length > 0, which would be 0 > 0`."""
     expr, wanted = _blamed(expr, state)
     if expr.op is Op.READ:
         return f"{show_expr(protocol, expr)} is {'false' if wanted else 'true'}, but must be {str(wanted).lower()}"
@@ -245,7 +275,8 @@ def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     if left.op is right.op is Op.CONSTANT:
         return ""
     if relation in _TURNED and left.op is Op.CONSTANT:  # what varies is what a reader looks for
-        left, right, relation = right, left, _TURNED[relation]
+        left, right = right, left
+        relation = _TURNED[relation]
     text = f"{_side(protocol, left, right)} {relation} {_side(protocol, right, left)}"
     return f"{text}, which would be {_value(protocol, left, state)} {relation} {_value(protocol, right, state, left)}"
 
@@ -263,7 +294,7 @@ def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
 
 
 def _chosen(expr: Expr, state: State) -> Expr:
-    """What an index or condition that depends on the state comes to in it."""
+    """Resolve the conditionals at the top of an expression to the branches that this state takes."""
     while expr.op is Op.IF:
         condition, then, otherwise = expr.args
         expr = then if evaluate(condition, state) else otherwise

@@ -1,4 +1,8 @@
-"""Whether a state is stuck: the evaluator exhausts its benign runs. This is trusted, and whatever finds one is not."""
+"""Decides whether a state is *stuck*: whether no benign run from it recovers. A run is *benign* if it has no faults.
+
+Recovery is a list of *milestones*, and a state's *height* is the number of them that it has reached in order. The
+evaluator tries every benign run. This check is trusted, unlike the heuristics that suggest stuck states.
+"""
 
 from __future__ import annotations
 
@@ -19,16 +23,22 @@ MOST_STATES: Final = 30_000
 
 
 def conjuncts(condition: Expr) -> tuple[Expr, ...]:
-    return condition.args if condition.op is Op.AND else () if condition is TRUE else (condition,)
+    """The parts of a conjunction. `TRUE` has none, and any other condition is its own only part."""
+    if condition.op is Op.AND:
+        return condition.args
+    if condition is TRUE:
+        return ()
+    return (condition,)
 
 
 def _remembering(expr: Expr) -> Callable[[State], int]:
-    """Evaluates once for each combination of the values that it reads."""
+    """A function that evaluates the expression in a state, once for each combination of the cells that it reads."""
     read = itemgetter(*cells_read(expr) or (0,))
     known = dict[object, int]()
 
     def value(state: State) -> int:
-        if (found := known.get(key := read(state))) is None:
+        key = read(state)
+        if (found := known.get(key)) is None:
             found = known[key] = evaluate(expr, state)
         return found
 
@@ -36,15 +46,15 @@ def _remembering(expr: Expr) -> Callable[[State], int]:
 
 
 class Runs:
-    """The benign runs of a clause."""
+    """The benign runs under one clause of `Recoverability`."""
 
     def __init__(self, protocol: Protocol, clause: Clause) -> None:
         self.protocol = protocol
         self.clause = clause
         self.value = cache(_remembering)
         self._guards = [
-            (step, self.value(counts), [(part, self.value(part)) for part in conjuncts(step.enabled)])
-            for step, counts in clause.benign
+            (step, self.value(is_benign), [(part, self.value(part)) for part in conjuncts(step.enabled)])
+            for step, is_benign in clause.benign
         ]
 
     def height(self, state: State) -> int:
@@ -53,15 +63,17 @@ class Runs:
         return next((at for at, each in enumerate(milestones) if not self.value(each.expr)(state)), len(milestones))
 
     def enabled(self, state: State, waived: Container[Expr] = ()) -> Iterator[Step]:
-        for step, counts, parts in self._guards:
+        """Yield the benign steps that are enabled in the state, ignoring the `waived` conditions of their guards."""
+        for step, is_benign, parts in self._guards:
             for part, holds in parts:
                 if not holds(state) and part not in waived:
                     break
             else:
-                if counts(state):
+                if is_benign(state):
                     yield step
 
     def after(self, step: Step, state: State) -> State:
+        """The state after a step, whether or not it is enabled. Like `apply`, but with remembered values."""
         after = list(state)
         for update in step.updates:
             after[update.cell] = value = self.value(update.value)(state)
@@ -72,20 +84,23 @@ class Runs:
     def reach(
         self, starts: Iterable[State], known: Collection[State] = (), waived: Container[Expr] = ()
     ) -> Iterator[tuple[State, int]]:
-        """Each state beyond the `known` ones with its height, the highest first."""
+        """Yield each reachable state that is not `known`, with its height. Higher states are expanded first."""
         queue = sorted((-self.height(each), 0, each) for each in starts if each not in known)
         seen = {*known, *(each for *_, each in queue)}
         while queue:
             want_time()
-            depth, _, state = heappop(queue)
-            yield state, -depth
+            negated_height, _, state = heappop(queue)
+            yield state, -negated_height
             for step in self.enabled(state, waived):
                 if (new := self.after(step, state)) not in seen:
                     seen.add(new)
                     heappush(queue, (-self.height(new), len(seen), new))
 
     def trap(self, start: State, known: Collection[State] = ()) -> dict[State, int] | None:
-        """All states that follow, or None if one has recovered. Raises `UndecidedTraceError` if neither is known."""
+        """The heights of all states that benign runs reach from `start`, or None if one of them has recovered.
+
+        Raises `UndecidedTraceError` if there are too many, or if a bound may be what prevents recovery.
+        """
         found: dict[State, int] = {}
         for state, height in self.reach([start], known):
             if height == len(self.clause.milestones):
@@ -99,7 +114,7 @@ class Runs:
 
 
 class Stall(NamedTuple):
-    """`states` are all that benign steps can reach, each with its height."""
+    """A set of states that benign steps cannot leave, and in which none has recovered. Each has its height."""
 
     runs: Runs
     states: dict[State, int]
@@ -107,17 +122,21 @@ class Stall(NamedTuple):
 
 @lru_cache(maxsize=4)
 def _known(_: Clause) -> dict[State, Stall | None]:
-    """A report asks about the same state many times."""
+    """The cache of `stall_at` for one clause. A report asks about the same state many times."""
     return {}
 
 
 def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | None:
-    """Under the first clause that the state violates. Raises `UndecidedTraceError` and `ModelFault`."""
+    """The stall that begins in this state, under the first clause that it violates. None if the state is not stuck.
+
+    Raises `UndecidedTraceError` and `ModelFault`.
+    """
     undecided = None
     for clause in (each for each in recovery.clauses if evaluate(each.qualifies, state)):
         if state not in (known := _known(clause)):
             try:
-                trap = (runs := Runs(protocol, clause)).trap(state)
+                runs = Runs(protocol, clause)
+                trap = runs.trap(state)
                 known[state] = Stall(runs, trap) if trap else None
             except UndecidedTraceError as error:
                 undecided = error

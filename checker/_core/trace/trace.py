@@ -33,11 +33,12 @@ WALK: Final = Predicate("A walk", Formula(Shape.ATOM, TRUE), None, "")
 
 @dataclass(frozen=True, slots=True)
 class Trace:
-    """`states` has one more element than `steps`. `predicate` is false in the last state if it is a property, true if
-    it is a witness or `WALK`.
+    """A run of a protocol. `states` has one more element than `steps`.
 
-    With a `loop` the trace is a lasso: the steps after the state of that number can be repeated forever, as the last
-    state is that one again. If it is the last state itself, everything may stop there.
+    In the last state, `predicate` is false if it is a property, and true if it is a witness or `WALK`.
+
+    With a `loop`, the trace is a lasso: its last state equals the state of that number, so the steps in between can
+    repeat forever. If `loop` is the number of the last state, the system may stop there.
     """
 
     protocol: Protocol
@@ -55,10 +56,10 @@ class Trace:
 
     @property
     def _stall(self) -> Stall | None:
-        """What can follow, if it is a counterexample to `Recoverability`."""
-        return (
-            stall_at(self.protocol, self.predicate, self.states[-1]) if isinstance(self.predicate, Recovery) else None
-        )
+        """The states that can follow the last one, if this is a counterexample to `Recoverability`."""
+        if isinstance(self.predicate, Recovery):
+            return stall_at(self.protocol, self.predicate, self.states[-1])
+        return None
 
     @property
     def model_hash(self) -> str:
@@ -91,18 +92,23 @@ class Trace:
 
     @property
     def ending(self) -> str:
-        """A few sentences on how a run that violates a liveness property continues, and which steps it never takes.
-        Empty for any other trace."""
+        """Sentences on how a counterexample to a liveness property continues, and which steps it never takes.
+
+        Empty for any other trace.
+        """
         if not isinstance(self.predicate, LivenessProperty):
             return ""
         if self.loop is None:
-            return never_text(stall) if (stall := self._stall) else self._course
+            if stall := self._stall:
+                return never_text(stall)
+            return self._course
         undone = left_undone(self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :])
         stays = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
         return " ".join((self._course, *undone)) + (futile_text(stays) if self.loop == len(self.steps) else "")
 
     @property
     def _course(self) -> str:
+        """A sentence on how the run goes on forever."""
         last = len(self.steps)
         if self.loop is None:
             return f"{self.predicate.name} is unreachable from this state."
@@ -125,25 +131,28 @@ class Trace:
     def _obstacle(self) -> Obstacle:
         """Why a run that violates a liveness property makes no progress."""
         assert isinstance(self.predicate, LivenessProperty)
-        if (key := (self.predicate.expr, self.states, self.loop, bool(self._spec))) not in self._guards:
+        key = (self.predicate.expr, self.states, self.loop, bool(self._spec))
+        if key not in self._guards:
             cycle = self.states[-1 if self.loop is None else self.loop :]
             stall = self._stall or stall_of_cycle(self.protocol, self.predicate, cycle)
-            under = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
+            compared_with = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
             try:
-                self._guards[key] = under(Usual(self.protocol, self._spec and self._spec._resized(dict(self.bounds))))
+                self._guards[key] = compared_with(
+                    Usual(self.protocol, self._spec and self._spec._resized(dict(self.bounds)))
+                )
             except TidegaugeError:  # a file may have changed since, or Kafka's step may fail in the design's state
-                self._guards[key] = under(Usual(self.protocol))
+                self._guards[key] = compared_with(Usual(self.protocol))
         return self._guards[key]
 
     @property
     def _attempted(self) -> Trace:
-        """If it ends in a stuck state, it goes on with an attempt to recover."""
+        """The trace, followed by a failed attempt to recover if it ends in a stuck state."""
         attempt = self._obstacle.attempt if self._stall else ()
         states = accumulate(attempt, lambda state, step: apply(self.protocol, step, state), initial=self.states[-1])
         return replace(self, steps=(*self.steps, *attempt), states=(*self.states[:-1], *states))
 
     def sentences(self) -> tuple[str, ...]:
-        """One for each step."""
+        """A sentence for each step."""
         return tuple(
             sentence(self.protocol, step, before, after)
             for step, before, after in zip(self.steps, self.states, self.states[1:], strict=False)
@@ -155,20 +164,20 @@ class Trace:
 
 
 def model_hash(protocol: Protocol, predicate: str) -> str:
-    """The content hash of a protocol with this invariant or witness alone: another one makes no trace of it stale."""
-    invariants, witnesses = ([predicate] if predicate in names else [] for names in _predicates(protocol))
-    return protocol.selecting(invariants, witnesses).content_hash
-
-
-def _predicates(protocol: Protocol) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    return tuple(each.name for each in protocol.properties), protocol.witness_names
+    """The content hash of the protocol with only this predicate, so that adding another makes no trace stale."""
+    invariants = {predicate} & {each.name for each in protocol.properties}
+    witnesses = {predicate} & set(protocol.witness_names)
+    return protocol.selecting(list(invariants), list(witnesses)).content_hash
 
 
 def replay(
     protocol: Protocol, predicate: Predicate, initial: State, steps: Sequence[Step], loop: int | None = None
 ) -> Trace:
-    """Take the steps one by one from an initial state. Raises `StaleTraceError` at the first that does not apply, and
-    for a lasso that does not come back to the state of number `loop`, or is no counterexample."""
+    """Take the steps one by one from an initial state, and return the trace.
+
+    Raises `StaleTraceError` at the first step that is not enabled, and for a lasso that does not return to state number
+    `loop` or is no counterexample.
+    """
     if initial not in protocol.initial:
         raise StaleTraceError("the trace does not start in an initial state of the model")
     states = [initial]
@@ -179,6 +188,7 @@ def replay(
             raise StaleTraceError(what, why=unmet_requirement(protocol, step, states[-1]))
         states.append(apply(protocol, step, states[-1]))
     if isinstance(predicate, LivenessProperty) and predicate.further:
+        # The property is a conjunction, and the trace is about the first conjunct that it violates.
         unmet = (each for each in predicate.conjuncts if not evaluate(each.expr, states[-1]))
         predicate = next((each for each in unmet if refutes(protocol, each, steps, states, loop)), predicate)
     if isinstance(predicate, LivenessProperty) and not refutes(protocol, predicate, steps, states, loop):
@@ -187,11 +197,11 @@ def replay(
 
 
 def unpermuted(protocol: Protocol, path: Sequence[State], representative: Callable[[State], State]) -> list[Step]:
-    """The steps of a path of representatives, as one replica's own history.
+    """Turn a path of stored states into steps in which the replicas keep their names.
 
-    `path` holds the states that the search stored; each is a representative of its orbit. Starting from a real initial
-    state, the next state is the first successor whose representative is the next on the path: such a successor exists
-    because the group was proved to map steps to steps. Raises `InternalError` if the evaluator finds none.
+    Each stored state is the representative of its orbit. Starting from a real initial state, this takes the first
+    successor whose representative is next on the path. One exists because the group was proved to map steps to steps,
+    so it is an `InternalError` if the evaluator finds none.
     """
     state = next((s for s in protocol.initial if representative(s) == path[0]), None)
     if state is None:

@@ -63,8 +63,7 @@ LARGEST_FILE = 64 * 2**20
 
 @dataclass(frozen=True, slots=True)
 class StoredTrace:
-    """A trace that the current model confirms. `warning` is empty if the model is the one that the trace was found
-    in."""
+    """A trace that the current model confirms. `warning` is empty if it was found in the same model."""
 
     trace: Trace
     spec: Spec
@@ -76,8 +75,10 @@ class StoredTrace:
 
 
 def trace_path(name: str) -> Path:
-    """The file of a trace given by its path, or of a shipped counterexample given by its name, such as
-    `published-kip-279-WeakIsr` or `kip-279-WeakIsr`. Raises `UsageError` if it is neither."""
+    """The file that a path or the name of a shipped counterexample refers to. Raises `UsageError` if it is neither.
+
+    Such a name is `published-kip-279-WeakIsr`, or just `kip-279-WeakIsr`.
+    """
     if name.endswith(SUFFIX) or Path(name).exists():
         return Path(name)
     shipped = {path.stem: path for path in sorted(counterexamples_folder().glob(f"*{SUFFIX}"))}
@@ -87,9 +88,9 @@ def trace_path(name: str) -> Path:
         return shipped[meant[0]]
     of_spec = [stem for stem in shipped if f"-{wanted}-" in f"-{stem}"]
     what = f"{name!r} is neither a file nor a shipped counterexample"
-    raise UsageError(
-        what, instead=f"There are {listed(of_spec)}" if 0 < len(of_spec) <= MOST_NAMED else nearest(wanted, shipped)
-    )
+    if 0 < len(of_spec) <= MOST_NAMED:
+        raise UsageError(what, instead=f"There are {listed(of_spec)}")
+    raise UsageError(what, instead=nearest(wanted, shipped))
 
 
 def is_trace_name(name: str) -> bool:
@@ -99,16 +100,17 @@ def is_trace_name(name: str) -> bool:
 
 
 def _ending(stems: Iterable[str], wanted: str) -> list[str]:
+    """The file stems that are `wanted`, or end with it after a hyphen."""
     return [stem for stem in stems if stem == wanted or stem.endswith(f"-{wanted}")]
 
 
 def file_name(spec: Spec, predicate: str) -> str:
-    """`published-kip-279-WeakIsr.json`; of further traces `…-WeakIsr-2.json`."""
+    """The usual name of a trace's file, such as `published-kip-279-WeakIsr.json`."""
     return f"{spec.name}-{_short(predicate)}{SUFFIX}".replace("/", "-")
 
 
 def _short(predicate: str) -> str:
-    """A plain name unchanged. For a query, its first words and a hash to distinguish queries that start alike."""
+    """A predicate's name as part of a file name. A query gives its first words, and a hash to tell it from others."""
     if re.fullmatch(r"\w+(-\d+)?", predicate):
         return predicate
     words = re.sub(r"\W+", "-", predicate, flags=re.ASCII).strip("-")
@@ -117,7 +119,7 @@ def _short(predicate: str) -> str:
 
 def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:
     """The JSON document of a trace."""
-    return {
+    document = {
         "schema": SCHEMA,
         "model_hash": trace.model_hash,
         "spec": spec.name,
@@ -126,22 +128,30 @@ def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:
         "bounds": spec.used_bounds() | dict(trace.bounds),
         **_leads_to(trace),
         **_query(trace, spec),
-        **({_SCENARIO: trace._scenario} if trace._scenario else {}),
-        "steps": [{"action": s.action, "parameters": parameters_of(trace.protocol, s)} for s in trace.steps],
-        "states": [to_json(trace.protocol, state) for state in trace.states],
-        **({} if trace.loop is None else {LOOP: trace.loop}),
-        **({_SHORTEST: False} if trace._may_be_long else {}),
-        **({"failing": _failing(trace.reason())} if trace.is_counterexample else {}),
     }
+    if trace._scenario:
+        document[_SCENARIO] = trace._scenario
+    document["steps"] = [
+        {"action": step.action, "parameters": parameters_of(trace.protocol, step)} for step in trace.steps
+    ]
+    document["states"] = [to_json(trace.protocol, state) for state in trace.states]
+    if trace.loop is not None:
+        document[LOOP] = trace.loop
+    if trace._may_be_long:
+        document[_SHORTEST] = False
+    if trace.is_counterexample:
+        document["failing"] = _failing(trace.reason())
+    return document
 
 
 def _base(name: str, written: Document) -> dict[str, str]:
-    """The shipped spec from which this one was made: a reader may not have the user's files."""
+    """The entry that names the shipped spec on which this one is based, since a reader may lack the user's files."""
     nearest_shipped = next((each for each in (name, written.name, written.base) if each in shipped_specs()), name)
     return {} if nearest_shipped == name else {"base": nearest_shipped}
 
 
 def _leads_to(trace: Trace) -> dict[str, Any]:
+    """The entry that says what the trace leads to."""
     if trace.is_walk:
         return {WALKED: True}
     return {WITNESS if trace.is_of_witness else INVARIANT: trace.predicate.name}
@@ -157,17 +167,23 @@ def _failing(reason: Reason) -> dict[str, Any]:
 
 
 def _query(trace: Trace, spec: Spec) -> dict[str, str]:
-    """The condition as it was written, if the trace is of a query: nothing else says what its name means."""
+    """The entry with the text of the trace's query, if it has one. Nothing else says what the query's name means."""
     text = next((query.text for query in spec.queries if query.name == trace.predicate.name), None)
     return {} if text is None else {QUERY: text}
 
 
 def _model(spec: Spec) -> dict[str, Any]:
-    """Identifies the model. Only the Kafka rules that differ from the variant's are listed, so that adding a mechanism
-    to the model changes no existing file."""
+    """The entries that identify the model.
+
+    Only the Kafka rules that differ from the variant's are listed, so that a new mechanism changes no existing file.
+    """
     fallback = traits_of(spec.protocol_source).fallback()
-    document = spec.model_document() | ({FALLBACK: fallback} if fallback else {})
-    return {**document, FEATURES: dict(spec.features)} if FEATURES in document else document
+    document = dict(spec.model_document())
+    if fallback:
+        document[FALLBACK] = fallback
+    if FEATURES in document:
+        document[FEATURES] = dict(spec.features)
+    return document
 
 
 def parameters_of(protocol: Protocol, step: Step) -> dict[str, Any]:
@@ -197,8 +213,10 @@ def crashes_used(text: str) -> int:
 
 
 def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
-    """Read a trace and replay it. `known` is what the user named with it, whose code may be run. Raises `TraceError`,
-    with the trace's name, for whatever does not fit, `ModelError` for an error in custom code."""
+    """Read a trace and replay it. `known` has the files that the user named with it, whose code may be run.
+
+    Raises `TraceError`, with the trace's name, for whatever does not fit, and `ModelError` for an error in custom code.
+    """
     document = _read(path)
     try:
         return _with_files(_replayed(document, spec_for_trace(document, known)), known, document.get("base"))
@@ -211,14 +229,19 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
 
 
 def _with_files(stored: StoredTrace, known: Known, base: object) -> StoredTrace:
-    """The cause is sought under the rules in the files of the spec, or else in those of its base."""
+    """Give the trace the files of its spec, or else of its base. The search for its cause reads their rules."""
     name = next((each for each in shipped_specs() if each in (stored.spec.name, base)), None)
-    document = known.spec.document if known.spec else load_document(name) if name else stored.spec.document
+    if known.spec:
+        document = known.spec.document
+    elif name:
+        document = load_document(name)
+    else:
+        document = stored.spec.document
     return replace(stored, trace=replace(stored.trace, _spec=replace(stored.spec, document=document)))
 
 
 def reread(text: str, spec: Spec) -> StoredTrace:
-    """The trace that was just found in `spec`, from the text of its file: a process hands on text only."""
+    """Rebuild a trace that was just found in `spec` from the text of its file. Workers pass traces on as text."""
     document = json.loads(text)
     if (bounds := document.get("bounds")) in (None, spec.used_bounds()):
         bounds = {}  # otherwise the checker chose them
@@ -227,8 +250,10 @@ def reread(text: str, spec: Spec) -> StoredTrace:
 
 
 def read_document(path: Path, schema: str, kind: str, *also: str) -> dict[str, Any]:
-    """A JSON document of that schema, or of one in `also`; `kind` is what messages call it. Raises `TraceError`, with
-    the file, for anything else."""
+    """Read a JSON document of this schema, or of one in `also`. Raises `TraceError` for anything else.
+
+    `kind` is what error messages call the document.
+    """
     where = SourceLocation(str(path), 0)
     text = read_text(path, error=TraceError, limit=LARGEST_FILE)
     if not text.strip():
@@ -245,24 +270,25 @@ def read_document(path: Path, schema: str, kind: str, *also: str) -> dict[str, A
 
 
 def _read(path: Path) -> dict[str, Any]:
+    """Read a full or compact trace file, and check that it has all the keys that it needs."""
     where = SourceLocation(str(path), 0)
     if path.suffix == SPEC_SUFFIX and path.is_file():
-        what = "this is TOML, not a trace"
         instead = f"If it is a spec, check it: tidegauge check {path}"
-        raise TraceError(what, where=where, instead=instead)
+        raise TraceError("this is TOML, not a trace", where=where, instead=instead)
     document = read_document(path, SCHEMA, "trace", compact.SCHEMA)
     wanted = _KEYS if PROTOCOL in document else (*_KEYS[:3], *_OF_KAFKA, *_KEYS[3:])
-    ends = [] if WITNESS in document or WALKED in document else [INVARIANT]
-    derived = compact.DERIVED if document["schema"] == compact.SCHEMA else ()
-    missing = [key for key in (*wanted, *ends) if key not in document and key not in derived]
+    if WITNESS not in document and WALKED not in document:
+        wanted += (INVARIANT,)
+    missing = [key for key in wanted if key not in document]
+    if document["schema"] == compact.SCHEMA:
+        missing = [key for key in missing if key not in compact.DERIVED]
     if missing:
         raise TraceError(f"the trace lacks {', '.join(missing)}", where=where, instead="Store it again with check")
     return document
 
 
 def load_within(path: Path, spec: Spec, protocol: Protocol) -> StoredTrace:
-    """Read a trace and replay it in a protocol that is staged already: that of `spec`. Raises `TraceError` for whatever
-    does not fit."""
+    """Read a trace and replay it in `protocol`, which is already staged from `spec`. Raises `TraceError`."""
     return _replayed(_read(path), spec, protocol)
 
 
@@ -276,6 +302,7 @@ def _uncorrected(document: dict[str, Any], spec: Spec, predicate: str) -> Spec |
 
 
 def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = None) -> StoredTrace:
+    """Replay a trace's document, in `protocol` if that is given, and otherwise in the spec's own."""
     is_given = protocol is not None
     protocol = protocol or spec.full_protocol()
     predicate = _predicate(protocol, document)
@@ -307,12 +334,15 @@ def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = 
 def _loop(document: dict[str, Any]) -> int | None:
     """The number of the state to which a lasso comes back."""
     loop = document.get(LOOP)
-    if loop is None or (type(loop) is int and 0 <= loop < min(len(document["states"]), len(document["steps"]) + 1)):
+    if loop is None:
+        return None
+    if type(loop) is int and 0 <= loop < min(len(document["states"]), len(document["steps"]) + 1):
         return loop
     raise TraceError(f"{LOOP} is {loop!r}, which is not a valid state index")
 
 
 def _compared(document: dict[str, Any], trace: Trace, states: list[State]) -> str:
+    """Compare the stored states with the replayed ones. Returns a warning if the model has changed since."""
     same_model = document["model_hash"] == trace.model_hash
     if tuple(states) == trace.states:
         return "" if same_model else "The model has changed since this trace was stored; its steps still apply."
@@ -340,7 +370,7 @@ def _list(document: dict[str, Any], key: str) -> list[Any]:
 
 
 def _states(protocol: Protocol, items: Any, same_model: bool) -> list[State]:
-    """Empty if the model has changed and they no longer fit its variables."""
+    """Parse the stored states. Returns none if the model has changed and they no longer fit its variables."""
     if not isinstance(items, list) or not items:
         raise TraceError("states is not a list of at least one state")
     found = []

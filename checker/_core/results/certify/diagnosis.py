@@ -41,13 +41,16 @@ _CONFLICTS_TO_SIMPLIFY: Final = 2_000
 def root_cause(
     certificate: InductionCertificate, lemmas: Sequence[Predicate], goals: Sequence[Predicate]
 ) -> Dropped | None:
-    """One lost lemma takes many claims with it. So go back from the first goal that was lost, each time to the earliest
-    lost claim that would have excluded its counterexample."""
+    """Find the dropped claim with which a failed proof began to come apart.
+
+    Dropping one lemma makes many other claims fail. So this starts at the first goal that was dropped, and repeatedly
+    goes back to the earliest dropped claim that would have excluded the current one's counterexample.
+    """
     exprs = {each.name: each.expr for each in (*lemmas, *goals)}
-    lost = [each for each in certificate.dropped if each.name in exprs]
-    cause = next((each for each in lost if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
+    dropped = [each for each in certificate.dropped if each.name in exprs]
+    cause = next((each for each in dropped if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
     while cause is not None and cause.state is not None and cause.step is not None:
-        earlier = lost[: lost.index(cause)] if cause in lost else lost
+        earlier = dropped[: dropped.index(cause)] if cause in dropped else dropped
         missed = next((each for each in earlier if not evaluate(exprs[each.name], cause.state)), None)
         if missed is None:
             break
@@ -58,7 +61,8 @@ def root_cause(
 def counterexample(
     protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False, _preferring: Expr = TRUE
 ) -> InductionCounterexample | None:
-    """Minimised, and confirmed by the evaluator; none if no step is known to break the claim."""
+    """A minimised counterexample to induction, confirmed by the evaluator. None if no step is known to break the
+    claim."""
     if cause.state is None or cause.step is None:
         return None
     step = protocol.steps[cause.step]
@@ -80,10 +84,14 @@ def counterexample(
 def _minimised(
     protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Expr
 ) -> State:
-    """Brings one cell after the other, lengths of sequences first, as close to its initial value as it can get."""
+    """A counterexample whose cells are as near to their initial values as possible, and `preferred` if it can be.
+
+    The cells are fixed one at a time, beginning with the lengths of sequences.
+    """
     now = arbitrary(protocol.cells)
     after = now.after(step.updates)
     within = now.circuit.within
+    # Without a claim, the failure is that the step leaves a domain.
     broken = (after.in_domains(), -after.holds(claim.expr)) if claim else (-after.in_domains(),)
     if isinstance(claim, StepInvariant):
         broken = (now.holds(claim.violation(step)),)
@@ -105,7 +113,7 @@ def _minimised(
 
 
 def tested(found: Certification, options: Options, observer: Observer) -> Certification:
-    """With what a small search says of the unproved claims: one that it refutes is false, not just not inductive."""
+    """Test the unproved claims by a small search. A claim that it refutes is false, and not merely not inductive."""
     try:
         spec = _small(found.spec)
         with prints_aside():
@@ -134,19 +142,21 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
     def judged(claim: Claim) -> Claim:
         return replace(claim, status=Status.FALSE, trace=traces[claim.name]) if claim.name in traces else claim
 
-    limit = explored.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
+    hit_limit = explored.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
     return replace(
         found,
         invariants=tuple(map(judged, found.invariants)),
         lemmas=tuple(map(judged, found.lemmas)),
         search=SmallSearch(spec, explored.distinct, explored.complete),
-        stopped=explored.stopped if limit else None,
+        stopped=explored.stopped if hit_limit else None,
     )
 
 
 def _small(spec: Spec) -> Spec:
-    """No size above the one in the spec's file, which its author chose for a search. Any other number, such as a
-    quorum, may decide whether a claim is true, and so stays as it was given."""
+    """The spec with no size above the one in its file, which its author chose for a search.
+
+    Any other number, such as a quorum, may decide whether a claim is true, and so stays as it was given.
+    """
     written = spec.written_source.used_bounds() if spec.written_source else {}
     written = {name: value for name, value in written.items() if name in traits_of(spec.protocol_source).sizes()}
     small = {name: min(value, written.get(name, value)) for name, value in spec.used_bounds().items()}

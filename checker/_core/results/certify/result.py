@@ -30,7 +30,7 @@ class Status(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """An invariant or a lemma. `step` is the one that did not preserve it; `trace` leads to where it is false."""
+    """The result for an invariant or a lemma. `step` did not preserve it, and `trace` leads to where it is false."""
 
     name: str
     status: Status
@@ -46,8 +46,11 @@ class Claim:
 
 @dataclass(frozen=True, slots=True)
 class InductionCounterexample:
-    """A step from a state that satisfies the induction hypothesis, and may be unreachable, to one in which the
-    `predicate` is false. If the step leaves a domain instead, there is a `fault` and no predicate or state `after`."""
+    """A step from a state that satisfies the induction hypothesis to one in which `predicate` is false.
+
+    The first state may be unreachable. If the step leaves a domain instead, there is a `fault`, but no `predicate` and
+    no state `after`.
+    """
 
     protocol: Protocol
     step: Step
@@ -69,7 +72,7 @@ class SmallSearch:
 
 @dataclass(frozen=True)
 class Certification:
-    """`invariants` are those selected. `cause` names the claim with which a failed proof began to come apart."""
+    """The result of `certify` for the selected `invariants`. `cause` names the claim at the root of a failed proof."""
 
     spec: Spec
     invariants: tuple[Claim, ...]
@@ -89,7 +92,7 @@ class Certification:
     any_size: tuple[str, ...] = ()
     obstacle: str = ""  # why such a proof does not show that values stay in their domains
     inherited: tuple[str, ...] = field(default=(), kw_only=True)  # the counts that it keeps as the spec's base does
-    _learned: int = field(default=0, kw_only=True)  # lemmas
+    _learned: int = field(default=0, kw_only=True)  # the number of learned lemmas
     _is_deep: bool = field(default=False, kw_only=True)  # an invariant is false at `spec`'s bounds, beyond the `search`
     #: Actions with custom code that never run, and those that were only not seen to.
     _idle: tuple[str, ...] = field(default=(), kw_only=True)
@@ -99,7 +102,7 @@ class Certification:
 
     @property
     def _refutation(self) -> Trace | None:
-        """A real trace to where an invariant is false, or else the lemma that the proof failed on."""
+        """A trace that violates an invariant, or else the lemma on which the proof failed."""
         claims = (*self.invariants, *(each for each in self.lemmas if each.name == self.cause))
         return next((each.trace for each in claims if each.trace), None)
 
@@ -109,11 +112,12 @@ class Certification:
 
     @property
     def _warnings(self) -> list[str]:
-        """How what is claimed differs from what the user asked for."""
+        """Sentences on how the claim differs from what the user asked for."""
         kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
-        is_left = RECOVERABILITY in self.spec.document.data.get(PROGRESS, ())
-        left = [f"certify leaves out {RECOVERABILITY}; check and gate decide it."] if is_left else []
-        return [*left, *self._thresholds, *map(kept.format, self.inherited), *self._design.warnings]
+        left_out = []
+        if RECOVERABILITY in self.spec.document.data.get(PROGRESS, ()):
+            left_out.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
+        return [*left_out, *self._thresholds, *map(kept.format, self.inherited), *self._design.warnings]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:

@@ -23,12 +23,16 @@ class Fate(enum.Enum):
 
     FALSE = "false"  # a run refutes it
     BROKEN = "broken"  # by a step, although all claims that no run refutes hold before it
-    LOST = "lost"  # only with others
+    LOST = "lost"  # it depends on others that are false or broken
 
 
 @dataclass(frozen=True)
 class Setback:
-    """`terms` are those of Kafka's argument that the claim uses. Minimising a state takes time, so it is deferred."""
+    """A claim that is not proved, and why.
+
+    `terms` are the terms of Kafka's argument that it uses. `counterexample` is a function because minimising a state
+    takes time.
+    """
 
     name: str
     summary: str
@@ -42,8 +46,14 @@ class Setback:
 
 @dataclass(frozen=True)
 class Review:
-    """`setbacks` has the user's own first. `unneeded` names the other unproved lemmas, and `false` all refuted ones.
-    `history` says what to call each variable that only proofs have, or hides it where it repeats another."""
+    """The claims that a failed proof still needs.
+
+    follows    whether the invariants would follow if those claims were proved
+    setbacks   the needed claims that are not proved, the user's own first
+    unneeded   the names of the other unproved lemmas
+    false      a trace for each lemma that is refuted
+    history    the name to show for each variable that only proofs have; empty where it repeats another
+    """
 
     follows: bool
     setbacks: tuple[Setback, ...]
@@ -52,9 +62,12 @@ class Review:
     history: Callable[[State], Mapping[str, str]] = lambda _: {}
 
     def lines(self, most: int) -> Iterator[str]:
-        """So many claims with their runs or states, and the names of the others. Details begin with two spaces."""
+        """Yield the details of at most `most` claims, and then the names of the others. Details are indented."""
         shown: list[Setback] = []
-        for each in (each for each in self.setbacks if each.fate is not Fate.LOST):
+        for each in self.setbacks:
+            if each.fate is Fate.LOST:
+                continue
+            # Of Kafka's lemmas that the same actions break, one is enough.
             is_repeated = not each.is_own and any(each.actions == one.actions != () for one in shown)
             if len(shown) < most and not is_repeated:
                 shown.append(each)
@@ -68,13 +81,13 @@ class Review:
                 yield f"{title}: {listed(names)}."
 
     def _details(self, setback: Setback) -> Iterator[str]:
+        """Yield a claim's title, and the run that refutes it or the step that breaks it."""
         title = "False" if setback.fate is Fate.FALSE else "Needs a lemma"
         yield " ".join((f"{title}: {setback.name}{' (yours)' if setback.is_own else ''}.", *setback.summary.split()))
         if run := setback.run:
             steps = [step_text(run.protocol, each) for each in run.steps]
-            steps = (
-                steps if len(steps) <= _LONGEST_RUN else [f"{len(steps) - _LONGEST_RUN} steps", *steps[-_LONGEST_RUN:]]
-            )
+            if len(steps) > _LONGEST_RUN:
+                steps = [f"{len(steps) - _LONGEST_RUN} steps", *steps[-_LONGEST_RUN:]]
             yield f"  Refuted by {'; '.join(steps) or 'the initial state'}."
             if setback.is_own:
                 yield "  It ends in this state (other values are as initially):"
@@ -88,21 +101,28 @@ class Review:
             yield f"  Its terms: {listed(setback.terms)}. Restate any that your design changes."
 
     def _step(self, found: InductionCounterexample) -> Iterator[str]:
+        """Yield the state before a step that breaks a claim, and what the step sets."""
         protocol = found.protocol
-        place = custom_place(found.protocol, found.step.action)
+        place = custom_place(protocol, found.step.action)
         yield from self._values(protocol, protocol.initial[0], found.before)
-        step = f"{step_text(protocol, found.step)}{f' at {place}' if place else ''}"
-        yield f"  {step} then sets:" if found.after else f"  {step}: {found.fault}."
+        step = step_text(protocol, found.step)
+        if place:
+            step += f" at {place}"
         if found.after:
+            yield f"  {step} then sets:"
             yield from self._values(protocol, found.before, found.after)
+        else:
+            yield f"  {step}: {found.fault}."
 
     def _values(self, protocol: Protocol, old: State, new: State) -> Iterator[str]:
         return (f"  {each}" for each in by_owner(protocol, old, new, self.history(new)))
 
 
 def by_owner(protocol: Protocol, old: State, new: State, names: Mapping[str, str] | None = None) -> Iterator[str]:
-    """The values that differ, on one line for each record such as `replicas[A]`. A variable that is called "" is left
-    out."""
+    """The values that differ between two states, on one line for each record such as `replicas[A]`.
+
+    `names` renames variables, and hides those whose name it makes empty.
+    """
     values: dict[str, list[str]] = {}
     for change in differences(protocol, old, new):
         variable, bracket, rest = change.path.partition("[")

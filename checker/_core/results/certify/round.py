@@ -13,7 +13,7 @@ from tidegauge.model.errors import ExitCode
 
 @dataclass(frozen=True)
 class Round:
-    """It is about the bounds of `spec`. If those are the larger ones, the proof at the `first` has succeeded."""
+    """One attempt at a proof, at the bounds of `spec`. If those are the larger bounds, it succeeded at `first`."""
 
     spec: Spec
     is_proved: bool = False
@@ -23,7 +23,7 @@ class Round:
     unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
     guesses: str = ""  # the source of the guessed lemmas that a proof needs
     stopped: Stopped | None = None
-    has_guessed: bool = False  # in vain
+    has_guessed: bool = False  # whether lemmas were guessed without success
 
     @property
     def exit_code(self) -> ExitCode:
