@@ -1,9 +1,9 @@
-"""Every order of members whose keys tie, visited by swaps of neighbours; the smallest state wins.
+"""Emits code that tries every order of the members whose keys tie, and keeps the smallest state.
 
-Plain changes (Knuth, The Art of Computer Programming 4A, 7.2.1.2, algorithm P), for several runs of tied members at
-once. Each run of r members contributes the digits of radix 2 to r of a reflected mixed-radix count, largest first; one
-step of the count changes one digit by one, and that is a swap of two neighbours. When a run has been through all its
-orders, its digits have turned round: it retraces its steps after the next run has made one step.
+It uses plain changes (Knuth, The Art of Computer Programming 4A, 7.2.1.2, algorithm P), for several runs of tied
+members at once. A run of r members contributes the digits of radix 2 to r of a reflected mixed-radix counter, largest
+first. Each step of the counter changes one digit by one, which is a swap of two neighbours. Once a run has been through
+all its orders, its digits have reversed direction, so it retraces its steps after the next run has made one.
 """
 
 from __future__ import annotations
@@ -23,9 +23,9 @@ Values: TypeAlias = Sequence[ir.Value]
 
 
 class Arrangements:
-    """The end of `canonical`: from a sorted state and the ties of neighbours' keys to the state to be written.
+    """Emits the end of `canonical`, which turns a sorted state with ties into the representative.
 
-    What the loop remembers lies on the stack: it is rare, and nothing in it is worth a register elsewhere.
+    The loop's variables are on the stack, because the loop rarely runs and registers are worth more elsewhere.
     """
 
     def __init__(self, writer: SwapWriter, sortings: Sequence[Sorting], words: Values) -> None:
@@ -34,13 +34,17 @@ class Arrangements:
         self.sortings = sortings
         self.swaps: list[Swap] = [swap for sorting in sortings for swap in sorting.swaps]
         self.words = words
-        # A digit: the first swap of its run, its radix, its value, and the direction in which it counts.
+        # For each digit: the first swap of its run, its radix, its value, and the direction in which it counts.
         self.first, self.radix, self.value, self.direction = (self._array(len(self.swaps)) for _ in range(4))
-        self.current, self.best = self._array(len(words)), self._array(len(words))
-        self.count, self.digit, self.offset = self._array(1), self._array(1), self._array(1)
+        self.current = self._array(len(words))
+        self.best = self._array(len(words))
+        self.count = self._array(1)  # of digits
+        self.digit = self._array(1)  # one more than the index of the current digit
+        self.offset = self._array(1)
 
     def emit(self, ties: Values, out: ir.Value) -> None:
-        """`ties` has one bit for each swap: the two members that it swaps have equal keys."""
+        """Emit code that writes the smallest order to `out`. `ties` has a bit for each swap: whether its keys are
+        equal."""
         build = self.build
         tied, arrange, unchanged, end = self._blocks("tied", "arrange", "unchanged", "end")
         build.cbranch(reduce(build.or_, ties), tied, unchanged)
@@ -55,11 +59,12 @@ class Arrangements:
         self._leave(self._read(self.best), out)
 
     def _leave(self, words: Values, out: ir.Value) -> None:
+        """Write the result and return."""
         store_words(self.build, out, words)
         self.build.ret_void()
 
     def _start(self, ties: Values) -> None:
-        """The first order is the one at hand; every run of ties gets its digits."""
+        """Begin with the present order, and create a digit for each tie."""
         store_words(self.build, self.current, self.words)
         store_words(self.build, self.best, self.words)
         count = word(0)
@@ -81,6 +86,7 @@ class Arrangements:
     # The loop: each of these methods fills one block
 
     def _loop(self, end: ir.Block) -> None:
+        """Emit the counter's loop. Each turn picks the last digit that can step, and ends when none can."""
         build = self.build
         visit, pick, consider, turn, step = self._blocks("visit", "pick", "consider", "turn", "step")
         build.branch(visit)
@@ -98,6 +104,7 @@ class Arrangements:
         self._step(visit)
 
     def _place(self) -> ir.Value:
+        """The index of the current digit."""
         return self.build.sub(self._get(self.digit, word(0)), word(1))
 
     def _next(self) -> ir.Value:
@@ -106,12 +113,16 @@ class Arrangements:
         return self.build.add(self._get(self.value, place), self._get(self.direction, place))
 
     def _consider(self, turn: ir.Block, step: ir.Block) -> None:
-        """A digit that is at an end turns round instead, and the next one is asked. (-1 unsigned is large.)"""
+        """Branch to `turn` if the digit is at either end of its range, and otherwise to `step`."""
+        # As an unsigned number, -1 is above the radix too.
         at_end = self.build.icmp_unsigned(">=", self._next(), self._get(self.radix, self._place()))
         self.build.cbranch(at_end, turn, step)
 
     def _turn(self, pick: ir.Block) -> None:
-        """A member that waits at the left end of its run moves the places of the smaller ones by one."""
+        """Reverse the digit's direction, and go on to the next digit.
+
+        A member that waits at the left end of its run shifts the places of the smaller ones by one.
+        """
         build = self.build
         place = self._place()
         radix = self._get(self.radix, place)
@@ -126,7 +137,7 @@ class Arrangements:
         build.branch(pick)
 
     def _step(self, visit: ir.Block) -> None:
-        """The digit steps, two neighbours trade places, and the smaller state is kept."""
+        """Step the digit, swap the two neighbours, and keep the smaller state."""
         build = self.build
         place = self._place()
         old = self._get(self.value, place)
@@ -150,6 +161,7 @@ class Arrangements:
         build.branch(visit)
 
     def _keep_smaller(self) -> None:
+        """Replace the best state by the current one if that is smaller, comparing the first word first."""
         build = self.build
         current = self._read(self.current)
         best = self._read(self.best)

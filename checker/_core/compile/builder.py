@@ -1,6 +1,6 @@
-"""An instruction builder that writes the frequent instructions as text at once, and each only once in a block.
+"""A fast instruction builder. It formats the frequent instructions as text at once, and reuses repeats within a block.
 
-llvmlite's own instructions can be edited and renamed, which takes more time than a short search does.
+llvmlite's own instructions can be edited and renamed, and building them takes longer than a short search does.
 """
 
 from __future__ import annotations
@@ -82,7 +82,7 @@ def _bits(lanes: int) -> ir.VectorType:
 
 
 class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotations
-    """One for each function. It only appends, except for `alloca`. Types are checked when LLVM parses the text."""
+    """The builder of one function. It only appends, except for `alloca`. LLVM checks types when it parses the text."""
 
     def __init__(self, block: ir.Block) -> None:
         super().__init__(block)
@@ -110,9 +110,8 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
     def ctpop(self, value: ir.Value) -> ir.Value:
         kind = value.type
         suffix = f"v{kind.count}{kind.element}" if isinstance(kind, ir.VectorType) else str(kind)
-        return self.call(
-            self.module.declare_intrinsic(f"llvm.ctpop.{suffix}", (), ir.FunctionType(kind, [kind])), [value]
-        )
+        intrinsic = self.module.declare_intrinsic(f"llvm.ctpop.{suffix}", (), ir.FunctionType(kind, [kind]))
+        return self.call(intrinsic, [value])
 
     def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
         kind = then.type
@@ -120,6 +119,7 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
         return self._pure(kind, f"select {condition.type} {condition.get_reference()}, {sides}")
 
     def _pure(self, kind: ir.Type, text: str) -> ir.Value:
+        """Append an instruction without side effects, unless this block already has the same one."""
         key = self._block, text
         instruction = self._written.get(key)
         if instruction is None:
@@ -129,8 +129,10 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
 
 
 class QuickBuilder(Builder):
-    """For code that will not be optimised. LLVM's fast instruction selection cannot compare or select single bits, and
-    would leave the whole block to the slow one."""
+    """A builder for code that will not be optimised. It neither compares nor selects single bits.
+
+    LLVM's fast instruction selection cannot do that, and would leave the whole block to the slow one.
+    """
 
     def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
         if then.type == _BIT:

@@ -1,18 +1,18 @@
-"""The function `canonical`: one representative for all states that permutations of the group turn into one another.
+"""Emits `canonical`, which maps all states of an orbit to one representative.
 
     canonical(state, out)            reads `state`, then writes `out`; they may be the same
     canonical_many(states, count)    the same for one or more consecutive states, in place
 
-1. Each member gets a key that no permutation changes (orbits.py).
-2. Members are sorted by key, with swaps of neighbours.
-3. Where keys tie, the order is open. If no swap of tied neighbours changes the state, none of the orders does.
-   Else every order of the tied members is visited, one swap from each to the next, and the smallest state wins.
+1. Each member of a scalarset gets a key that no permutation changes (orbits.py).
+2. The members are sorted by key, with swaps of neighbours.
+3. Where keys tie, the order is still open. If no swap of tied neighbours changes the state, no order does.
+   Otherwise every order of the tied members is tried, and the smallest state wins (arrangements.py).
 
-Two states of one orbit have the same keys, in another order; after step 2 they differ by an order of tied members at
-most, after step 3 not at all. Keys that tie by chance cost time only.
+Two states of one orbit have the same keys, in another order. After step 2 they differ at most in the order of tied
+members, and after step 3 not at all. Keys that tie by chance only cost time.
 
-The same writers produce scalar and vector code: each takes its width from its operands. In vector code every lane goes
-through steps 1 and 2, and the few lanes whose order is still open go to scalar code.
+The same writers produce scalar and vector code, since each takes its width from its operands. In vector code every lane
+goes through steps 1 and 2, and the few lanes whose order is still open go on to scalar code.
 """
 
 from __future__ import annotations
@@ -43,12 +43,12 @@ _MIX = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F
 
 
 def emit_canonical(module: ir.Module, orbits: Orbits) -> None:
-    """Add the function to the module."""
+    """Add `canonical` to the module."""
     emit_representative(module, orbits.packing, orbits, ())
 
 
 def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
-    """The same function for a reduced protocol, which applies its `rewrites` first, and may have no symmetry."""
+    """Add `canonical` for a protocol that may be reduced: it applies the `rewrites` first, and may have no symmetry."""
     builder, state, out = _begin(module, NAME)
     words = emit_rewrites(builder, packing, load_words(builder, state, packing.words), rewrites)
     if orbits is None:
@@ -78,6 +78,7 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
         store_lanes(builder, states, words)
         swaps = [swap for sorting in orbits.sortings for swap in sorting.swaps]
         with each_lane(builder, _still_open(builder, words, swaps, ties)) as lane:
+            # The last vector may have lanes beyond the count.
             is_wanted = builder.icmp_unsigned("<", builder.add(index, lane), function.args[1])
             with builder.if_then(is_wanted):
                 state = state_at(builder, states, lane, count)
@@ -89,7 +90,7 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
 def _still_open(
     builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
 ) -> ir.Value:
-    """The lanes in which a swap of tied neighbours changes the state. Often no lane has a tie to try."""
+    """The lanes in which a swap of tied neighbours changes the state. A swap is skipped if it ties in no lane."""
     found = []
     lanes = ir.IntType(VECTOR_LANES)
     for swap, tie in zip(swaps, ties, strict=True):
@@ -123,14 +124,15 @@ def _begin(module: ir.Module, name: str) -> tuple[ir.IRBuilder, ir.Value, ir.Val
 
 
 def _arrange(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value], out: ir.Value) -> None:
+    """Emit steps 1 to 3, and write the result to `out`."""
     words, ties = _sorted(builder, orbits, words)
     Arrangements(SwapWriter(builder), orbits.sortings, words).emit(ties, out)
 
 
 def _sorted(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value]) -> tuple[list[ir.Value], list[ir.Value]]:
-    """The words with their members sorted, and for each swap whether its members' keys tie."""
+    """Emit steps 1 and 2. Returns the words of the sorted state, and for each swap whether its members' keys tie."""
     ties: list[ir.Value] = []
-    # All keys first: they are keys of the state as it is given.
+    # All keys are computed before any swap, since they read the unsorted state.
     keys = KeyWriter(builder, orbits, words)
     keyed = [(sorting, [keys.key(key) for key in sorting.keys]) for sorting in orbits.sortings]
     for sorting, values in keyed:
@@ -149,9 +151,12 @@ class KeyWriter:
         self._namings: dict[Naming, ir.Value] = {}
 
     def key(self, parts: Sequence[KeyWord]) -> ir.Value:
+        """One member's key. A key of several words is hashed to one."""
         values = [self._key_word(part) for part in parts]
-        if len(values) < 2:
-            return values[0] if values else self._word(0)
+        if not values:
+            return self._word(0)
+        if len(values) == 1:
+            return values[0]
         mixed = [self.builder.mul(value, self._word(_MIX[i % len(_MIX)] + 2 * i)) for i, value in enumerate(values)]
         return reduce(self.builder.add, mixed)
 
@@ -161,7 +166,8 @@ class KeyWriter:
     def _key_word(self, part: KeyWord) -> ir.Value:
         build = self.builder
         gathered = [
-            build.and_(move(build, self._source(g.source), g.distance), self._word(g.mask)) for g in part.gathered
+            build.and_(move(build, self._source(each.source), each.distance), self._word(each.mask))
+            for each in part.gathered
         ]
         counted = [move(build, self._count(counted), counted.shift) for counted in part.counted]
         return reduce(build.or_, [*gathered, *counted])
@@ -179,8 +185,12 @@ class KeyWriter:
         return self._namings[source]
 
     def _naming(self, naming: Naming) -> ir.Value:
-        """The lowest bit of each field of the word that does name the member."""
-        fields = [f for f in self.orbits.fields[naming.scalarset] if f.word == naming.word and f.low <= naming.member]
+        """A word in which the lowest bit of each field is set if that field names the member."""
+        fields = [
+            field
+            for field in self.orbits.fields[naming.scalarset]
+            if field.word == naming.word and field.low <= naming.member
+        ]
         value = self.words[naming.word]
         others = [differing(self.builder, value, each, naming.member) for each in fields]
         return self.builder.xor(reduce(self.builder.or_, others), self._word(sum(each.lowest for each in fields)))

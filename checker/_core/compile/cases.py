@@ -33,12 +33,12 @@ class Split:
 
 
 def split(updates: Updates) -> Split | None:
-    """By the index that most updates test; none if that does not pay."""
+    """Split the updates by the index that most of them test. Returns None if that would not pay."""
     tested = Counter(index for _, value in updates for index in dict.fromkeys(_indexes(value)))
     index, count = max(tested.items(), key=lambda each: each[1], default=(ex.TRUE, 0))
     if count < _FEWEST or index.high - index.low >= _MOST_CASES:
         return None
-    dependent = {index: None}  # arguments come before their nodes
+    dependent = {index: None}  # an ordered set, in which each node follows its arguments
     for node in ex.walk(value for _, value in updates):
         if any(arg in dependent for arg in node.args):
             dependent[node] = None
@@ -52,7 +52,7 @@ def split(updates: Updates) -> Split | None:
 
 
 def _indexes(value: Expr) -> Iterator[Expr]:
-    """The numbers that it compares with a constant, at its top."""
+    """Yield the numbers that the expression's outermost conditions compare with a constant."""
     if value.op is Op.EQUAL and value.args[1].is_constant:
         yield value.args[0]
     elif value.op in (Op.IF, Op.NOT, Op.AND, Op.OR):

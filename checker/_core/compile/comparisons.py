@@ -1,8 +1,8 @@
-"""Comparisons on packed states that extract no cells: a word against a mask, or a word against itself.
+"""Rewrites comparisons so that they test whole words of a packed state, without extracting cells.
 
 A conjunction of `cell = constant` over cells of one word is `(word & mask) == bits`. A conjunction of `cell = cell`
-over cells at one distance is `((word >> distance) ^ word) & mask == 0`. A disjunction is the opposite of the
-conjunction of the opposites. What fits neither form stays an expression.
+over cells at one distance is `((word >> distance) ^ word) & mask == 0`. A disjunction is the negation of the
+conjunction of its negated parts. What fits neither form stays an expression.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from tidegauge.model.language.expr import Expr, Op, negate
 
 @dataclass(frozen=True, slots=True)
 class Bits:
-    """The bits of `mask` in word `word` are `bits`."""
+    """The test that the bits of `mask` in word number `word` equal `bits`."""
 
     word: int
     mask: int
     bits: int
 
     def fits(self, other: Bits) -> bool:
-        """Whether both can be asked at once: same word, no contradiction."""
+        """Whether both tests can be merged: they are on the same word, and do not contradict each other."""
         both = self.mask & other.mask
         return self.word == other.word and self.bits & both == other.bits & both
 
@@ -34,7 +34,8 @@ class Bits:
 
 @dataclass(frozen=True, slots=True)
 class Copies:
-    """Two runs of bits are the same: word `source`, moved up by `distance` (down if negative), and word `word`."""
+    """The test that word `word` agrees, under `mask`, with word `source` shifted left by `distance` (right if
+    negative)."""
 
     word: int
     source: int
@@ -72,6 +73,7 @@ class Conjunction:
 
 
 def _merge(known: list[_Asked], new: _Asked) -> None:
+    """Add a test to the list, merged into the first one that it fits, if any."""
     for index, old in enumerate(known):
         if old.fits(new):
             known[index] = old | new
@@ -101,6 +103,7 @@ def conjuncts_of(expr: Expr) -> Iterator[Expr]:
 
 
 def test_of(expr: Expr, packing: Packing) -> Test:
+    """The expression as a test on words, or the expression itself if it has no such form."""
     match expr.op:
         case Op.READ:
             position = packing.positions[expr.value]
@@ -114,7 +117,7 @@ def test_of(expr: Expr, packing: Packing) -> Test:
 
 
 def _opposite(test: Test, expr: Expr) -> Test:
-    """Of a single bit, the other value."""
+    """The negation of a test of one bit. For any other test, `expr`."""
     if isinstance(test, Bits) and test.mask.bit_count() == 1:
         return Bits(test.word, test.mask, test.mask ^ test.bits)
     return expr
@@ -126,7 +129,8 @@ def _equal(expr: Expr, packing: Packing) -> Test:
     low = packing.protocol.cells[left.value].domain.low
     if right.op is Op.CONSTANT:
         code = right.value - low
-        return Bits(position.word, position.mask, code << position.shift) if 0 <= code < 1 << position.bits else expr
+        if 0 <= code < 1 << position.bits:
+            return Bits(position.word, position.mask, code << position.shift)
     if right.op is Op.READ and same_coding(left.value, right.value, packing):
         return copy_of(right.value, left.value, packing)
     return expr
@@ -139,7 +143,7 @@ def same_coding(one: int, other: int, packing: Packing) -> bool:
 
 
 def copy_of(source: int, target: int, packing: Packing) -> Copies:
-    """The bits of cell `source` at the place of cell `target`."""
+    """The test that cell `target` equals cell `source`. It also says how to copy the one to the other."""
     origin = packing.positions[source]
     place = packing.positions[target]
     return Copies(place.word, origin.word, place.shift - origin.shift, place.mask)

@@ -1,10 +1,10 @@
-"""The function that counts, over stored states, how often each conjunct of a guard decides; and one for each swap.
+"""Emits the functions that count coverage over stored states.
 
 coverage(states, count, counters)    adds to the counters of `tidegauge.checker._core.results.coverage.coverage_of`
-swap_0(states, count), swap_1, …     two members trade places in each of the states
+swap_0(states, count), swap_1, …     swap two members in each of the states, to go through their orbits
 
-Eight states at a time, in the lanes of vectors: a condition is true in some of them, which is eight bits. The excess
-lanes of the last eight are masked, but read: the array is padded to a multiple of eight.
+`coverage` takes eight states at a time, in the lanes of vectors, so the value of a condition is eight bits. Unused
+lanes at the end are masked, but still read: the array must be padded to a multiple of eight.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import reduce
+from itertools import chain
 from math import factorial, prod
 from typing import Final
 
@@ -39,8 +40,11 @@ _EIGHT: Final = ir.IntType(LANES)
 
 @dataclass(frozen=True, slots=True)
 class NativeCoverage:
-    """Addresses of the functions, callable as long as this object lives. `swaps` has for each component of the group
-    the swaps of its consecutive members. `seconds` is what making or finding the code took."""
+    """The addresses of the functions, which are callable as long as this object lives.
+
+    `swaps` has, for each component of the group, the swaps of its consecutive members. `seconds` is the time that
+    compiling or loading took.
+    """
 
     words: int
     count: int
@@ -52,13 +56,13 @@ class NativeCoverage:
 def compile_coverage(
     packing: Packing, guards: Sequence[ActionGuards], group: Group, cache: Cache, stored: int | None = None
 ) -> NativeCoverage:
-    """Machine code that counts, and that turns a state into all states of its orbit under a group. It is not
-    optimised if it is for few `stored` states."""
+    """Compile the counting function and the group's swaps. The code is not optimised for few `stored` states."""
     start = time.perf_counter()
     swaps = [sorting.swaps for sorting in Orbits(packing, group).sortings]
     names = [[f"swap_{part}_{number}" for number in range(len(each))] for part, each in enumerate(swaps)]
-    flat = [name for each in names for name in each]
-    text = _source(packing, guards, dict(zip(flat, (swap for each in swaps for swap in each), strict=True)))
+    flat = list(chain(*names))
+    text = _source(packing, guards, dict(zip(flat, chain(*swaps), strict=True)))
+    # The code sees every permutation of each stored state.
     images = None if stored is None else stored * prod(factorial(len(each) + 1) for each in swaps)
     content = object_for_scan(cache, CACHE_KIND, (text, code_hash(__name__)), text, images)
     loaded = load_object(content, [NAME, *flat])
@@ -128,37 +132,34 @@ class _Count:
         alone: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         for step in guards.steps:
             truths = {number: self._truth(expr) for number, expr in step.items()}
-            all_true, one_false = self._judged(list(truths.values()))
+            all_true, one_false = self._all_and_all_but_one(list(truths.values()))
             enabled.append(all_true)
             for number, true in truths.items():
                 untrue = build.not_(true)
                 false[number].append(build.and_(self.lanes, untrue))
                 alone[number].append(build.and_(one_false, untrue))
-        self._add(self._number([reduce(build.or_, enabled)] if enabled else []))
-        self._add(self._number(enabled))
-        for one, other in zip(false, alone, strict=True):
-            self._add(self._number(one))
-            self._add(self._number(other))
+        self._add([reduce(build.or_, enabled)] if enabled else [])
+        self._add(enabled)
+        self._add_pairs(false, alone)
         self._choices(guards, enabled)
 
     def _choices(self, guards: ActionGuards, enabled: Sequence[ir.Value]) -> None:
-        """How often each comes out true, and how often false, where the step is enabled."""
+        """Count how often each choice is true, and how often false, where its step is enabled."""
         true: list[list[ir.Value]] = [[] for _ in guards.choices]
         false: list[list[ir.Value]] = [[] for _ in guards.choices]
-        for can, chosen in zip(enabled, guards.chosen, strict=True):
+        for is_enabled, chosen in zip(enabled, guards.chosen, strict=True):
             for number, exprs in chosen.items():
                 truths = [self._truth(expr) for expr in exprs]
-                true[number] += [self.builder.and_(can, truth) for truth in truths]
-                false[number] += [self.builder.and_(can, self.builder.not_(truth)) for truth in truths]
-        for one, other in zip(true, false, strict=True):
-            self._add(self._number(one))
-            self._add(self._number(other))
+                true[number] += [self.builder.and_(is_enabled, truth) for truth in truths]
+                false[number] += [self.builder.and_(is_enabled, self.builder.not_(truth)) for truth in truths]
+        self._add_pairs(true, false)
 
     def _truth(self, expr: Expr) -> ir.Value:
+        """The value of a condition, as a bit for each state."""
         return self.builder.bitcast(self.emitter.value(expr), _EIGHT)
 
-    def _judged(self, truths: Sequence[ir.Value]) -> tuple[ir.Value, ir.Value]:
-        """The states in which all are true, and those in which exactly one is not."""
+    def _all_and_all_but_one(self, truths: Sequence[ir.Value]) -> tuple[ir.Value, ir.Value]:
+        """The states in which all conditions are true, and those in which exactly one is false."""
         build = self.builder
         all_true = self.lanes
         one_false = _EIGHT(0)
@@ -168,12 +169,15 @@ class _Count:
             all_true = build.and_(all_true, true)
         return all_true, one_false
 
-    def _number(self, bits: Sequence[ir.Value]) -> ir.Value:
-        """How many bits are set in all of them together."""
-        counts = (self.builder.zext(self.builder.ctpop(each), WORD) for each in bits)
-        return reduce(self.builder.add, counts, word(0))
+    def _add_pairs(self, firsts: list[list[ir.Value]], seconds: list[list[ir.Value]]) -> None:
+        for first, second in zip(firsts, seconds, strict=True):
+            self._add(first)
+            self._add(second)
 
-    def _add(self, number: ir.Value) -> None:
+    def _add(self, bits: Sequence[ir.Value]) -> None:
+        """Add the number of bits that are set in these values to the next counter."""
+        counts = (self.builder.zext(self.builder.ctpop(each), WORD) for each in bits)
+        number = reduce(self.builder.add, counts, word(0))
         place = self.builder.gep(self.counters, [word(self.next)], source_etype=WORD)
         self.builder.store(self.builder.add(self.builder.load(place, typ=WORD), number), place)
         self.next += 1

@@ -1,4 +1,4 @@
-"""The function `expand`: every enabled step's successor, written one after the other.
+"""Emits `expand`, which writes the successor of each enabled step, one after the other.
 
 expand(state, successors, step_ids) -> count, or -(step + 1) if that enabled step assigns outside a domain
 """
@@ -78,6 +78,7 @@ class _Expand:
         return count
 
     def _branch(self, node: Node, count: ir.Value) -> ir.Value:
+        """Emit the test of a node's conditions, and what they guard. Returns the number of successors after it."""
         condition = self.emitter.all_of(node.conditions)
         before = self.builder.block
         inside = self.builder.append_basic_block()
@@ -92,12 +93,14 @@ class _Expand:
         return joined(self.builder, {before: count, last: more})
 
     def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
+        """Emit one enabled step. Returns the number of successors after it."""
         step = leaf.step
         self._check(step)
         self._write(step, count)
         return self.builder.add(count, word(1))
 
     def _check(self, step: Step) -> None:
+        """Emit a range check for each assignment that staging has not proved to stay in its domain."""
         for update in step.updates:
             if not update.proved and update.value.sort != BOOL:
                 self._check_one(step, update)
@@ -114,8 +117,9 @@ class _Expand:
         self.builder.position_at_end(inside)
 
     def _updated(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
+        """The words after the updates. Optimised code switches on an index that many of them test (cases.py)."""
         if not self.to_optimise:
-            return self.writer._words_changed(words, updates, 1)
+            return self.writer._words_changed(words, updates, choices=1)
         found = split(updates)
         if found is None:
             return self.writer.words_changed(words, updates)
@@ -135,6 +139,7 @@ class _Expand:
         return [joined(self.builder, {block: each[at] for block, each in ends.items()}) for at in range(len(words))]
 
     def _write(self, step: Step, count: ir.Value) -> None:
+        """Store the step's successor and its number at position `count`."""
         words = self._updated(self.words, [(each.cell, each.value) for each in step.updates])
         target = self.builder.mul(count, word(self.packing.words))
         store_words(self.builder, self.builder.gep(self.successors, [target], source_etype=WORD), words)
@@ -143,7 +148,7 @@ class _Expand:
 
 
 class WordWriter:
-    """Writes the instructions for one word of a state after some updates."""
+    """Emits the instructions that apply updates to the words of a state."""
 
     def __init__(self, emitter: Emitter) -> None:
         self.emitter = emitter
@@ -155,15 +160,18 @@ class WordWriter:
         return self._words_changed(words, updates, MOST_CHOICES)
 
     def _words_changed(self, words: Sequence[ir.Value], updates: Updates, choices: int) -> list[ir.Value]:
-        return [
-            self.changed(base, [each for each in updates if self.packing.positions[each[0]].word == number], choices)
-            for number, base in enumerate(words)
-        ]
+        changed = []
+        for number, base in enumerate(words):
+            of_word = [(cell, value) for cell, value in updates if self.packing.positions[cell].word == number]
+            changed.append(self.changed(base, of_word, choices))
+        return changed
 
     def changed(self, base: ir.Value, updates: Sequence[tuple[int, Expr]], choices: int = MOST_CHOICES) -> ir.Value:
-        """The word after these updates of cells in it, with this many nested choices. All reads are of the state
-        before."""
-        changes = Changes(self.packing, updates, choices > 0)
+        """The word `base` after these updates of its cells. All reads are of the state before the step.
+
+        Conditionals up to a depth of `choices` select between whole words, so that cells with one condition share it.
+        """
+        changes = Changes(self.packing, updates, may_choose=choices > 0)
         result = self._plain(base, changes)
         for condition, (then, otherwise) in changes.choices.items():
             sides = [self.changed(result, side, choices - 1) for side in (then, otherwise)]
@@ -171,11 +179,12 @@ class WordWriter:
         return result
 
     def _plain(self, base: ir.Value, changes: Changes) -> ir.Value:
+        """Apply all changes except the conditional ones."""
         build = self.builder
         result = base
         kind = base.type
         if changes.cleared:
-            result = build.and_(result, constant(kind, ~changes.cleared & (1 << WORD_BITS) - 1))
+            result = build.and_(result, constant(kind, ~changes.cleared & ((1 << WORD_BITS) - 1)))
         if changes.constant:
             result = build.or_(result, constant(kind, changes.constant))
         for (source, distance), mask in changes.copies.items():
@@ -187,7 +196,7 @@ class WordWriter:
         return result
 
     def _placed(self, cell: int, expr: Expr) -> ir.Value:
-        """The code of a value, where the cell stands."""
+        """The code of a value, shifted to the cell's position."""
         build = self.builder
         position = self.packing.positions[cell]
         value = self.emitter.value(expr)
@@ -198,8 +207,15 @@ class WordWriter:
 
 
 class Changes:
-    """Updates of the cells of one word, sorted by how they are best done: a choice between values, if it may be, as one
-    between words."""
+    """The updates of one word's cells, sorted by the cheapest way to make them.
+
+    cleared     the mask of the cells that are overwritten
+    constant    the bits of their constant values
+    increment   what to add to the word, for cells that change by a constant
+    copies      the masks of copied cells, by source word and distance
+    computed    the cells whose values must be computed
+    choices     the updates for both outcomes of each condition, if it `may_choose`
+    """
 
     def __init__(self, packing: Packing, updates: Sequence[tuple[int, Expr]], may_choose: bool) -> None:
         self.packing = packing
@@ -229,7 +245,8 @@ class Changes:
                 self.increment += value.args[1].value << position.shift
                 return
             case Op.CONSTANT:
-                self.constant |= (value.value - low) << position.shift & position.mask  # any value, if never taken
+                # A branch that is never taken may have a value outside the domain, hence the mask.
+                self.constant |= ((value.value - low) << position.shift) & position.mask
             case Op.READ if same_coding(value.value, cell, self.packing):
                 copy = copy_of(value.value, cell, self.packing)
                 key = (copy.source, copy.distance)

@@ -1,13 +1,14 @@
-"""Compiles expressions to instructions: a Boolean is one bit, a number an integer with its value, not its code.
+"""Compiles expressions to instructions. A Boolean is one bit, and a number is its value, not its packed code.
 
-A node is computed where it is first needed and known from there on in every block that this block dominates: code that
-opens a branch calls `branch()` and drops what was learnt inside when it closes.
+A node is computed where it is first needed, and reused in every block which that block dominates. So code that opens a
+branch must call `Emitter.branch`, which forgets the values that are computed inside.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from functools import reduce
 from typing import assert_never
 
 from llvmlite import ir
@@ -28,12 +29,12 @@ def word(value: int) -> ir.Constant:
 
 
 def number_type(roots: Iterable[Expr], assigned: Iterable[Scalar] = ()) -> ir.IntType:
-    """The machine integer in which nothing overflows: no node below the roots, no code of a cell assigned to."""
+    """The narrowest machine integer that holds every node below the roots, and the code of every assigned cell."""
     bounds = [(0, 0), *((node.low, node.high) for node in walk(roots)), *((each.low, each.high) for each in assigned)]
     low = min(low for low, _ in bounds)
     high = max(high for _, high in bounds)
     for bits in (32, 64):
-        if high - low < 1 << bits - 1:
+        if high - low < 1 << (bits - 1):
             return ir.IntType(bits)
     raise ModelError(f"numbers range over {low}..{high}, more than a machine integer holds")
 
@@ -51,9 +52,9 @@ def store_words(builder: ir.IRBuilder, target: ir.Value, words: Sequence[ir.Valu
 
 
 class Emitter:
-    """Writes instructions that compute expressions over one packed state, or over several at once.
+    """Emits instructions that compute expressions over one packed state, or over several at once.
 
-    Of several states, each word is a vector, and so is everything computed from them.
+    For several states, each word is a vector, and so is everything that is computed from it.
     """
 
     def __init__(self, builder: ir.IRBuilder, packing: Packing, number: ir.IntType, words: list[ir.Value]) -> None:
@@ -61,29 +62,31 @@ class Emitter:
         self.packing = packing
         self.words = words
         self.word = words[0].type
-        self.bit, self.number = self._lanes(BIT), self._lanes(number)
+        self.bit = self._lanes(BIT)
+        self.number = self._lanes(number)
         self._known: dict[Expr, ir.Value] = {}
 
     def _lanes(self, kind: ir.IntType) -> ir.Type:
+        """The type itself for one state, or a vector of it for several."""
         return ir.VectorType(kind, self.word.count) if isinstance(self.word, ir.VectorType) else kind
 
     @contextmanager
     def branch(self) -> Iterator[None]:
-        """What is computed inside is forgotten afterwards."""
+        """Forget afterwards what is computed inside the `with` block."""
         known = len(self._known)
         yield
         while len(self._known) > known:
             self._known.popitem()
 
     def value(self, expr: Expr) -> ir.Value:
-        """One bit for a truth, else the number."""
+        """The value of an expression: one bit for a Boolean, and otherwise a number."""
         known = self._known.get(expr)
         if known is None:
             known = self._known[expr] = self._computed(expr)
         return known
 
     def all_of(self, conjuncts: Iterable[Expr]) -> ir.Value:
-        """One bit: every conjunct holds."""
+        """A bit that says whether every conjunct is true."""
         return self._junction(conjunction_of(conjuncts, self.packing), "and")
 
     def shifted(self, source: int, distance: int) -> ir.Value:
@@ -129,7 +132,9 @@ class Emitter:
         if self.number != self.word:
             moved = self.builder.trunc(moved, self.number)
         code = self.builder.and_(moved, constant(self.number, (1 << position.bits) - 1))
-        return self.builder.add(code, constant(self.number, low), flags=["nsw"]) if low else code
+        if not low:
+            return code
+        return self.builder.add(code, constant(self.number, low), flags=["nsw"])
 
     def _equal(self, expr: Expr) -> ir.Value:
         match test_of(expr, self.packing):
@@ -141,16 +146,15 @@ class Emitter:
     # Conjunctions and disjunctions
 
     def _junction(self, parts: Conjunction, kind: str) -> ir.Value:
-        """All parts hold (`and`), or some part does not (`or`)."""
-        same = "==" if kind == "and" else "!="
+        """A bit that says whether all parts are true (`and`), or whether some part is false (`or`)."""
+        is_and = kind == "and"
+        same = "==" if is_and else "!="
         found = [self._bits(bits, same) for bits in parts.bits]
         found += [self._copies(copies, same) for copies in parts.copies]
-        found += [self.value(part if kind == "and" else negate(part)) for part in parts.others]
-        join = self.builder.and_ if kind == "and" else self.builder.or_
-        result = found[0] if found else constant(self.bit, kind == "and")
-        for part in found[1:]:
-            result = join(result, part)
-        return result
+        found += [self.value(part if is_and else negate(part)) for part in parts.others]
+        if not found:
+            return constant(self.bit, is_and)
+        return reduce(self.builder.and_ if is_and else self.builder.or_, found)
 
     def _bits(self, bits: Bits, same: str = "==") -> ir.Value:
         masked = self.builder.and_(self.words[bits.word], constant(self.word, bits.mask))
@@ -172,7 +176,7 @@ def move(builder: ir.IRBuilder, value: ir.Value, distance: int) -> ir.Value:
 
 
 def joined(builder: ir.IRBuilder, values: Mapping[ir.Block, ir.Value]) -> ir.Value:
-    """The value that belongs to the block from which control comes."""
+    """A phi node, which has the value of the block from which control comes."""
     phi = builder.phi(next(iter(values.values())).type)
     for block, value in values.items():
         phi.add_incoming(value, block)

@@ -1,9 +1,9 @@
-"""The order in which guards are tested, so that one failed test saves the work of many steps.
+"""Orders the tests of guards, so that one failed test saves the work of many steps.
 
-Conjuncts are pure, so their order is free. Steps that share a conjunct stand below one test of it; what is left of a
-guard is asked at its step, what is cheap first. Both orders go by guesses: what a conjunct costs (its operations) and
-how often it holds (as if every value were as frequent as any other). A wrong guess costs time only. The result is a
-function of the protocol alone, and so is the order of successors.
+Conjuncts have no side effects, so any order is correct. Steps that share a conjunct go below one test of it. The rest
+of a guard is tested at its step, cheap conjuncts first. Both orders rest on estimates of a conjunct's cost (its
+operations) and of how often it is true (as if all values were equally frequent). A wrong estimate only costs time. The
+result depends on the protocol alone, and so does the order of successors.
 """
 
 from __future__ import annotations
@@ -19,13 +19,13 @@ from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Step
 
-#: A conjunct of more operations than this is asked behind a branch of its own.
+#: A conjunct of more operations than this is tested behind a branch of its own.
 CHEAP = 12
 
 
 @dataclass(frozen=True, slots=True)
 class Leaf:
-    """A step, and what of its guard no test above has settled."""
+    """A step, with the conjuncts of its guard that no enclosing branch has tested."""
 
     step: Step
     conditions: tuple[Expr, ...]
@@ -62,7 +62,7 @@ def cost(expr: Expr) -> int:
 
 
 def likelihoods(roots: Iterable[Expr]) -> dict[Expr, float]:
-    """How often each truth at and below the roots may be expected to hold, from 0 to 1."""
+    """Estimate, from 0 to 1, how often each Boolean node at or below the roots is true."""
     known: dict[Expr, float] = {}
     for node in walk(roots):
         if node.sort == BOOL:
@@ -88,12 +88,13 @@ def _likelihood(expr: Expr, known: Mapping[Expr, float]) -> float:
 
 
 class _Planner:
-    """Arranges steps, given for each conjunct how much is gained by asking it early: failures for an operation."""
+    """Arranges steps in a tree of tests. A conjunct's `worth` is its chance of being false, divided by its cost."""
 
     def __init__(self, worth: dict[Expr, float]) -> None:
         self.worth = worth
 
     def arranged(self, leaves: Sequence[Leaf]) -> tuple[Node, ...]:
+        """Group the steps under the most useful shared conjunct, and repeat with the others."""
         nodes: list[Node] = []
         while leaves:
             shared = self._most_useful(leaves)
@@ -104,16 +105,16 @@ class _Planner:
         return tuple(nodes)
 
     def _most_useful(self, leaves: Sequence[Leaf]) -> Expr | None:
-        """The shared conjunct that spares most; the one mentioned first among equals; none if nothing is shared."""
+        """The shared conjunct that saves the most work, the first among equals. None if no conjunct is shared."""
         counts = Counter(condition for leaf in leaves for condition in leaf.conditions)
         shared = [condition for condition, count in counts.items() if count > 1]
         return max(shared, key=lambda condition: self.worth[condition] * counts[condition], default=None)
 
     def _branch(self, shared: Expr, leaves: Sequence[Leaf]) -> Branch:
-        """One test of what all of them need, as far as it is cheap."""
-        common = [c for c in leaves[0].conditions if all(c in leaf.conditions for leaf in leaves)]
-        asked = tuple(c for c in common if c is shared or cost(c) <= CHEAP)
-        return Branch(asked, self.arranged([_without(leaf, asked) for leaf in leaves]))
+        """A branch that tests the shared conjunct, and any cheap ones that all these steps have too."""
+        common = [each for each in leaves[0].conditions if all(each in leaf.conditions for leaf in leaves)]
+        tested = tuple(each for each in common if each is shared or cost(each) <= CHEAP)
+        return Branch(tested, self.arranged([_without(leaf, tested) for leaf in leaves]))
 
 
 def _without(leaf: Leaf, settled: Sequence[Expr]) -> Leaf:
@@ -121,7 +122,7 @@ def _without(leaf: Leaf, settled: Sequence[Expr]) -> Leaf:
 
 
 def _split(leaf: Leaf) -> Node:
-    """An expensive condition is tested only where the cheap ones hold."""
+    """Put a step's expensive conditions behind a branch on its cheap ones."""
     cheap = tuple(condition for condition in leaf.conditions if cost(condition) <= CHEAP)
     rest = _without(leaf, cheap)
     return Branch(cheap, (rest,)) if cheap and rest.conditions else leaf

@@ -1,4 +1,4 @@
-"""Consecutive states in memory as vectors: one for each word, with a lane for each state."""
+"""Loads and stores consecutive states as vectors: one vector for each word, with a lane for each state."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _ALIGNMENT: Final = 8  # bytes
 
 
 def load_lanes(builder: ir.IRBuilder, states: ir.Value, count: int, lanes: int) -> list[ir.Value]:
-    """The `count` words of the states at an address."""
+    """Load `lanes` states of `count` words each, and return a vector for each word."""
     loaded = builder.load(states, typ=ir.VectorType(WORD, lanes * count), align=_ALIGNMENT)
     return [_picked(builder, loaded, loaded, range(number, lanes * count, count)) for number in range(count)]
 
@@ -23,7 +23,7 @@ def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Valu
     """The inverse of `load_lanes`."""
     lanes = words[0].type.count
     parts = list(words)
-    while len(parts) > 1:
+    while len(parts) > 1:  # a shuffle takes only two vectors, so they are joined in pairs
         if len(parts) % 2:
             parts.append(parts[-1])
         pairs = zip(parts[::2], parts[1::2], strict=True)
@@ -33,23 +33,24 @@ def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Valu
 
 
 def _picked(builder: ir.IRBuilder, one: ir.Value, other: ir.Value, order: Iterable[int]) -> ir.Value:
+    """A vector of the lanes with these numbers, where those of `other` follow those of `one`."""
     places = list(order)
     return builder.shuffle_vector(one, other, ir.Constant(ir.VectorType(ir.IntType(32), len(places)), places))
 
 
 @contextmanager
 def each_lane(builder: ir.IRBuilder, condition: ir.Value) -> Iterator[ir.Value]:
-    """A loop over the numbers of the lanes in which a condition holds."""
+    """Emit a loop over the lanes in which the condition is true. The `with` block emits its body, given the lane."""
     bits = builder.zext(builder.bitcast(condition, ir.IntType(condition.type.count)), WORD)
     before = builder.block
     test, inside, after = (builder.append_basic_block() for _ in range(3))
     builder.branch(test)
     builder.position_at_end(test)
-    left = builder.phi(WORD)
-    left.add_incoming(bits, before)
-    builder.cbranch(builder.icmp_unsigned("!=", left, word(0)), inside, after)
+    remaining = builder.phi(WORD)
+    remaining.add_incoming(bits, before)
+    builder.cbranch(builder.icmp_unsigned("!=", remaining, word(0)), inside, after)
     builder.position_at_end(inside)
-    yield builder.cttz(left, BIT(1))
-    left.add_incoming(builder.and_(left, builder.sub(left, word(1))), builder.block)
+    yield builder.cttz(remaining, BIT(1))
+    remaining.add_incoming(builder.and_(remaining, builder.sub(remaining, word(1))), builder.block)
     builder.branch(test)
     builder.position_at_end(after)

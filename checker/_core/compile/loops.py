@@ -11,7 +11,10 @@ from tidegauge.checker._core.compile.expressions import WORD, word
 
 
 def loop(function: ir.Function, stride: int, body: Callable[[ir.IRBuilder, ir.Value], None]) -> None:
-    """`body` for every `stride`-th number below the function's second argument, which is at least 1."""
+    """Fill a function with a loop from 0 up to its second argument, which must be at least 1, in steps of `stride`.
+
+    `body` emits the loop's body, given the index.
+    """
     builder = Builder(function.append_basic_block("entry"))
     entry = builder.block
     again = function.append_basic_block("loop")

@@ -7,7 +7,7 @@
     canonical_many(states, count): the same for many states, in place           canonical.py
 
 All take packed states (packing.py), follow the C calling convention and keep no state of their own, so that any number
-of threads may call them. They start unoptimised (_tiers.py).
+of threads may call them. They start unoptimised (tiers.py).
 """
 
 from __future__ import annotations
@@ -39,11 +39,11 @@ _WORTH_OPTIMISING = 2**20
 
 @dataclass(frozen=True, slots=True)
 class NativeProtocol:
-    """The functions, callable as long as this object lives.
+    """A compiled protocol. Its functions are callable as long as this object lives.
 
-    `expand`, `violated`, `violated_by_any` and `canonical` are addresses; `canonical` is 0 without symmetry. A state is
-    `words` words of 64 bits, and has at most `max_successors` successors. `seconds` is what making or finding the code
-    took; `cached` says which of the two it was.
+    `expand`, `violated`, `violated_by_any` and `canonical` are addresses, and `canonical` is 0 without symmetry. A
+    state is `words` words of 64 bits, and has at most `max_successors` successors. `seconds` is the time that it took
+    to compile the code, or to load it if it was `cached`.
     """
 
     words: int
@@ -59,8 +59,7 @@ class NativeProtocol:
 
 @dataclass(frozen=True, slots=True)
 class PortableProtocol:
-    """What is needed to build the functions on another machine, whose processor may differ: their LLVM IR, and what
-    `NativeProtocol` records about them. `identity` is what they depend on."""
+    """A protocol as LLVM IR, for another host whose processor may differ. `identity` is its key in the cache."""
 
     identity: tuple[str, ...]
     source: str
@@ -69,7 +68,7 @@ class PortableProtocol:
     symmetric: bool
 
     def compile(self, cache: Cache) -> NativeProtocol:
-        """Optimised machine code for this machine."""
+        """Compile optimised machine code for this host."""
         start = time.perf_counter()
         content, cached = kept_object(cache, CACHE_KIND, self.identity, lambda: self.source)
         loaded = load_object(content, _functions(self.symmetric))
@@ -77,9 +76,9 @@ class PortableProtocol:
 
 
 def compile_native(protocol: Protocol, packing: Packing, group: Group | None, cache: Cache) -> NativeProtocol:
-    """Machine code for a protocol and, unless there is no symmetry, a group of permutations.
+    """Compile a protocol, with the canonical form under a group of permutations if one is given.
 
-    Which permutations are symmetries is not decided here: searches take a certificate and pass on its group.
+    This does not check that they are symmetries. A search takes a certificate, and passes on its group.
     """
     start = time.perf_counter()
     orbits = _orbits(packing, group)
@@ -91,7 +90,7 @@ def compile_native(protocol: Protocol, packing: Packing, group: Group | None, ca
 
 
 def portable(protocol: Protocol, packing: Packing, group: Group | None) -> PortableProtocol:
-    """The same functions, to be compiled elsewhere."""
+    """Prepare the functions of `compile_native` to be compiled on another host."""
     orbits = _orbits(packing, group)
     return PortableProtocol(
         identity=tuple(_identity(protocol, packing, orbits)),
@@ -112,6 +111,7 @@ def _orbits(packing: Packing, group: Group | None) -> Orbits | None:
 
 
 def _functions(symmetric: bool) -> dict[str, Signature]:
+    """The signatures of the functions, by name."""
     functions = {
         native_expand.NAME: Signature("i64", ("ptr", "ptr", "ptr")),
         native_predicates.NAME: Signature("i64", ("ptr",)),
@@ -143,7 +143,7 @@ def source(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> str:
 
 
 def _source(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_optimise: bool) -> str:
-    """Vector code takes long to compile, so code that is not to be optimised has none for `canonical_many`."""
+    """The functions in LLVM IR. Unoptimised code gets a scalar `canonical_many`, since vector code compiles slowly."""
     module = ir.Module("tidegauge")
     native_expand.emit_expand(module, protocol, packing, _to_optimise=to_optimise)
     native_predicates.emit_predicates(module, protocol, packing)
@@ -157,7 +157,7 @@ def _source(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_opti
 
 
 def _identity(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> Iterator[str]:
-    """Everything that the machine code depends on but for the machine."""
+    """Yield everything that the machine code depends on, except the processor."""
     yield from (protocol.content_hash, code_hash(__name__), repr(packing.positions))
     yield str([(step.number, [update.proved for update in step.updates]) for step in protocol.steps])
     if orbits is not None:

@@ -1,13 +1,14 @@
-"""The plan of `canonical` for a protocol and a group; canonical.py turns it into instructions.
+"""Plans `canonical` for a protocol and a group. canonical.py turns the plan into instructions.
 
-*Swaps.* Two members trade places: their cells, and the two names wherever a cell names one of them. Cells that move by
-the same offset between the same words move together.
+*Swaps.* Swapping two members exchanges their cells, and their names in every cell that names one of them. Cells that
+move by the same distance between the same words move together.
 
-*Keys.* For each member a number that depends on the state and on nothing that a permutation of the group changes: if
-the permutation turns member A into B, then A's key before is B's key after. The key gathers, for a member m:
-- cells below m alone (its log, whether its set contains itself), at the places where the first member has them;
-- of cells that may name a member: whether they name m, and for m's own whether they name no member;
-- of cells below m and other members, or below others and naming m: how many.
+*Keys.* Each member has a number that the group's permutations preserve: if a permutation turns A into B, then A's key
+before it is B's key after it. The key of a member m is made of:
+
+- the cells whose paths have only m, such as its log, moved to where the first member has them;
+- for cells that may name a member, whether they name m, and for m's own cells whether they name none;
+- counts over the cells whose paths have m and other members, or have others and name m.
 """
 
 from __future__ import annotations
@@ -29,8 +30,10 @@ from tidegauge.model.language.protocol import Cell, Permutation
 
 @dataclass(frozen=True, slots=True)
 class Exchange:
-    """The bits of `mask` in word `upper` trade places with the bits `distance` below them in word `lower`; across
-    words the distance may be negative."""
+    """Exchanges the bits of `mask` in word `upper` with the bits `distance` below them in word `lower`.
+
+    Between two different words, the distance may be negative.
+    """
 
     lower: int
     upper: int
@@ -48,13 +51,13 @@ class Fields:
     lowest: int
 
     def filled(self, member: int) -> int:
-        """Every field holds the code of this member (none is -1)."""
+        """The word in which every field has the code of this member, where -1 stands for none."""
         return self.lowest * (member - self.low)
 
 
 @dataclass(frozen=True, slots=True)
 class Swap:
-    """How members `one` and `other` trade places."""
+    """How to swap members `one` and `other`: the bits to exchange, and the fields in which to rename them."""
 
     one: int
     other: int
@@ -67,7 +70,7 @@ class Swap:
 
 @dataclass(frozen=True, slots=True)
 class Naming:
-    """Stands for a word that has the lowest bit of each field set that names `member` (-1: no member)."""
+    """A word derived from word `word`: the lowest bit of a field is set if it names `member`, or none for -1."""
 
     scalarset: str
     member: int
@@ -80,7 +83,7 @@ Source: TypeAlias = "int | Naming"
 
 @dataclass(frozen=True, slots=True)
 class Gathered:
-    """The bits of `mask`, after moving the source up by `distance`, are part of the key."""
+    """A part of a key: the bits of `mask`, after shifting the source left by `distance`."""
 
     source: Source
     distance: int
@@ -89,7 +92,7 @@ class Gathered:
 
 @dataclass(frozen=True, slots=True)
 class Counted:
-    """The number of bits set in the sources under their masks, moved up by `shift`, is part of the key."""
+    """A part of a key: the number of bits that are set in the sources under their masks, shifted left by `shift`."""
 
     sources: tuple[tuple[Source, int], ...]
     shift: int
@@ -105,7 +108,7 @@ class KeyWord:
 
 @dataclass(frozen=True, slots=True)
 class Sorting:
-    """One component: the swaps of consecutive members, and each member's key, alike in form."""
+    """How to sort one component of the group: the swaps of consecutive members, and each member's key."""
 
     members: tuple[int, ...]
     swaps: tuple[Swap, ...]
@@ -160,10 +163,10 @@ Way: TypeAlias = tuple[int, int, int]
 
 
 def exchanges(packing: Packing, permutation: Permutation) -> tuple[Exchange, ...]:
-    """How the cells move: at once, or one part of their paths after the other, whichever takes fewer exchanges.
+    """Plan how a swap moves the cells: all at once, or one index of their paths at a time, whichever is cheaper.
 
-    In turn, `view[A].isr[B]` goes to `view[B].isr[B]` and then to `view[B].isr[A]`: the first turn moves whole blocks,
-    the second neighbouring bits of all sets alike.
+    In the second way, `view[A].isr[B]` goes to `view[B].isr[B]` and then to `view[B].isr[A]`. The first turn moves
+    whole blocks, and the second moves neighbouring bits of all sets alike.
     """
     mover = _Mover(packing, permutation)
     at_once = mover.at_once()
@@ -184,21 +187,24 @@ class _Mover:
         return self._exchanges({cell.number: self.permutation.path(cell.path) for cell in self.cells})
 
     def in_turn(self) -> list[Exchange]:
-        """A cell with one part to change may do so in any turn: it joins a turn in which others make the same move."""
-        turns: list[dict[int, Path]] = [{} for _ in range(max((len(self._places(c)) for c in self.cells), default=0))]
+        """The exchanges that change one index of the paths at a time."""
+        most_indices = max((len(self._places(cell)) for cell in self.cells), default=0)
+        turns: list[dict[int, Path]] = [{} for _ in range(most_indices)]
         for cell in self.cells:
             if len(self._places(cell)) > 1:
                 for turn, image in enumerate(self._single_changes(cell)):
                     turns[turn][cell.number] = image
         ways = [{self._way(number, image) for number, image in turn.items()} for turn in turns]
+        # A cell with only one index may move in any turn, so it joins one in which others make the same move.
         for cell in self.cells:
-            for image in self._single_changes(cell) if len(self._places(cell)) == 1 else ():
+            if len(self._places(cell)) == 1:
+                (image,) = self._single_changes(cell)
                 way = self._way(cell.number, image)
                 turns[next((turn for turn, known in enumerate(ways) if way in known), 0)][cell.number] = image
         return [exchange for turn in turns for exchange in self._exchanges(turn)]
 
     def _exchanges(self, images: Mapping[int, Path]) -> list[Exchange]:
-        """Cells trade places with their images, all at once; others stay."""
+        """The exchanges that swap these cells with their images, all at once."""
         masks: dict[Way, int] = defaultdict(int)
         for number, image in images.items():
             way = self._way(number, image)
@@ -207,11 +213,15 @@ class _Mover:
         return [Exchange(*way, mask) for way, mask in masks.items()]
 
     def _way(self, number: int, image: Path) -> Way | None:
-        """None for the upper one of the two cells, which the lower one takes care of, and for a cell that stays."""
+        """The move that takes a cell to its image.
+
+        None if the cell stays, or if it is the upper one of the pair: the lower one's move covers both.
+        """
         here = self.packing.positions[number]
         there = self._target(image)
-        moves_up = here.bits and (here.word, here.shift) < (there.word, there.shift)
-        return (here.word, there.word, there.shift - here.shift) if moves_up else None
+        if here.bits and (here.word, here.shift) < (there.word, there.shift):
+            return here.word, there.word, there.shift - here.shift
+        return None
 
     def _target(self, image: Path) -> Position:
         return self.packing.positions[self.numbers[image]]
@@ -222,7 +232,7 @@ class _Mover:
         return [place for place, who in found if who is not None and who[0] == self.permutation.scalarset]
 
     def _single_changes(self, cell: Cell) -> Iterator[Path]:
-        """The cell's path with one of those parts permuted, for each of them."""
+        """Yield the cell's path with just one of its members permuted, for each in turn."""
         parts = cell.path.parts
         image = self.permutation.path(cell.path).parts
         for place in self._places(cell):
@@ -234,7 +244,7 @@ class _Mover:
 
 @dataclass(frozen=True, slots=True)
 class Anyone:
-    """In a pattern of paths, stands for a member that a component moves: the one a key is for, or any other."""
+    """A wildcard in a path, for a member of a component: the one whose key is planned (`itself`), or any other."""
 
     component: int
     itself: bool
@@ -255,15 +265,20 @@ class _Keys:
         self.patterns = {member: self._by_pattern(member) for member in self.members}
 
     def planned(self) -> tuple[tuple[KeyWord, ...], ...]:
+        """Each member's key. Counters go into the bits that the gathered cells leave free."""
         gathered = [self._gathered(member) for member in self.members]
         used: dict[int, int] = defaultdict(int)
         for place, part in gathered[0]:
             used[place] |= part.mask
         counted = [self._counted(member) for member in self.members]
         places = [_claimed(_counter_bits(sources), used) for sources in counted[0]]
-        return tuple(_key_words(g, list(zip(places, c, strict=True))) for g, c in zip(gathered, counted, strict=True))
+        return tuple(
+            _key_words(own_gathered, list(zip(places, own_counted, strict=True)))
+            for own_gathered, own_counted in zip(gathered, counted, strict=True)
+        )
 
     def _by_pattern(self, member: int) -> dict[Pattern, list[Cell]]:
+        """Group the cells by what their paths look like from this member."""
         found: dict[Pattern, list[Cell]] = defaultdict(list)
         for cell in self.orbits.packing.protocol.cells:
             if self._position(cell).bits:
@@ -274,6 +289,7 @@ class _Keys:
         return tuple(self._opened(part, member) for part in path.parts)
 
     def _opened(self, part: Part, member: int) -> Part | Anyone:
+        """A wildcard if the group moves this part of a path, and otherwise the part itself."""
         who = individual(part)
         moved_by = None if who is None else self.orbits.component_of(*who)
         if who is None or moved_by is None:
@@ -286,7 +302,8 @@ class _Keys:
     # Cells that are one of a kind for each member
 
     def _gathered(self, member: int) -> list[tuple[int, Gathered]]:
-        """By word of the key. The place of a bit is where the first member has it."""
+        """The gathered parts of a member's key, each with its word in the key. Bits go where the first member has
+        them."""
         masks: dict[tuple[int, Source, int], int] = defaultdict(int)
         for pattern, (model, *_) in self.patterns[self.members[0]].items():
             if _is_single(pattern):
@@ -298,7 +315,8 @@ class _Keys:
     def _bits_of(
         self, cell: Cell, pattern: Pattern, member: int, first: Position
     ) -> Iterator[tuple[Source, Position, Position]]:
-        """What a cell says about a member: source, place there, place in the key."""
+        """Yield the bits that a cell adds to a member's key: their source, their position there, and that in the
+        key."""
         here = self._position(cell)
         named = named_by(cell.domain)
         own = _is_own(pattern)
@@ -318,6 +336,7 @@ class _Keys:
     # Cells of which there are several
 
     def _counted(self, member: int) -> list[tuple[tuple[Source, int], ...]]:
+        """The counters of a member's key, each as its sources with their masks."""
         found = []
         for pattern in self.patterns[self.members[0]]:
             if not _is_single(pattern):
@@ -326,13 +345,14 @@ class _Keys:
         return found
 
     def _counts(self, cells: Sequence[Cell], pattern: Pattern, member: int) -> Iterator[dict[Source, int]]:
-        """What is counted over cells of one pattern: how many name the member, else each bit of their codes."""
+        """Yield what to count over the cells of one pattern: how many name the member, or else each bit of their
+        codes."""
         named = named_by(cells[0].domain)
         if named == self.scalarset:
             yield _masks((Naming(named, member, p.word), 1 << p.shift) for p in map(self._position, cells))
         elif _is_own(pattern) and not (named and self._is_moved(named)):
             for bit in range(cells[0].domain.bits):
-                yield _masks((p.word, 1 << p.shift + bit) for p in map(self._position, cells))
+                yield _masks((p.word, 1 << (p.shift + bit)) for p in map(self._position, cells))
 
 
 def _is_single(pattern: Pattern) -> bool:
@@ -341,6 +361,7 @@ def _is_single(pattern: Pattern) -> bool:
 
 
 def _is_own(pattern: Pattern) -> bool:
+    """Whether the path has the member itself."""
     return any(part.itself for part in pattern if isinstance(part, Anyone))
 
 
@@ -359,7 +380,7 @@ def _claimed(size: int, used: dict[int, int]) -> tuple[int, int]:
     """Claim this many free bits of the key; returns their word and shift."""
     for word in [*sorted(used), max(used, default=-1) + 1]:
         for shift in range(WORD_BITS - size + 1):
-            mask = (1 << size) - 1 << shift
+            mask = ((1 << size) - 1) << shift
             if not used[word] & mask:
                 used[word] |= mask
                 return word, shift

@@ -1,9 +1,9 @@
-"""How a state is laid out in 64-bit words: the fewest that first-fit packing finds, no cell across two words.
+"""Lays out a state in 64-bit words: the fewest that first-fit packing finds, with no cell across two words.
 
-A cell is stored as its *code*, the value less the lowest value of its domain, in as many bits as its domain needs (none
-for a domain of one member). Cells of one individual are kept together, and in the same order for every individual, so
-that two individuals trade places by moving two blocks of bits; a set is kept together too, so that it is copied and
-compared in one operation. Where whole blocks would cost a word more than scattered cells, they are cut into pieces.
+A cell is stored as its *code*: its value minus the lowest value of its domain, in as many bits as the domain needs. The
+cells of one *individual*, such as a replica, stay together and in the same order for every individual, so that swapping
+two moves two blocks of bits. A set stays together too, so that one operation copies or compares it. If whole blocks
+would cost an extra word, they are cut into pieces.
 
     words = packing.pack(state)
     assert packing.unpack(words) == state
@@ -32,7 +32,7 @@ Chunk: TypeAlias = tuple[Cell, ...]
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """Where a cell's code stands: `bits` bits of word `word`, the lowest one being bit `shift`."""
+    """Where a cell's code is: `bits` bits of word number `word`, from bit `shift` upwards."""
 
     word: int
     shift: int
@@ -46,13 +46,13 @@ class Position:
 
 @dataclass(frozen=True, eq=False)
 class Packing:
-    """The layout of one protocol's states; depends on its variables only, and is the same in every run."""
+    """The layout of one protocol's states. It depends only on the variables, and is the same in every run."""
 
     protocol: Protocol
 
     @cached_property
     def positions(self) -> tuple[Position, ...]:
-        """One for each cell, in the order of the cells."""
+        """The position of each cell, in the order of the cells."""
         found: dict[int, Position] = {}
         for word, chunks in enumerate(_fewest_words(self.protocol.cells)):
             shift = 0
@@ -81,7 +81,7 @@ class Packing:
         return tuple(words)
 
     def unpack(self, words: Sequence[int]) -> State:
-        """The state that `pack` made these words of."""
+        """The inverse of `pack`."""
         return tuple(
             cell.domain.low + ((words[position.word] & position.mask) >> position.shift)
             for cell, position in zip(self.protocol.cells, self.positions, strict=True)
@@ -101,8 +101,10 @@ def _by_place(row: tuple[Position, Cell]) -> tuple[int, int, int]:
 
 def _span(position: Position) -> str:
     last = position.shift + position.bits - 1
-    if position.bits < 2:
-        return str(position.shift) if position.bits else "-"
+    if position.bits == 0:
+        return "-"
+    if position.bits == 1:
+        return str(position.shift)
     return f"{position.shift}-{last}"
 
 
@@ -110,21 +112,24 @@ def _span(position: Position) -> str:
 
 
 def _fewest_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
-    """The chunks of each word. Whole groups if that costs no word, else pieces of them, else single cells."""
+    """Distribute the cells over words. Groups are cut into the fewest pieces that give the fewest words."""
     groups = _groups(cells)
     least = -(-_bits(cells) // WORD_BITS)
     best: list[list[Chunk]] | None = None
     for pieces in range(1, max(map(len, groups), default=0) + 1):
         chunks = [piece for group in groups for piece in _cut(group, pieces)]
-        words = _first_fit(chunks) if max(map(_bits, chunks)) <= WORD_BITS else None
-        if words is not None and (best is None or len(words) < len(best)):
+        if max(map(_bits, chunks)) > WORD_BITS:
+            continue
+        words = _first_fit(chunks)
+        if best is None or len(words) < len(best):
             best = words
-        if best is not None and len(best) <= least:
+        if len(best) <= least:
             break
     return best or []
 
 
 def _groups(cells: Sequence[Cell]) -> list[Chunk]:
+    """Group the cells that should stay side by side. Those with only one value take no bits, and are left out."""
     found: dict[object, list[Cell]] = {}
     for cell in cells:
         if cell.domain.bits > WORD_BITS:
@@ -144,8 +149,12 @@ def _group_of(cell: Cell) -> object:
 
 def individual(part: Part) -> tuple[str, int] | None:
     """The scalarset and member that a part of a path stands for, if it does."""
-    named = named_by(part.domain) if isinstance(part, Key) else None
-    return (named, part.code) if isinstance(part, Key) and named is not None and part.code >= 0 else None
+    if not isinstance(part, Key):
+        return None
+    named = named_by(part.domain)
+    if named is None or part.code < 0:
+        return None
+    return named, part.code
 
 
 def named_by(domain: Scalar) -> str | None:
@@ -162,7 +171,7 @@ def _cut(group: Chunk, pieces: int) -> Iterator[Chunk]:
 
 
 def _first_fit(chunks: Sequence[Chunk]) -> list[list[Chunk]]:
-    """Largest first, each into the first word in which it fits; equal ones in the order given."""
+    """Place each chunk in the first word that has room, the largest chunks first, and equal ones in the given order."""
     words: list[list[Chunk]] = []
     room: list[int] = []
     for chunk in sorted(chunks, key=_bits, reverse=True):

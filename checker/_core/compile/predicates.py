@@ -1,10 +1,10 @@
-"""The compiled state predicates, one bit each: invariants that are false, then witnesses that are true.
+"""Emits the functions that test all predicates. Each has a bit, which is set for a false invariant or a true witness.
 
 violated(state) -> mask
-violated_by_any(states) -> mask, every bit that any of eight states sets, which stand one after the other
+violated_by_any(states) -> the union of the masks of eight consecutive states
 
-A search checks every new state, and nearly always no predicate is met. Eight states at once, in the lanes of vectors,
-take about as long as one.
+A search checks every new state, and nearly always no bit is set. Eight states at once, in the lanes of vectors, take
+about as long as one.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ def emit_predicates(module: ir.Module, protocol: Protocol, packing: Packing) -> 
 
 def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> None:
     builder = Builder(function.append_basic_block("entry"))
-    conditions = list(_noteworthy(protocol))
+    conditions = list(_conditions(protocol))
     lanes = ir.IntType(LANES)
     mask = word(0)
     words = words_of_many(builder, function.args[0], packing.words)
@@ -51,12 +51,12 @@ def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> N
 
 
 def words_of_many(builder: ir.IRBuilder, states: ir.Value, count: int) -> list[ir.Value]:
-    """Each word of the eight states at an address, as a vector with one lane a state."""
+    """Load eight consecutive states, as a vector for each word with a lane for each state."""
     return load_lanes(builder, states, count, LANES)
 
 
 def _emit_one(function: ir.Function, many: ir.Function, count: int) -> None:
-    """For a single state: eight times the same."""
+    """Emit `violated`, which passes eight copies of the state to `violated_by_any`."""
     builder = Builder(function.append_basic_block("entry"))
     states = builder.alloca(WORD, LANES * count)
     words = load_words(builder, function.args[0], count)
@@ -64,6 +64,7 @@ def _emit_one(function: ir.Function, many: ir.Function, count: int) -> None:
     builder.ret(builder.call(many, [states]))
 
 
-def _noteworthy(protocol: Protocol) -> Iterator[Expr]:
+def _conditions(protocol: Protocol) -> Iterator[Expr]:
+    """Yield the condition for each bit: the invariants negated, and then the witnesses."""
     yield from (negate(invariant.expr) for invariant in protocol.invariants)
     yield from (witness.expr for witness in protocol.witnesses)

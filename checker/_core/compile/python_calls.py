@@ -30,8 +30,10 @@ def representative_of(native: NativeProtocol) -> Callable[[Words], Words]:
 
 
 def successors_of(native: NativeProtocol) -> Callable[[Words], list[Words]]:
-    """The function that gives a packed state's successors, one for each enabled step, and not their representatives. It
-    is for states that a search has expanded already: a step with a model error gives none."""
+    """A function that returns a packed state's successors, one for each enabled step, without canonicalising them.
+
+    It is meant for states that a search has already expanded: after a model error it returns nothing.
+    """
     expand = EXPAND(native.expand)
     words = native.words
     room = native.max_successors

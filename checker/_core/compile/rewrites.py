@@ -18,14 +18,15 @@ _MOST_WITHOUT_BRANCH = 8
 def emit_rewrites(
     builder: ir.IRBuilder, packing: Packing, words: list[ir.Value], rewrites: Sequence[Step]
 ) -> list[ir.Value]:
-    """The words after all rewrites. That they stay within the domains is proved, so it is not checked here."""
+    """Emit the rewrites in order, and return the words after them. They are proved to need no range checks."""
     is_vector = isinstance(words[0].type, ir.VectorType)
     for step in rewrites:
         assigned = [packing.protocol.cells[update.cell].domain for update in step.updates]
         number = number_type(list(step.expressions()), assigned)
         emitter = Emitter(builder, packing, WORD if is_vector else number, words)  # converting vectors is slow
         applies = emitter.all_of(condition.expr for condition in step.guard)
-        if is_vector or sum(not update.value.is_constant for update in step.updates) <= _MOST_WITHOUT_BRANCH:
+        computed = sum(not update.value.is_constant for update in step.updates)
+        if is_vector or computed <= _MOST_WITHOUT_BRANCH:
             pairs = zip(_updated(emitter, step), words, strict=True)
             words = [old if new is old else builder.select(applies, new, old) for new, old in pairs]
             continue

@@ -12,7 +12,7 @@ from tidegauge.checker._core.compile.orbits import Exchange, Fields, Sorting, Sw
 
 
 def differing(builder: ir.IRBuilder, value: ir.Value, fields: Fields, member: int) -> ir.Value:
-    """The lowest bit of each field that does not name the member."""
+    """A word in which the lowest bit of each field is set if that field does not name the member."""
     difference = builder.xor(value, constant(value.type, fields.filled(member)))
     any_bit = difference
     for bit in range(1, fields.bits):
@@ -27,11 +27,12 @@ class SwapWriter:
         self.builder = builder
 
     def sort(self, words: Sequence[ir.Value], sorting: Sorting, keys: list[ir.Value]) -> list[ir.Value]:
-        """Bubble sort, unrolled. Sorts `keys` in place and returns the words of the state with its members sorted.
+        """Emit an unrolled bubble sort of the members. Sorts `keys` in place, and returns the words of the sorted
+        state.
 
-        Each swap is a branch. A search asks for successors of sorted states, and a step changes one or two members: the
-        branches are mostly guessed right, while swaps under a mask would have to wait for one another every time.
-        Vectors have no choice but to use masks.
+        In scalar code each swap is behind a branch. A search expands sorted states, and a step changes only one or two
+        members, so the branches are predicted well. Masked swaps would always wait for one another, but vector code has
+        no other way.
         """
         result = list(words)
         for last in range(len(keys) - 1, 0, -1):
@@ -40,8 +41,9 @@ class SwapWriter:
         return result
 
     def _sort_two(self, words: Sequence[ir.Value], swap: Swap, keys: list[ir.Value], place: int) -> list[ir.Value]:
+        """Swap the members at `place` and the next place, and their keys, if they are out of order."""
         build = self.builder
-        before = self.builder.block
+        before = build.block
         one, other = keys[place : place + 2]
         greater = build.icmp_unsigned(">", one, other)
         if isinstance(one.type, ir.VectorType):
@@ -79,6 +81,7 @@ class SwapWriter:
         return result
 
     def _exchange(self, words: list[ir.Value], exchange: Exchange) -> None:
+        """Exchange two runs of bits in place, by XOR with their difference."""
         build = self.builder
         distance = exchange.distance
         moved = move(build, words[exchange.lower], distance)
@@ -87,10 +90,10 @@ class SwapWriter:
         words[exchange.lower] = build.xor(words[exchange.lower], move(build, difference, -distance))
 
     def _renamed(self, value: ir.Value, fields: Fields, swap: Swap) -> ir.Value:
-        """Fields that name one of the two name the other."""
+        """The word in which each field that named one of the two members names the other."""
         build = self.builder
         neither = reduce(build.and_, (differing(build, value, fields, member) for member in (swap.one, swap.other)))
         either = build.xor(neither, constant(value.type, fields.lowest))
         change = (swap.one - fields.low) ^ (swap.other - fields.low)
-        flips = (move(build, either, bit) for bit in range(fields.bits) if change >> bit & 1)
+        flips = (move(build, either, bit) for bit in range(fields.bits) if (change >> bit) & 1)
         return reduce(build.xor, flips, value)

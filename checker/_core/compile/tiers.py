@@ -41,13 +41,13 @@ class Optimiser:
     _states: int = 0
 
     def count(self, states: int) -> None:
-        """To be called while the code is not running."""
+        """Add to the count, and optimise once it is high enough. Call this only while the code is not running."""
         self._states += states
         if self._states >= self.enough:
             self.optimise()
 
     def optimise(self) -> None:
-        """If this is interrupted, the code stays usable."""
+        """Compile the optimised code, and point the stubs to it. If this is interrupted, the old code stays usable."""
         if self.optimised is None:
             self.optimised = self.compiled()
             for name, pointer in self.pointers.items():
@@ -60,12 +60,12 @@ class _Stubs(LoadedObject):
 
 
 def optimiser_of(code: object) -> Optimiser | None:
-    """None for code that was optimised from the start."""
+    """The optimiser of this code, or None if it was optimised from the start."""
     return code.optimiser if isinstance(code, _Stubs) else None
 
 
 def canonical_many_of(code: object, canonical: int) -> int:
-    """The address of the function that does for many states what the one at `canonical` does for one; 0 for none."""
+    """The address of the `canonical_many` that belongs to the function at `canonical`, or 0 if there is none."""
     addresses = code.addresses if isinstance(code, LoadedObject) else {}
     return addresses.get(CANONICAL_MANY, 0) if addresses.get("canonical") == canonical else 0
 
@@ -78,8 +78,11 @@ def tiered(
     functions: Mapping[str, Signature],
     enough: int,
 ) -> tuple[LoadedObject, bool]:
-    """The functions, and whether the cache had them. They are optimised if the cache has them so, and otherwise after
-    `enough` states. `source` gives their IR, for optimising or not."""
+    """Load the functions, and say whether the cache had them.
+
+    They are optimised at once if the cache has that version, and otherwise after `enough` states. `source` returns
+    their IR, given whether it is to be optimised.
+    """
     if (content := _kept_optimised(cache, kind, identity)) is not None:
         return load_object(content, functions), True
     stubs = "".join(_stub(name, signature) for name, signature in functions.items())
@@ -95,7 +98,7 @@ def tiered(
 
 
 def object_for_scan(cache: Cache, kind: str, identity: Sequence[str], text: str, states: int | None) -> bytes:
-    """The object file for code that will look at this many states; None if that is not known."""
+    """The object file for code that reads each state once. It is optimised unless the `states` are known to be few."""
     if states is None or states >= WORTH_OPTIMISING_A_SCAN:
         return kept_object(cache, kind, identity, lambda: text)[0]
     return _kept_optimised(cache, kind, identity) or kept_object(cache, kind, identity, lambda: text, speed_level=0)[0]
@@ -106,6 +109,7 @@ def _kept_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes |
 
 
 def _stub(name: str, signature: Signature) -> str:
+    """The IR of a function that jumps through a global pointer, which at first points to `name`."""
     result = signature.result
     arguments = ", ".join(f"{kind} %a{number}" for number, kind in enumerate(signature.arguments))
     call = f"musttail call {result} %target({arguments})"

@@ -1,7 +1,7 @@
-"""LLVM's tool chain: text of a module in, machine code out, and machine code into memory.
+"""Drives LLVM: compiles the text of a module to an object file, and loads an object file into memory.
 
-The object is made for the processor at hand and loaded beside an empty module, so that code from the cache and code
-made a moment ago are loaded alike. (A cache hook of the execution engine is not an option: it is not keyed by module.)
+The object is compiled for this processor and loaded beside an empty module, so that cached and fresh code are loaded
+alike. The execution engine's own cache hook cannot be used, because it is not keyed by module.
 """
 
 from __future__ import annotations
@@ -25,8 +25,8 @@ from tidegauge.checker._base.cache import Cache, key_of
 #: How hard the code generator tries.
 CODE_GENERATION_LEVEL = 2
 
-#: Characters from which on LLVM may take long. Below, it is a third of a second for Kafka's protocol; time grows much
-#: faster with the length of a block than with that of the whole.
+#: Lengths of IR, in characters, above which LLVM may take long. Below them, Kafka's protocol takes a third of a second.
+#: The time grows much faster with the length of one block than with that of the module.
 LONG_SOURCE: Final = 300_000
 LONG_BLOCK: Final = 30_000
 
@@ -51,8 +51,10 @@ def machine() -> str:
 def kept_object(
     cache: Cache, kind: str, identity: Iterable[str], source: Callable[[], str], speed_level: int | None = None
 ) -> tuple[bytes, bool]:
-    """The object file for a module, and whether it was kept already; if not, it is compiled and kept. `identity` is
-    all that the code depends on but for the machine."""
+    """The object file for a module, and whether the cache had it. If not, it is compiled and stored.
+
+    `identity` must have everything that the code depends on, except the processor.
+    """
     key = object_key(identity, speed_level)
     content = cache.load(kind, key)
     if content is not None:
@@ -67,10 +69,14 @@ def object_key(identity: Iterable[str], speed_level: int | None) -> str:
 
 
 def compile_object(source: str, speed_level: int | None = None) -> bytes:
-    """The object file for a module in LLVM IR: instructions that are well arranged already, or translated kernels,
-    for LLVM's standard pipeline at a level from 1 to 3. Level 0 optimises nothing."""
-    content = _compiled_apart(source, speed_level) if _may_take_long(source, speed_level) else b""
-    return content or _compiled(source, speed_level)
+    """Compile a module in LLVM IR to an object file.
+
+    A `speed_level` from 1 to 3 runs LLVM's standard pipeline, as translated kernels need, and 0 optimises nothing. None
+    runs only the two passes that a protocol's code needs.
+    """
+    if _may_take_long(source, speed_level) and (content := _compiled_apart(source, speed_level)):
+        return content
+    return _compiled(source, speed_level)
 
 
 def _may_take_long(source: str, speed_level: int | None) -> bool:
@@ -79,7 +85,7 @@ def _may_take_long(source: str, speed_level: int | None) -> bool:
 
 
 def _compiled_apart(source: str, speed_level: int | None) -> bytes:
-    """In a process of its own: LLVM cannot be interrupted, and a process can be ended. Empty if that does not work."""
+    """Compile in a child process, which unlike LLVM can be interrupted. Returns no bytes if that fails."""
     command = [sys.executable, "-m", __name__, "" if speed_level is None else str(speed_level), str(os.getpid())]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
     try:
@@ -106,8 +112,7 @@ def _compiled(source: str, speed_level: int | None) -> bytes:
 
 
 def simplified(source: str) -> str:
-    """A module after LLVM's standard pipeline, as far as that does not depend on the machine: so that the rest is done
-    quickly, on whichever there is."""
+    """Run the part of LLVM's standard pipeline that is the same for all processors, so that little is left to do."""
     _initialise()
     module = llvm.parse_assembly(source)
     options = llvm.create_pipeline_tuning_options(speed_level=2)
@@ -119,8 +124,7 @@ def simplified(source: str) -> str:
 
 
 def _improve(module: Any, target: Any) -> None:
-    """Two passes and not the standard pipeline: the instructions come well arranged already, and what the other passes
-    still find costs more to compile than it saves."""
+    """Run two cheap passes. A protocol's code is already well arranged, so others would cost more than they save."""
     passes = llvm.create_new_module_pass_manager()
     passes.add_instruction_combine_pass()
     passes.add_simplify_cfg_pass()
@@ -148,7 +152,7 @@ def _initialise() -> None:
 
 
 def _target_machine(level: int = CODE_GENERATION_LEVEL, avx512: bool = True) -> Any:
-    """A new one each time: an engine takes possession of its machine."""
+    """Create a target machine. It is not cached, because an engine takes ownership of its own."""
     target = llvm.Target.from_triple(llvm.get_process_triple())
     name, features = _processor()
     if not avx512 and "+avx512f" in features:
@@ -158,12 +162,12 @@ def _target_machine(level: int = CODE_GENERATION_LEVEL, avx512: bool = True) -> 
 
 @cache
 def _processor() -> tuple[str, str]:
-    """Its name and its features."""
+    """The name and the features of this host's processor."""
     return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
 
 
 def _exit_with(parent: int) -> None:
-    """A parent that was killed cannot end its compiler process."""
+    """End this process once its parent is gone. A parent that was killed cannot do that itself."""
     while os.getppid() == parent:
         time.sleep(0.2)
     os._exit(1)

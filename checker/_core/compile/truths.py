@@ -1,9 +1,10 @@
-"""The function that evaluates many conditions on many states: a bit for each state and condition.
+"""Emits `truths`, which evaluates many conditions on many states, and writes a bit for each pair.
 
-truths(states, count, bits, stride)    byte i of a condition has states 8 * i to 8 * i + 7, the first in its lowest bit
+    truths(states, count, bits, stride)
 
-The bytes of a condition stand `stride` apart from those of the one before. Eight states at a time, in the lanes of
-vectors; the array of states is padded to a multiple of eight.
+Byte i of a condition has states 8 * i to 8 * i + 7, the first in its lowest bit. Each condition's bytes begin `stride`
+after those of the one before. The code takes eight states at a time, so the array must be padded to a multiple of
+eight.
 """
 
 from __future__ import annotations
@@ -42,7 +43,7 @@ class NativeTruths:
 def compile_truths(
     packing: Packing, conditions: Sequence[Expr], cache: Cache, stored: int | None = None
 ) -> NativeTruths:
-    """Machine code for these conditions. It is not optimised if it is for few `stored` states."""
+    """Compile `truths` for these conditions. The code is not optimised for few `stored` states."""
     module = ir.Module(NAME)
     _emit(module, packing, conditions)
     text = str(module)

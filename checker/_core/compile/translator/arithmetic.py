@@ -30,7 +30,7 @@ class Value:
 
 
 def literal(item: Any) -> Any:
-    """An integer as a `Value`. Anything else exists only during translation, and stays as it is."""
+    """Turn an integer into a `Value`. Anything else exists only during translation, and is returned as it is."""
     if not isinstance(item, int | np.integer):
         return item
     if not -(2**63) <= int(item) < 2**64:
@@ -39,12 +39,14 @@ def literal(item: Any) -> Any:
 
 
 def word(value: Any) -> Any:
+    """The IR of a 64-bit integer. Raises `TypeError` for any other value."""
     if not isinstance(value, Value) or value.code.type != WORD:
         raise TypeError("expected an integer")
     return value.code
 
 
 def extended(builder: Builder, code: Any, signed: bool, kind: ir.Type = WORD) -> Value:
+    """Widen an integer to `kind`, by its sign. Pointers and vectors stay as they are."""
     is_integer = isinstance(code.type, ir.IntType)
     return Value((builder.sext if signed else builder.zext)(code, kind) if is_integer else code, signed)
 
@@ -56,6 +58,7 @@ def common_sign(left: Value, right: Value) -> bool:
 
 
 def compare(builder: Builder, relation: str, left: Value, right: Value) -> Any:
+    """Emit a comparison. A signed and an unsigned operand are compared in 128 bits, so that the result is exact."""
     sides = [word(left), word(right)]
     if left.signed != right.signed:
         sides = [extended(builder, each.code, each.signed, ir.IntType(128)).code for each in (left, right)]
@@ -63,12 +66,19 @@ def compare(builder: Builder, relation: str, left: Value, right: Value) -> Any:
 
 
 def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
+    """Emit a binary operation, given the class of its operator in `ast`."""
     are_vectors = all(isinstance(each, Value) and isinstance(each.code.type, ir.VectorType) for each in (left, right))
-    first, second = (left.code, right.code) if are_vectors and operator in _BITWISE else (word(left), word(right))
+    if are_vectors and operator in _BITWISE:
+        first = left.code
+        second = right.code
+    else:
+        first = word(left)
+        second = word(right)
     if operator in _WRAPPING:
         return Value(_WRAPPING[operator](builder, first, second), left.signed or right.signed)
     if operator in (ast.FloorDiv, ast.Mod):
-        return Value(_divmod(builder, first, second, common_sign(left, right))[operator is ast.Mod], left.signed)
+        quotient, remainder = _divmod(builder, first, second, common_sign(left, right))
+        return Value(remainder if operator is ast.Mod else quotient, left.signed)
     if operator not in (ast.LShift, ast.RShift):
         raise TypeError(f"kernels have no operator {operator.__name__}")
     is_short = builder.icmp_unsigned("<", second, WORD(64))  # LLVM leaves longer shifts undefined
@@ -79,6 +89,7 @@ def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
 
 
 def _divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tuple[Any, Any]:
+    """Emit Python's `divmod`."""
     # Dividing by 0 or -1 can trap. Multiplying by either gives the quotient.
     can_trap = builder.icmp_unsigned("<=", builder.neg(divisor), WORD(int(signed)))
     dividend = builder.select(can_trap, builder.mul(dividend, divisor), dividend)
@@ -92,7 +103,7 @@ def _divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tupl
 
 
 def builtin(builder: Builder, function: Any, arguments: list[Any]) -> Any:
-    """A call of `len`, `abs`, `min`, `max` or one of numpy's integer types."""
+    """Emit a call of `len`, `abs`, `min`, `max` or one of numpy's integer types."""
     match arguments:
         case [tuple(items)] if function is len:
             return literal(len(items))

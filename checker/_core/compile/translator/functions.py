@@ -1,6 +1,6 @@
-"""From a kernel's syntax tree to LLVM IR. Every call is inlined, and tuples exist only during translation.
+"""Translates a kernel's syntax tree to LLVM IR. Every call is inlined, and tuples exist only during translation.
 
-A variable has one type, and must be assigned on every path to a use. Whatever has no case here raises `TypeError`.
+A variable has one type, and must be assigned on every path to a use. Unsupported syntax raises `TypeError`.
 """
 
 from __future__ import annotations
@@ -32,12 +32,15 @@ class _Intrinsic:
 
 
 def as_intrinsic(*, signed: bool = False) -> Callable[[Callable[..., Any]], Any]:
-    """Let kernels call what a function emits, given the builder and the arguments. `signed` describes its result."""
+    """Make a function that emits IR callable from kernels. It is given the builder and the arguments.
+
+    `signed` describes its result.
+    """
     return lambda emit: _Intrinsic(emit, signed)
 
 
 def part(function: Callable[..., Any]) -> Any:
-    """Let kernels call a function."""
+    """Mark a function as callable from kernels."""
     vars(function)["py_func"] = function
     return function
 
@@ -46,8 +49,10 @@ kernel = part  # one that is also given to `text_of`
 
 
 def text_of(kernels: Mapping[Any, Sequence[object]]) -> str:
-    """A module with `i64 NAME(const i64 *arguments)` for each kernel. The arguments have the types of the examples,
-    and take a word each, with tuples flattened."""
+    """Translate kernels to a module, with a function `i64 NAME(const i64 *arguments)` for each.
+
+    The arguments have the types of the examples. Each takes one word, and tuples are flattened.
+    """
     module = ir.Module("kernels")
     for function, examples in kernels.items():
         _define(module, function, tuple(examples))
@@ -55,6 +60,7 @@ def text_of(kernels: Mapping[Any, Sequence[object]]) -> str:
 
 
 def _define(module: ir.Module, function: Any, examples: tuple[object, ...]) -> None:
+    """Add one kernel. Its first block has only the stack slots, which is where LLVM looks for them."""
     entry = ir.Function(module, ir.FunctionType(WORD, [WORD.as_pointer()]), function.__name__)
     stack = ir.IRBuilder(entry.append_basic_block())
     builder = Builder(entry.append_basic_block())
@@ -66,10 +72,11 @@ def _define(module: ir.Module, function: Any, examples: tuple[object, ...]) -> N
 
 
 def _each(change: Callable[..., Any], item: Any, *alike: Any) -> Any:
-    """Map the values in nested tuples of one shape."""
+    """Apply `change` to each value in nested tuples, with the matching values of the tuples in `alike`."""
     if isinstance(item, tuple):
         return getattr(item, "_make", tuple)([_each(change, *row) for row in zip(item, *alike, strict=True)])
-    if not isinstance(item := literal(item), Value | None):
+    item = literal(item)
+    if not isinstance(item, Value | None):
         raise TypeError(f"kernels have no values of type {type(item).__name__}")
     return None if item is None else change(item, *alike)
 
@@ -91,7 +98,7 @@ def _parsed(code: CodeType) -> tuple[list[ast.stmt], set[str]]:
 
 
 class _Frame:
-    """One call. Its variables are on the stack, from where LLVM moves them to registers."""
+    """The translation of one call. Its variables are on the stack, from where LLVM moves them to registers."""
 
     def __init__(self, function: Any, builder: Builder, stack: ir.IRBuilder, callers: tuple[Any, ...]) -> None:
         if function in callers:
@@ -110,6 +117,7 @@ class _Frame:
         self.exit = builder.append_basic_block()
 
     def inline(self, arguments: Sequence[Any]) -> Any:
+        """Emit the function's body for these arguments, and return its result."""
         bound = inspect.signature(self.function, follow_wrapped=False).bind(*arguments)
         bound.apply_defaults()
         self.constants.update(bound.arguments)
@@ -121,6 +129,7 @@ class _Frame:
         return self.load("the result")
 
     def store(self, name: object, item: Any) -> None:
+        """Assign a variable or a temporary. The first assignment fixes its type."""
         if name not in self.slots:
             slot = _each(lambda value: Value(self.stack.alloca(value.code.type), value.signed), item)
             self.slots[name] = _type_of(item), slot
@@ -139,9 +148,16 @@ class _Frame:
         return [self.builder.append_basic_block() for _ in range(count)]
 
     def jump(self, *targets: ir.Block, on: Any = None) -> None:
+        """End the block with a jump, which is conditional if `on` is given.
+
+        A variable counts as assigned in a target only if it is assigned on every jump there.
+        """
         for target in targets:
             self.assigned_at[target] = self.assigned_at.get(target, self.assigned) & self.assigned
-        self.builder.branch(*targets) if on is None else self.builder.cbranch(on, *targets)
+        if on is None:
+            self.builder.branch(*targets)
+        else:
+            self.builder.cbranch(on, *targets)
 
     def enter(self, block: ir.Block) -> bool:
         """Continue in a block, and say whether anything leads there."""
@@ -152,7 +168,7 @@ class _Frame:
         return block in self.assigned_at
 
     def run(self, body: Sequence[ast.stmt], loop: Sequence[ir.Block], after: ir.Block) -> None:
-        """`loop` has the targets of `continue` and `break`."""
+        """Emit statements, and then jump to `after`. `loop` has the targets of `continue` and `break`."""
         for node in body:
             try:
                 self.statement(node, loop)
@@ -179,8 +195,10 @@ class _Frame:
             case ast.Return(result):
                 self.store("the result", self.evaluate(result) if result else None)
                 self.jump(self.exit)
-            case ast.Continue() | ast.Break():
-                self.jump(loop[isinstance(node, ast.Break)])
+            case ast.Continue():
+                self.jump(loop[0])
+            case ast.Break():
+                self.jump(loop[1])
             case ast.If(test, body, otherwise):
                 yes, no, after = self.blocks(3)
                 self.branch(test, yes, no)
@@ -192,13 +210,16 @@ class _Frame:
                 head, inside, after = self.blocks(3)
                 self.jump(head)
                 self.enter(head)
-                self.jump(inside) if isinstance(test, ast.Constant) and test.value else self.branch(test, inside, after)
+                if isinstance(test, ast.Constant) and test.value:
+                    self.jump(inside)
+                else:
+                    self.branch(test, inside, after)
                 self.enter(inside)
                 self.run(body, (head, after), head)
                 self.enter(after)
             case ast.For(_, ast.Call(ast.Name() as callee, bounds, []), _, []) if self.evaluate(callee) is range:
                 self.count(node, *[self.evaluate(each) for each in bounds])
-            case ast.For(target, ast.Tuple([_, *_] as items), body, []):
+            case ast.For(target, ast.Tuple([_, *_] as items), body, []):  # is unrolled
                 ends = self.blocks(len(items))
                 for item, end in zip(self.evaluate(node.iter), ends, strict=True):
                     if not self.builder.block.is_terminated:
@@ -209,8 +230,10 @@ class _Frame:
                 raise TypeError(f"kernels do not support this form of {type(node).__name__}")
 
     def count(self, node: ast.For, start: Value, stop: Value | None = None, step: Value | None = None) -> None:
+        """Emit a `for` loop over a `range`."""
         if stop is None:
-            start, stop = Value(word(start).type(0), start.signed), start
+            stop = start
+            start = Value(word(stop).type(0), stop.signed)
         stride = word(step or literal(1))
         if getattr(stride, "constant", 0) <= 0:
             raise TypeError("the step of a range must be a positive constant")
@@ -218,7 +241,8 @@ class _Frame:
         self.store(inside, start)
         self.jump(inside, after, on=compare(self.builder, "<", start, stop))
         self.enter(inside)
-        self.assign(node.target, counter := self.load(inside))
+        counter = self.load(inside)
+        self.assign(node.target, counter)
         following = Value(self.builder.add(counter.code, stride), arithmetic.common_sign(start, stop))
         self.run(node.body, (end, after), end)
         if self.enter(end):
@@ -257,7 +281,10 @@ class _Frame:
         if isinstance(test, ast.BoolOp):
             for operand in test.values[:-1]:
                 (rest,) = self.blocks(1)
-                self.branch(operand, *((rest, no) if isinstance(test.op, ast.And) else (yes, rest)), keep)
+                if isinstance(test.op, ast.And):
+                    self.branch(operand, rest, no, keep)
+                else:
+                    self.branch(operand, yes, rest, keep)
                 self.enter(rest)
             self.branch(test.values[-1], yes, no, keep)
             return
@@ -267,6 +294,7 @@ class _Frame:
         self.jump(yes, no, on=self.builder.icmp_unsigned("!=", word(value), WORD(0)))
 
     def evaluate(self, node: ast.expr) -> Any:
+        """Emit an expression, and return its value."""
         builder = self.builder
         match node:
             case ast.Constant(constant):
