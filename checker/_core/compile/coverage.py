@@ -138,7 +138,10 @@ class _Count:
                 untrue = build.not_(true)
                 false[number].append(build.and_(self.lanes, untrue))
                 alone[number].append(build.and_(one_false, untrue))
-        self._add([reduce(build.or_, enabled)] if enabled else [])
+        in_any_step = []
+        if enabled:
+            in_any_step.append(reduce(build.or_, enabled))
+        self._add(in_any_step)
         self._add(enabled)
         self._add_pairs(false, alone)
         self._choices(guards, enabled)

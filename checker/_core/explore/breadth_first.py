@@ -1,13 +1,12 @@
 """Breadth-first search over compiled functions: every reachable state, level by level.
 
-The initial states are level 1; the new successors of a level are the next one. A state is stored the first time it is
-generated, so its path back to an initial state is a shortest one, and the first state to meet a predicate is as near as
-any. The order is fixed: states in the order in which they were found, and the steps of each in the order in which the
-compiled code tries them. What is found, and where, does not depend on the clock, on the size of slices and batches, or
-on memory.
+The initial states are level 1, and the new successors of a level are the next one. A state is stored when it is first
+generated, so its stored path is a shortest one, and no state that meets a predicate is nearer than the first. The order
+is fixed: states are expanded in the order in which they were found, and steps in the order of the compiled code. So the
+results do not depend on the clock, on the size of slices and batches, or on memory.
 
-The search runs in slices of about 100 ms. Between them it checks the time and the memory, reports progress, and handles
-the keyboard (Python sees a Ctrl-C only when compiled code returns).
+The search runs in *slices* of about 100 ms. Between them it checks time and memory, reports progress, and handles
+Ctrl-C, which Python sees only when compiled code returns.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ from tidegauge.checker._core.explore.core.forecast import forecast
 from tidegauge.checker._core.explore.core.store import SharedStore, Store
 from tidegauge.checker._core.explore.core.visited import MOST_STATES, NativeFunctions, VisitedStore, Yielded
 
-if TYPE_CHECKING:  # what only larger searches need is loaded when they do
+if TYPE_CHECKING:  # only larger searches load these
     from tidegauge.checker._core.explore.cluster.coordinator import Cluster
     from tidegauge.checker._core.explore.disk.columns import Storage
 
@@ -49,13 +48,12 @@ SLICE_SECONDS: Final = 0.1
 FIRST_SLICE: Final = 1024
 PROGRESS_SECONDS: Final = 0.1
 MEMORY_OF_A_SLICE: Final = 16 * 2**20
-"""Bytes by which a slice may well add to the resident memory."""
+"""An estimate of the bytes that one slice adds to the resident memory."""
 
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """How far a search may go: states stored (at least 1), seconds, bytes of resident memory, levels (the initial
-    states are the first); None for no limit."""
+    """The most states stored (at least 1), seconds, bytes of resident memory and levels. None means no limit."""
 
     max_states: int | None = None
     time_limit: float | None = None
@@ -84,12 +82,13 @@ class Fault:
 
 @dataclass(frozen=True, slots=True)
 class Exploration:
-    """What a search found.
+    """What a search found. Under symmetry, a state stands for its orbit.
 
-    `level_sizes`: new states of each level; if the search was stopped, the last one may be unfinished. `steps_taken`:
-    how many successors each step generated, new or not. `first`: for each predicate where it was met first, None if
-    nowhere. `seconds`: the search alone, without compiling, and without the search that it resumes, which had stored
-    `kept` states. Under symmetry a state is the representative of its orbit.
+    level_sizes   the number of new states in each level; if the search was stopped, the last may be unfinished
+    steps_taken   how many successors each step generated, new or not
+    first         for each predicate, where it was first met, or None
+    seconds       the time of this search, without compiling and without any search that it resumes
+    kept          the states that the resumed search had stored
     """
 
     level_sizes: tuple[int, ...]
@@ -141,16 +140,20 @@ def explore(
     storage: Storage | None = None,
     cluster: Callable[[], Cluster] | None = None,
 ) -> Exploration:
-    """Find every state that can be reached from packed initial states, unless something ends the search before.
+    """Find every state that is reachable from these packed initial states, unless something ends the search first.
 
-    `predicates` (0 to 64) is how many bits of `violated` count. Once a predicate of the bit mask `stop_mask` is met,
-    the search ends with the level that is being generated; so it does once every predicate of the mask `enough` is met,
-    if there are any. `progress` is called at most ten times a second, `interrupted` before each slice; a Ctrl-C ends
-    the search just as a true result from the latter does, and loses nothing. The search loop is taken from the cache,
-    or compiled and kept there. A search that is large enough is shared by `workers`, threads of this process, or by the
-    members that `cluster` gathers when they are needed; with `storage` on a disk it keeps there what it can, and
-    continues when memory is full. What is found depends on none of them. ValueError if `max_states` or the number of
-    predicates is out of range; `UsageError` if the storage cannot be written to.
+    predicates    how many bits of `violated` count, from 0 to 64
+    stop_mask     the search ends after the level in which any of these predicates is met
+    enough        the same once all of these are met, if there are any
+    progress      is called at most ten times a second
+    interrupted   is asked before each slice; a true result ends the search like Ctrl-C, and loses nothing
+    cache         has the compiled search loop
+    workers       the threads that share the search, once it is large enough
+    storage       on a disk, it takes what it can, and lets the search continue when memory is full
+    cluster       gathers the members that share the search, once they are needed
+
+    The last four do not change what is found. Raises `ValueError` if `max_states` or the number of predicates is out of
+    range, and `UsageError` if the storage cannot be written to.
     """
     if storage is not None:
         storage.require()
@@ -166,8 +169,14 @@ def explore(
         larger = partial(ClusterStore, functions, most_states=limits.max_states or sys.maxsize, gather=cluster)
     elif workers > 1 or storage is not None:
         larger = partial(_sharded, functions, most_states=most_states, threads=workers, storage=storage, cache=cache)
+    # Created in the call below, since a variable here would keep it alive after a larger store has replaced it.
     store = partial(VisitedStore, functions, predicates, most_states, cache)
-    worth_it = WORTH_SENDING if cluster else 0 if storage and storage.last else WORTH_SHARING
+    if cluster:
+        worth_it = WORTH_SENDING
+    elif storage and storage.last:
+        worth_it = 0  # only the larger store can read a checkpoint
+    else:
+        worth_it = WORTH_SHARING
     watch = _Watch(progress)
     ask = interrupted or (lambda: False)
     optimiser = None if cluster else optimiser_of(functions.code)  # members compile their own code
@@ -175,8 +184,10 @@ def explore(
 
 
 def _sharded(*given: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
-    """Imported on demand, because it pulls in threads and files. None if one worker has to continue alone, as the
-    system has no memory or address space for more."""
+    """Create a `ShardedStore`. Returns None if the system lacks the memory for it, so that one worker must go on.
+
+    It is imported only here, because it loads the code for threads and files.
+    """
     from tidegauge.checker._core.explore.threads.sharded_store import ShardedStore
 
     try:
@@ -207,8 +218,10 @@ class _Watch:
         return time.perf_counter() - self._started
 
     def report(self, store: Store, levels: Sequence[int], limit: int | None) -> None:
-        """Report progress, if there is a listener and a report is due. `levels` are the first states of all levels,
-        including the one that is being generated."""
+        """Report progress, if there is a listener and a report is due.
+
+        `levels` has the first state of each level, including the one that is being generated.
+        """
         elapsed = self.elapsed
         distinct = len(store)
         if self._progress is None or elapsed - self._last < PROGRESS_SECONDS:
@@ -217,10 +230,9 @@ class _Watch:
         self._last = elapsed
         self._distinct = distinct
         generated = sum(store.steps_taken)
-        resident = resident_memory()
+        resident = resident_memory() + store.resident
         sizes = [end - start for start, end in pairwise(levels)]
-        resident += store.resident
-        ahead = forecast(
+        expected = forecast(
             sizes,
             distinct,
             kept=self.kept,
@@ -231,7 +243,7 @@ class _Watch:
             disk=store.disk,
         )
         frontier = levels[-1] - store.cursor
-        self._progress(Progress(len(sizes), distinct, generated, frontier, rate, resident, elapsed, ahead))
+        self._progress(Progress(len(sizes), distinct, generated, frontier, rate, resident, elapsed, expected))
 
 
 class _Search:
@@ -260,14 +272,14 @@ class _Search:
         self._interrupted = interrupted
         self._slice = FIRST_SLICE
         self._next_reading = 0.0
-        self._taken_before: tuple[int, ...] | None = None  # the successors of all levels but the last that is wanted
+        self._taken_before: tuple[int, ...] | None = None  # the counts of steps when the depth limit was reached
         # Where each level starts among the states. The last entry is the level being generated.
         self._levels = [0]
         self._larger = larger
         self._worth_it = worth_it
 
     def run(self, initial_states: Sequence[Sequence[int]]) -> Exploration:
-        """Search to the end, whichever it is."""
+        """Search until no state is left, or until something stops the search."""
         try:
             stopped = self._out_of_rows() if self._admit(initial_states) is Yielded.FULL else self._search()
         except KeyboardInterrupt as interruption:
@@ -285,6 +297,7 @@ class _Search:
         return self._store.admit(initial_states)
 
     def _search(self) -> Stopped | None:
+        """Expand level after level. Returns why the search stopped, or None if it is complete."""
         while self._store.cursor < len(self._store):
             self._share_work()
             stopped = self._found() or self._expand_level()
@@ -293,11 +306,13 @@ class _Search:
         return None
 
     def _found(self) -> Stopped | None:
-        """Whether what was found so far ends the search, at the end of a level."""
+        """The reason to stop after this level, if the predicates that were met so far give one."""
         seen = self._store.seen
         if seen & self._stop_mask:
             return Stopped.FAIL_FAST
-        return Stopped.ANSWERED if self._enough and not self._enough & ~seen else None
+        if self._enough and not self._enough & ~seen:
+            return Stopped.ANSWERED
+        return None
 
     def _share_work(self) -> None:
         """At the end of a level: switch to several workers, or to rows on disk, once that pays off."""
@@ -309,7 +324,7 @@ class _Search:
             if shared is None:
                 return
             self._store = shared  # no other reference may keep the old one, which is large
-            if len(self._store) > found:  # an earlier search has kept more; initial states are no work
+            if len(self._store) > found:  # a checkpoint has more; the initial states do not count as work done here
                 self._observer.kept = len(self._store) - (found if len(self._levels) > 1 else 0)
             self._levels = list(self._store.levels)
 
@@ -322,20 +337,16 @@ class _Search:
             stopped = self._ended() or self._expand_slice(end)
             if stopped is not None:
                 return stopped
-            self._observer.report(self._store, self._levels, None if self._on_disk else self._limits.memory_limit)
+            self._observer.report(self._store, self._levels, None if self._store.on_disk else self._limits.memory_limit)
         return None
 
     def _look_beyond(self) -> None:
-        """The level that follows is not wanted; only whether there is anything new in it."""
+        """Stop storing states at the depth limit. The next level is generated only to see whether it has a new one."""
         self._taken_before = self._store.steps_taken
         self._store.close()
 
-    @property
-    def _on_disk(self) -> bool:
-        return self._store.on_disk
-
     def _ended(self) -> Stopped | None:
-        """Whether an interruption or a limit ends the search here."""
+        """The interruption or limit that ends the search here, if any."""
         if self._interrupted():
             return Stopped.INTERRUPTED
         if self._limits.time_limit is not None and self._observer.elapsed >= self._limits.time_limit:
@@ -343,6 +354,7 @@ class _Search:
         return self._out_of_memory(MEMORY_OF_A_SLICE)
 
     def _out_of_memory(self, wanted: int) -> Stopped | None:
+        """`MEMORY_LIMIT`, unless `wanted` more bytes fit or the store can shrink to make room."""
         limit = self._limits.memory_limit
         spare = self._spare_memory(wanted)
         if spare is not None and spare < wanted:
@@ -353,16 +365,21 @@ class _Search:
         return None if saved else Stopped.MEMORY_LIMIT
 
     def _spare_memory(self, wanted: int) -> int | None:
-        """Other processes, such as the workers of `gate`, may have filled the container since the limit was chosen.
-        Reading its files takes a millisecond, so small searches and very short slices skip it."""
+        """The bytes that the container has left, or None if that is unknown or was not read this time.
+
+        Other processes, such as the workers of `gate`, may have filled it since the limit was chosen. Reading its files
+        takes a millisecond, so small searches and very short slices skip that.
+        """
         now = time.monotonic()
-        if len(self._store) < WORTH_SHARING or (wanted <= MEMORY_OF_A_SLICE and now < self._next_reading):
+        if len(self._store) < WORTH_SHARING:
+            return None
+        if wanted <= MEMORY_OF_A_SLICE and now < self._next_reading:
             return None
         self._next_reading = now + SLICE_SECONDS / 2
         return spare_memory()
 
     def _out_of_rows(self) -> Stopped:
-        """The store is full: by the user's limit or its own, or because the machine's memory allows no more rows."""
+        """Why the store is full: a limit on the number of states, or this host's memory."""
         most = min(self._limits.max_states or MOST_STATES, MOST_STATES)
         return Stopped.MAX_STATES if len(self._store) >= most else Stopped.MEMORY_LIMIT
 
@@ -370,9 +387,9 @@ class _Search:
         self._count_work()
         first = self._store.cursor
         started = time.perf_counter()
-        pause = self._store.advance(min(end, first + self._slice))
+        yielded = self._store.advance(min(end, first + self._slice))
         self._set_pace(self._store.cursor - first, time.perf_counter() - started)
-        match pause:
+        match yielded:
             case Yielded.FULL | Yielded.FAULT if self._taken_before is not None:
                 return Stopped.DEPTH
             case Yielded.CROWDED:
@@ -385,8 +402,10 @@ class _Search:
                 return None
 
     def _count_work(self) -> None:
-        """Have the code optimised once that pays off. The states of a resumed search count, and so do those of earlier
-        searches with the same code."""
+        """Tell the optimiser about the new states, so that it optimises the code once that pays off.
+
+        The states of a resumed search count, and so do those of earlier searches with the same code.
+        """
         if self._optimiser is not None:
             started = time.perf_counter()
             new = len(self._store) - self._counted
@@ -395,9 +414,10 @@ class _Search:
             self._compiling += time.perf_counter() - started
 
     def _set_pace(self, expanded: int, seconds: float) -> None:
-        """Choose how many states make a slice, careful when it gets longer: one measurement may mislead."""
+        """Choose how many states make the next slice. It at most doubles, since one measurement may mislead."""
         if expanded:
-            self._slice = max(1, min(2 * self._slice, int(expanded * SLICE_SECONDS / max(seconds, 1e-9))))
+            fitting = int(expanded * SLICE_SECONDS / max(seconds, 1e-9))
+            self._slice = max(1, min(2 * self._slice, fitting))
 
     def _grow(self) -> Stopped | None:
         if stopped := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
@@ -417,7 +437,7 @@ class _Search:
         return Exploration(
             level_sizes=tuple(after - start for start, after in starts if after > start),
             steps_taken=store.steps_taken if taken is None else taken,
-            first=tuple(self._sighting(store.first(predicate)) for predicate in range(store.predicates)),
+            first=tuple(self._first_hit(store.first(predicate)) for predicate in range(store.predicates)),
             stopped=stopped,
             fault=Fault(store.cursor, store.faulty_step) if stopped is Stopped.FAULT else None,
             seconds=self._observer.elapsed - self._compiling,
@@ -425,5 +445,5 @@ class _Search:
             kept=self._observer.kept,
         )
 
-    def _sighting(self, index: int | None) -> FirstHit | None:
+    def _first_hit(self, index: int | None) -> FirstHit | None:
         return None if index is None else FirstHit(index, bisect_right(self._levels, index))

@@ -1,8 +1,8 @@
 """The reference search: breadth-first, in Python, on the evaluator. The fast search must find the same results.
 
-It keeps every state whole in a dictionary, together with the step that led to it, and expands states in the order in
-which it met them. Under symmetry it keeps one state of each orbit: the least of all that permutations make of it. It is
-short so that it can be read, and slow (some thousand states a second), so it is for small bounds and for tests.
+It keeps every state whole in a dictionary, with the step that led to it, and expands states in the order in which it
+found them. Under symmetry it keeps the least state of each orbit. It is short enough to read, but slow (a few thousand
+states a second), so it is for small bounds and tests.
 
     found = search(protocol)
     found.distinct, found.depth, found.first["StrongIsr"]
@@ -23,12 +23,13 @@ from tidegauge.model.language.protocol import Cell, Permutation, Predicate, Prot
 
 @dataclass
 class Found:
-    """What a search finds.
+    """What a search found.
 
-    `origins` holds the kept states in the order in which they were met, each with the kept state and the step that it
-    was first reached from, None for an initial state. `levels` are the new states of each level; the initial ones are
-    level 1. `steps_taken` counts the successors of each step, new or not. `first` says for each predicate which kept
-    state was the first to violate it (an invariant) or to reach it (a witness). `complete`: no state was left out.
+    origins       the stored states in order, each with the state and step that first reached it, or None if initial
+    levels        the new states of each level; the initial ones are level 1
+    steps_taken   how many successors each step generated, new or not
+    first         for each predicate, the first state that violated it (an invariant) or reached it (a witness)
+    complete      whether every reachable state was found
     """
 
     protocol: Protocol
@@ -96,7 +97,7 @@ def search(protocol: Protocol, group: Group | None = None, enough: int | None = 
 
 
 def _expanded(found: Found, state: State) -> list[State]:
-    """Take every enabled step; the successors that are new."""
+    """Take every enabled step, and return the successors that are new."""
     new = []
     for step, after in successors(found.protocol, state):
         found.steps_taken[step.number] += 1
@@ -105,7 +106,7 @@ def _expanded(found: Found, state: State) -> list[State]:
 
 
 def _kept(found: Found, reached: State, origin: tuple[State, Step] | None) -> list[State]:
-    """Keep a state unless it, or its representative, is known; what is kept is returned, alone or not at all."""
+    """Store a state's representative unless it is known. Returns a list with the stored state, or an empty one."""
     state = found.representative(reached)
     if state in found.origins:
         return []

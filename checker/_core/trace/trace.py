@@ -147,7 +147,9 @@ class Trace:
     @property
     def _attempted(self) -> Trace:
         """The trace, followed by a failed attempt to recover if it ends in a stuck state."""
-        attempt = self._obstacle.attempt if self._stall else ()
+        attempt: tuple[Step, ...] = ()
+        if self._stall:
+            attempt = self._obstacle.attempt
         states = accumulate(attempt, lambda state, step: apply(self.protocol, step, state), initial=self.states[-1])
         return replace(self, steps=(*self.steps, *attempt), states=(*self.states[:-1], *states))
 

@@ -276,9 +276,11 @@ def _read(path: Path) -> dict[str, Any]:
         instead = f"If it is a spec, check it: tidegauge check {path}"
         raise TraceError("this is TOML, not a trace", where=where, instead=instead)
     document = read_document(path, SCHEMA, "trace", compact.SCHEMA)
-    wanted = _KEYS if PROTOCOL in document else (*_KEYS[:3], *_OF_KAFKA, *_KEYS[3:])
+    wanted = list(_KEYS)
+    if PROTOCOL not in document:
+        wanted[3:3] = _OF_KAFKA  # after "spec", as in the file
     if WITNESS not in document and WALKED not in document:
-        wanted += (INVARIANT,)
+        wanted.append(INVARIANT)
     missing = [key for key in wanted if key not in document]
     if document["schema"] == compact.SCHEMA:
         missing = [key for key in missing if key not in compact.DERIVED]

@@ -47,8 +47,9 @@ def word(value: Any) -> Any:
 
 def extended(builder: Builder, code: Any, signed: bool, kind: ir.Type = WORD) -> Value:
     """Widen an integer to `kind`, by its sign. Pointers and vectors stay as they are."""
-    is_integer = isinstance(code.type, ir.IntType)
-    return Value((builder.sext if signed else builder.zext)(code, kind) if is_integer else code, signed)
+    if isinstance(code.type, ir.IntType):
+        code = builder.sext(code, kind) if signed else builder.zext(code, kind)
+    return Value(code, signed)
 
 
 def common_sign(left: Value, right: Value) -> bool:

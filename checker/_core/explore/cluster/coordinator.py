@@ -1,12 +1,12 @@
 """The coordinator of a search that the members of a cluster share.
 
-The coordinator searches alone until sharing pays off; what it has by then is the *trunk*. From there on it keeps only
-the order: a level is a sequence of pieces, each some states of one member (`member.py`), and a round takes the next
-ones. The new states of a round are in the same order, and so is the next level. So every state is found in the order in
-which one core would find it, and a search on a cluster gives exactly the same results.
+The coordinator searches alone until sharing pays off. The states that it has by then are the *trunk*. From there on it
+keeps only the order: a level is a sequence of *pieces*, each some states of one member (`member.py`), and a round takes
+the next few pieces. A round's new states keep that order, and so does the next level. So a cluster finds every state in
+the same order as one core, and gives exactly the same results.
 
-An engine behind the interface `Cluster` carries all this. If it loses a member, another one is started, all roll back
-to the last mark that every member has, and what was found since is found again. Callers do not notice.
+An engine behind the interface `Cluster` carries the messages. If it loses a member, another one is started, all roll
+back to the last mark that every member has, and the work since then is repeated. Callers do not notice.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from tidegauge.checker._core.explore.disk.checkpoint import MARK_SECONDS, MARK_S
 from tidegauge.model.errors import MissingError
 
 ROUND: Final = 2**19
-"""Successors that a thread generates in a round: some 50 ms of work, to which a few for messages add little."""
+"""Successors that a thread generates in a round: about 50 ms of work, beside which messages cost little."""
 
 PIECES: Final = 64
 """Pieces for each member in the first shared level. They grow and shrink unevenly; this many even that out."""
@@ -58,28 +58,35 @@ class Cluster(Protocol):
     threads: int
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """Have every member do a part, with what it is given and what all members have put for it, and put something
-        for each of them. Does not wait."""
+        """Have every member call its method `part`, and return a parcel for each member. Does not wait.
+
+        The arguments are `given`, followed by what all members addressed to that one in `parcels`.
+        """
 
     def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """The same for a part that has a result for the coordinator."""
+        """Like `exchange`, for a method whose result is for the coordinator."""
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """Wait until all members have given theirs; none if that takes longer. Raises `MemberLostError`, and what a
-        member has raised."""
+        """Wait for all members' results. Returns None if that takes more than `seconds`.
+
+        Raises `MemberLostError`, and whatever a member has raised.
+        """
 
     def mend(self) -> None:
-        """Have new members in place of those that are lost."""
+        """Replace the members that are lost."""
 
 
 @dataclass(frozen=True, slots=True)
 class Whole:
-    """How far all members together are, between two rounds. States are numbered in the order in which they were found.
+    """How far the whole search is, between two rounds. States are numbered in the order in which they were found.
 
-    `starts` are the first states of all levels, the last one being that which is generated; `shared` has the pieces of
-    those levels that are shared, of the same last one too. `cursor` is the next state to expand, `states` the number of
-    states, and `kept` the number in each shard. Then successors by step, and the first state that met each predicate,
-    -1 for none.
+    starts        the first state of each level, including the one being generated
+    shared        the pieces of each level since the search was shared, including that one
+    cursor        the next state to expand
+    states        the number of states
+    kept          the number of states in each shard
+    steps_taken   how many successors each step generated
+    first         the first state that met each predicate, or -1
     """
 
     starts: tuple[int, ...]
@@ -97,13 +104,14 @@ class Whole:
 
     @classmethod
     def read(cls, written: str) -> Whole:
-        """One that was written."""
+        """The inverse of `written`."""
         return cls(**{name: _tuples(value) for name, value in json.loads(written).items()})
 
     def place(self, number: int) -> tuple[int, int]:
-        """Which member has a state of a shared level, and which of its states that is."""
-        level = bisect_right(self.starts, number) - 1 - (len(self.starts) - len(self.shared))
-        left = number - self.starts[level - len(self.shared)]
+        """The member that has a state of a shared level, and that member's own number for it."""
+        starts = self.starts[-len(self.shared) :]
+        level = bisect_right(starts, number) - 1
+        left = number - starts[level]
         passed = [0] * len(self.kept)
         for pieces in self.shared[:level]:
             for member, count in pieces:
@@ -147,13 +155,17 @@ class ClusterStore:
         *,
         gather: Callable[[], Cluster],
     ) -> None:
-        """Share a search that is at the end of a level, or resume from what the members have kept of it; `levels` are
-        the first states of all levels so far."""
+        """Share a search that is at the end of a level, or resume from what the members have kept.
+
+        `levels` has the first state of each level so far.
+        """
         cluster = gather()
         self.capacity = most_states
         self.predicates = trunk.predicates
         self.faulty_step = 0
-        self.resident = self.sent = self.rounds = 0  # bytes of memory, and sent between members; and rounds so far
+        self.resident = 0  # bytes of memory
+        self.sent = 0  # bytes between members
+        self.rounds = 0
         self._functions = functions
         self._trunk = trunk
         self._cluster = cluster
@@ -169,10 +181,11 @@ class ClusterStore:
         )
         self._due = time.monotonic() + MARK_SECONDS
         self._losses = 0
-        self._fan = 1.0 + functions.max_successors
+        self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
         self._gather()
+        # Callers see `_shown`, which unlike `_at` never goes back after a member is lost.
         self._shown = self._at
-        self.capacity = max(self.capacity, self._at.states)  # of what members have kept none is given up
+        self.capacity = max(self.capacity, self._at.states)  # a resumed search keeps all its states
 
     def _gather(self) -> None:
         """Roll all members back to the last mark that every member has, or to where the search was shared."""
@@ -200,22 +213,22 @@ class ClusterStore:
         return replace(start, kept=tuple(count for each in kept for count in each))
 
     def _all(self, part: str, *given: object) -> list[Any]:
-        """The responses of all members to a request."""
+        """Call a method on all members, and wait for their results."""
         results = self._cluster.barrier(self._cluster.ask(part, *given))
         assert results is not None, "nobody was in a hurry"
         return results
 
-    def _lost(self, why: MemberLostError) -> None:
+    def _lost(self, error: MemberLostError) -> None:
         self._losses += 1
         if self._losses > MOST_LOSSES:
             what = f"the cluster has lost members {MOST_LOSSES} times without making progress"
-            raise MissingError(what, why=f"Last error: {why}" if str(why) else "")
+            raise MissingError(what, why=f"Last error: {error}" if str(error) else "")
         self._cluster.mend()
 
     # What a search asks for
 
     def advance(self, end: int) -> Yielded:  # noqa: ARG002  # rounds have a length of their own
-        """Wait a moment for a round, and move the cursor along. FULL and FAULT as `VisitedStore.advance` has them."""
+        """Wait briefly for the next round, and move the cursor. FULL and FAULT are as in `VisitedStore.advance`."""
         try:
             return self._advance()
         except MemberLostError as why:
@@ -224,7 +237,7 @@ class ClusterStore:
             return Yielded.DONE
 
     def make_do(self, limit: int) -> bool:  # noqa: ARG002  # members look after their own memory
-        """Stay within this many bytes of resident memory from now on; False if that cannot be."""
+        """Always False: the coordinator cannot shrink to stay within a limit on memory."""
         return False
 
     def close(self) -> None:
@@ -235,7 +248,7 @@ class ClusterStore:
         if self._at.cursor == self._at.starts[-1]:
             self._begin_level()
         self._tell()
-        if self._turned is not None:  # it has come long before the first round, but may have failed
+        if self._turned is not None:  # the members have long since turned to this level, but may have failed
             self._cluster.barrier(self._turned)
             self._turned = None
         this = self._pending[0]
@@ -250,17 +263,19 @@ class ClusterStore:
         self._pending.popleft()
         if after.cursor >= self._shown.cursor:  # after a loss it may take a while to be there again
             self._shown = after
-        self._fan = 1 + 1.1 * sum(int(each.steps_taken.sum()) for each in arranged) / max(1, _size(this.pieces))
+        generated = sum(int(each.steps_taken.sum()) for each in arranged)
+        self._fan_out = 1 + 1.1 * generated / max(1, _size(this.pieces))
         self.resident = sum(each.resident for each in arranged)
         self.sent += sum(each.sent for each in arranged)
         self.rounds += 1
         faulty = next((each.faulty for each in arranged if each.faulty), None)
         if faulty is None:
             return Yielded.DONE
-        self.faulty_step = faulty[2]
+        _, _, self.faulty_step = faulty
         return Yielded.FAULT
 
     def _begin_level(self) -> None:
+        """Have the members turn to the next level, and write a mark if one is due."""
         at = self._at
         self._at = replace(at, starts=(*at.starts, at.states), shared=(*at.shared, ()))
         self._left = deque(self._at.shared[-2])
@@ -273,10 +288,12 @@ class ClusterStore:
         self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - started) / MARK_SHARE)
 
     def _tell(self) -> None:
-        """Send the members their next commands. They expand one round before they insert the previous one, so that no
-        member waits for parcels that are still in transit."""
+        """Send the members their next commands.
+
+        They expand a round before they insert the previous one, so that none waits for parcels that are in transit.
+        """
         while self._left and len(self._pending) < ROUNDS:
-            states = max(1, int(ROUND * self._cluster.threads / self._fan))
+            states = max(1, int(ROUND * self._cluster.threads / self._fan_out))
             pieces = _taken(self._left, self._cluster.members, states)
             parcels = self._cluster.exchange("expand", self._number, pieces, ROUND * 3 // 2)
             self._pending.append(_Round(self._number, pieces, parcels))
@@ -286,7 +303,8 @@ class ClusterStore:
             self._follow_up(behind=0)
 
     def _follow_up(self, behind: int) -> None:
-        """Have all rounds but the last ones inserted, and those before them arranged."""
+        """Order the insertion of all pending rounds but the last `behind`, and the arranging of all but twice as
+        many."""
         unseen = sum(1 << predicate for predicate, number in enumerate(self._at.first) if number < 0)
         for this in list(self._pending)[: len(self._pending) - behind]:
             if this.answers is None:
@@ -296,7 +314,7 @@ class ClusterStore:
                 this.results = self._cluster.ask("arrange", this.number, parcels=this.answers)
 
     def _after(self, pieces: Pieces, arranged: Sequence[Arranged]) -> tuple[Whole, list[int]]:
-        """How far everything is after a round, and how many new states each of its pieces had."""
+        """The progress after a round, and the number of new states from each of its pieces."""
         at = self._at
         new = [arranged[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
         numbers = list(accumulate(new, initial=at.states))
@@ -322,9 +340,9 @@ class ClusterStore:
         return after, new
 
     def _cut(self, after: Whole, this: _Round, new: Sequence[int]) -> Whole:
-        """What one core would have found when there was no row left for the next new state."""
+        """Cut back a round that passed the limit on states, to exactly what one core would have found."""
         before = self._at
-        room = self.capacity - self._at.states
+        room = self.capacity - before.states
         piece = 0
         while new[piece] <= room:
             room -= new[piece]
@@ -371,7 +389,7 @@ class ClusterStore:
         """Number of the first state that met a predicate, None if there is none."""
         return None if self._shown.first[predicate] < 0 else self._shown.first[predicate]
 
-    # What is asked when it is over
+    # Reading the results
 
     def path(self, number: int) -> list[tuple[tuple[int, ...], int | None]]:
         """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
@@ -396,7 +414,7 @@ class ClusterStore:
                 yield next(block for block in self._found_again(ask) if block is not None)
 
     def _found_again(self, ask: Callable[[], list[Any]]) -> list[Any]:
-        """The members' responses, once they have caught up to where they were before a member was lost."""
+        """Call `ask` until no member is lost during it. After a loss, the members first repeat the lost work."""
         while True:
             while self._at.states < self._shown.states:
                 self.advance(0)
@@ -412,7 +430,7 @@ def _size(pieces: Pieces) -> int:
 
 
 def _dealt(states: int, members: int) -> Pieces:
-    """This many states in pieces for all members in turn, there and back, as levels may grow more towards one end."""
+    """Deal this many states to the members in pieces, there and back, as one end of a level may grow faster."""
     turn = [*range(members), *reversed(range(members))]
     pieces = members * PIECES
     bounds = pairwise(states * number // pieces for number in range(pieces + 1))

@@ -24,11 +24,12 @@ PATIENCE_SECONDS: Final = 20.0
 
 @dataclass(frozen=True, slots=True)
 class MemberConfig:
-    """`members` members with `threads` threads each, to search for `predicates` predicates.
+    """The settings of a search by `members` members, with `threads` threads each.
 
-    They keep their files below `folder`, a path on each one's own machine, or in a temporary folder if there is none.
-    What is to stay when the search is over is `kept`. `identity` says what is searched, as `Checkpoint` has it, and
-    `release` is the source hash of the coordinator's tidegauge.
+    folder     where each member keeps its files, on its own host; by default a temporary folder
+    kept       whether the files stay after the search
+    identity   what is searched, as in `Checkpoint`
+    release    the source hash of the coordinator's tidegauge
     """
 
     protocol: PortableProtocol
@@ -45,9 +46,11 @@ class MemberConfig:
     memory_limit: int | None = None
 
     def member(self, number: int, sharing: int, *, replacing: bool) -> Member:
-        """Make one of them, on a machine that `sharing` members share; if it is `replacing` another, it takes the files
-        that this one has left, if they are here. Raises `UsageError` as `Checkpoint` does, and if tidegauge differs
-        here."""
+        """Create member `number`, on a host that has `sharing` members.
+
+        If it is `replacing` a lost one, it takes over that one's files if they are here. Raises `UsageError` as
+        `Checkpoint` does, and if this host has another version of tidegauge.
+        """
         if self.release != source_hash():
             what = "a node of the cluster has another version of tidegauge"
             raise UsageError(what, instead="Install the same one everywhere")
@@ -68,6 +71,7 @@ class MemberConfig:
         return Member(number, task, self._storage(number, replacing), cache)
 
     def _storage(self, number: int, replacing: bool) -> Checkpoint:
+        """Open the member's checkpoint. A replacement waits for its predecessor to release the lock."""
         folder = self._folder / f"member-{number}"
         identity = {**self.identity, "part": f"{number + 1} of {self.members}, with {self.threads} threads"}
         resumed = self.resumed
@@ -78,9 +82,8 @@ class MemberConfig:
             try:
                 return Checkpoint(folder, identity, resume=resumed)
             except UsageError as error:
-                if not (
-                    replacing and isinstance(error.__cause__, BlockingIOError) and time.monotonic() < patient_until
-                ):
+                is_locked = isinstance(error.__cause__, BlockingIOError)
+                if not (replacing and is_locked and time.monotonic() < patient_until):
                     raise
                 time.sleep(0.1)
 
@@ -92,6 +95,6 @@ class MemberConfig:
         return (self.folder or Path(tempfile.gettempdir())) / self.name
 
     def tidy(self) -> None:
-        """Remove what is not to stay."""
+        """Remove the files, unless they are to be kept."""
         if not self.kept:
             shutil.rmtree(self._folder, ignore_errors=True)

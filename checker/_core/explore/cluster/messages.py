@@ -17,8 +17,10 @@ Pieces: TypeAlias = tuple[tuple[int, int], ...]
 
 
 class Part(NamedTuple):
-    """What one lane has of a piece, ordered as the states are: the number of the piece in its round, the lane, and the
-    place among the lane's parts."""
+    """One lane's share of a piece: the piece's number in its round, the lane, and the index among the lane's parts.
+
+    Parts sort in the order of their states.
+    """
 
     piece: int
     lane: int
@@ -26,9 +28,13 @@ class Part(NamedTuple):
 
 
 class Parcel(NamedTuple):
-    """What one lane has for the shards of one member: a bucket for each. `pieces` are the pieces that its parts are of,
-    `ends` has a row for each part: where it ends in every bucket. With `faulty` the last part ends at a state with a
-    faulty step."""
+    """What one lane has for the shards of one member.
+
+    pieces    the piece of each of the lane's parts
+    ends      for each part, where it ends in each bucket
+    faulty    whether the last part ends at a state with a faulty step
+    buckets   the states for each shard
+    """
 
     pieces: tuple[int, ...]
     ends: NDArray[np.uint64]
@@ -37,16 +43,18 @@ class Parcel(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """The response of one member's shards to a parcel: the places of what was new in each bucket, and how many states
-    that is for each part."""
+    """The response of one member's shards to a parcel: the new states of each bucket, and their number in each part."""
 
     news: tuple[NDArray[np.uint32], ...]
     new: tuple[int, ...]
 
 
 class Answers(NamedTuple):
-    """The responses to all lanes of one member, with what every member is sent: the first state that met each predicate
-    in some shard, and the part with which the round ended early, for a faulty step."""
+    """One member's responses to all lanes of another.
+
+    `met` has the first state that met each predicate in one of its shards. `last` is the part at which a faulty step
+    ended the round, if any.
+    """
 
     to_lanes: tuple[Answer, ...]
     met: tuple[tuple[int, tuple[int, ...]], ...]
@@ -54,10 +62,16 @@ class Answers(NamedTuple):
 
 
 class Arranged(NamedTuple):
-    """The result of a round, as each member reports it: how many new states for each of its pieces; successors by step;
-    of predicates met for the first time the piece, and which of its new states that was; the piece in which there is a
-    faulty step, which of its states has it, and the step; how many states each shard holds; bytes that it has sent to
-    others or received in responses; resident memory in bytes."""
+    """One member's report on a round.
+
+    new           the number of new states from each of its pieces
+    steps_taken   how many successors each step generated
+    met           for each predicate that is newly met: its number, the piece, and which of its new states met it
+    faulty        for a faulty step: the piece, which of its states has it, and the step
+    kept          the number of states in each shard
+    sent          the bytes that it sent to others, or received in responses
+    resident      its resident memory in bytes
+    """
 
     new: dict[int, int]
     steps_taken: NDArray[np.int64]
@@ -76,11 +90,15 @@ class Cut(NamedTuple):
 
 
 def in_order(lanes: Sequence[Parcel]) -> tuple[list[Part], Part | None]:
-    """The parts of all lanes in the order in which one lane alone would have generated them, up to the first faulty
-    step; and the last part, if there is one."""
+    """Sort the parts of all lanes into the order in which a single lane would have generated them.
+
+    Returns those up to the first faulty step, and the part that has that step, if any.
+    """
     parts = sorted(
         Part(piece, lane, place) for lane, parcel in enumerate(lanes) for place, piece in enumerate(parcel.pieces)
     )
     ends = {(lane, len(parcel.pieces) - 1) for lane, parcel in enumerate(lanes) if parcel.faulty}
-    last = next((part for part in parts if part[1:] in ends), None)
-    return parts if last is None else parts[: parts.index(last) + 1], last
+    last = next((part for part in parts if (part.lane, part.place) in ends), None)
+    if last is None:
+        return parts, None
+    return parts[: parts.index(last) + 1], last

@@ -1,7 +1,7 @@
-"""A cluster whose engine lives in a process of its own.
+"""Runs a cluster's engine in a process of its own.
 
-Engines take a process over: they print, they install signal handlers, and Ray ends the process, silently and with the
-exit code of a violation, if its own processes die. So the coordinator talks to a proxy, and the engine is there:
+An engine takes its process over: it prints, and installs signal handlers. If Ray's own processes die, it even exits
+silently, with the exit code of a violation. So the coordinator talks to a proxy process, which has the engine:
 
     coordinator:  (3, "exchange", …)    ->  proxy:   the engine's references are kept under that number
     coordinator:  (4, "barrier", 3, …)  ->  proxy:   Reply(the members' responses)
@@ -48,18 +48,20 @@ class Reply(NamedTuple):
 
 
 class Engine(Cluster, Protocol):
-    """A cluster that can be had for one search after the other."""
+    """A cluster that can be used for one search after another."""
 
     def recruit(self, recruits: MemberConfig) -> None:
         """Start members for a search; they get ready while the caller begins it."""
 
     def join(self) -> None:
-        """Wait until they are."""
+        """Wait until the members are ready."""
 
 
 class ClusterProxy:
-    """A cluster, as the coordinator of a search sees it; see `Cluster`. A thread does the communication, so Ctrl-C or a
-    limit interrupts only the waiting, never a message."""
+    """The coordinator's view of a cluster; see `Cluster`.
+
+    A thread sends and receives, so that Ctrl-C or a limit interrupts only the waiting, and never a message.
+    """
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
@@ -68,7 +70,7 @@ class ClusterProxy:
         self.members, self.threads = self._talking.submit(self._reply).result()
 
     def recruit(self, recruits: MemberConfig) -> Callable[[], ClusterProxy]:
-        """Have members for a search; to be called when they are wanted."""
+        """Start members for a search. Returns a function that waits until they are ready."""
         self._tell("recruit", recruits)
 
         def joined() -> ClusterProxy:
@@ -86,7 +88,7 @@ class ClusterProxy:
         return self._tell("ask", part, given, parcels)
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """See `Cluster`. The proxy never waits for long: it would not notice that the coordinator is gone."""
+        """See `Cluster`. The proxy is only asked to wait briefly, so that it notices if the coordinator is gone."""
         while True:
             found: list[Any] | None = self._ask("barrier", results, LOOK_UP_SECONDS if seconds is None else seconds)
             if found is not None or seconds is not None:
@@ -117,7 +119,7 @@ class ClusterProxy:
         try:
             raise error
         finally:
-            del error  # or it would hold on to everything that it comes through
+            del error  # or a reference cycle would keep every frame of its traceback alive
 
 
 def starts_cluster(where: str) -> bool:
@@ -129,10 +131,10 @@ def starts_cluster(where: str) -> bool:
 
 @contextmanager
 def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
-    """A cluster as long as this lasts. `engine` is a module with a function `serve`, which gets a connection and
-    `where`.
+    """Run a cluster for the duration of a `with` block. `engine` is a module with a function `serve(connection,
+    where)`.
 
-    Its process is in a session of its own: a Ctrl-C for this process must not reach Ray.
+    The engine's process has a session of its own, because a Ctrl-C for this process must not reach Ray.
     """
     ours, theirs = Pipe()
     folder = tempfile.mkdtemp(prefix="tidegauge-")  # for its temporary files; it may die before it removes them
@@ -163,7 +165,7 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
 
 
 def begin() -> None:
-    """In the proxy's process."""
+    """The entry point of the proxy's process."""
     engine, where, file = sys.argv[1:]
     connection = Connection(int(file))
     with suppress(EOFError, ConnectionError):  # the coordinator is gone

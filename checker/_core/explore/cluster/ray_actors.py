@@ -1,8 +1,8 @@
 """Members of a search as Ray actors. Ray starts them, carries their messages, and notices if one dies.
 
-The only importer of ray, itself imported in the process of a `proxy.py` only. An actor does one thing after the other,
-in the order in which it was asked. What it returns stays in its machine's object store, and goes straight to the member
-that it is for: the coordinator has nothing but references.
+This is the only module that imports ray, and only a proxy's process imports it. An actor runs its calls in order. Its
+results stay in its host's object store, and go straight to the member that needs them, so the coordinator holds only
+references.
 """
 
 from __future__ import annotations
@@ -58,12 +58,12 @@ class _Host:
         return getattr(self._member, part)(*given)
 
     def exchange(self, part: str, *given: Any) -> Any:
-        """The same where each member gets a part of the result; Ray has no tuples of one."""
+        """Like `do`, for a result with an item for each member. Ray wants a single item without its tuple."""
         said = self.do(part, *given)
         return said if len(said) > 1 else said[0]
 
     def leave(self) -> None:
-        """Be none any more."""
+        """Stop being a member, and remove temporary files."""
         self._member = None
         if self._config is not None:
             self._config.tidy()
@@ -81,7 +81,7 @@ class RayCluster:
     """Members on some machines; see `Cluster`."""
 
     def __init__(self, places: Sequence[_Place], threads: int) -> None:
-        """One member for each place, as soon as there is something to do."""
+        """Create an actor for each place. It becomes a member when a search recruits it."""
         self.members = len(places)
         self.threads = threads
         self._places = places
@@ -94,7 +94,7 @@ class RayCluster:
         self._joining = self._start_joining(range(self.members), replacing=False)
 
     def join(self) -> None:
-        """See `Engine`. An actor that dies of it is lost, which the next request to it reveals."""
+        """See `Engine`. An actor that dies while joining is lost, which the next request to it reveals."""
         if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
             what = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
             raise MissingError(what, instead="Check it with `ray status`")
@@ -124,7 +124,7 @@ class RayCluster:
         return self._tell("do", 1, part, given, parcels)
 
     def _tell(self, method: str, returns: int, part: str, given: Sequence[object], parcels: Parcels) -> list[Any]:
-        """One reference, or a list of them, for each member. What is large is sent once to each machine."""
+        """Call a method on every actor, and return each one's references. Arrays are sent only once to each host."""
         sent = [ray.put(each) if isinstance(each, np.ndarray) else each for each in given]
         columns = zip(*parcels, strict=True) if parcels else [()] * self.members
         return [
@@ -153,7 +153,7 @@ class RayCluster:
         lost = [number for number, answer in enumerate(answers) if not self._is_there(answer)]
         for number in lost:
             ray.kill(self._actors[number])
-            self._actors[number] = self._actor(number, cores=0)  # there may be none left where it comes to
+            self._actors[number] = self._actor(number, cores=0)  # its new host may have no free core
         if lost:
             self._joining = self._start_joining(lost, replacing=True)
             self.join()
@@ -176,7 +176,7 @@ class RayCluster:
 
 
 def serve(connection: Connection, where: str) -> None:
-    """In a process of its own: have a cluster, and do what is asked for; see `proxy.py`."""
+    """Connect to a cluster, and serve the coordinator's requests; see `proxy.py`."""
     with _connected(where) as cluster:
         connection.send(Reply((cluster.members, cluster.threads)))
         answer(connection, cluster)
@@ -184,9 +184,11 @@ def serve(connection: Connection, where: str) -> None:
 
 @contextlib.contextmanager
 def _connected(where: str) -> Iterator[RayCluster]:
-    """The cluster at an address, or one that is running here for `auto`, with a member for each of its machines; for a
-    number a cluster of our own with this many members, here, which ends with the block; for `local` likewise, with one
-    member that has every core. Raises `MissingError` if there is none."""
+    """Connect to a cluster for the duration of a `with` block. Raises `MissingError` if there is none.
+
+    An address, or `auto`, uses a running cluster, with a member on each host. A number starts a cluster here with that
+    many members, and `local` starts one with a single member that has every core.
+    """
     own = int(where) if where.isdecimal() else 0
     try:
         _connect(where, own)

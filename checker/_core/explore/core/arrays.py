@@ -1,4 +1,7 @@
-"""The data that the store and the kernels exchange: arrays by address, registers, and reasons to stop."""
+"""The data that the store and the kernels exchange: arrays by address, registers, and reasons to stop.
+
+A number in brackets is the size of an array's items, in bits. Where none is given, it is 64.
+"""
 
 from __future__ import annotations
 
@@ -10,53 +13,50 @@ Kind: TypeAlias = "type[ctypes.c_uint64] | type[ctypes.c_uint32] | type[ctypes.c
 WORD: Final = ctypes.c_uint64
 INDEX: Final = ctypes.c_uint32
 STEP: Final = ctypes.c_uint16
-"""What most arrays are made of: words of states, numbers of states, and steps."""
+"""The item types of most arrays: the words of states, the numbers of states, and the numbers of steps."""
 
 NO_PARENT: Final = 2**32 - 1
 """The parent of an initial state."""
 
 # Why `advance` returned.
-DONE: Final = 0
-CROWDED: Final = 1
-FULL: Final = 2
-FAULT: Final = 3
+DONE: Final = 0  # it has reached the state that it was to stop at
+CROWDED: Final = 1  # the hash table must grow
+FULL: Final = 2  # no row is left
+FAULT: Final = 3  # a step assigns outside a domain
 
-# Places in `Counters.registers`: states stored; the next row to expand; predicates not yet found; the faulty step.
-COUNT: Final = 0
-CURSOR: Final = 1
-UNSEEN: Final = 2
-FAULTY: Final = 3
+# Indices of `Counters.registers`.
+COUNT: Final = 0  # the states stored
+CURSOR: Final = 1  # the next row to expand
+UNSEEN: Final = 2  # the predicates not yet met
+FAULTY: Final = 3  # the faulty step
 REGISTERS: Final = 4
 
-# Places in `Track.registers`: walks run; those that ended where nothing was enabled; the initial state of the last one;
-# the faulty step plus one; how many steps came before it.
-GONE: Final = 0
-ENDED: Final = 1
-START: Final = 2
-AT_FAULT: Final = 3
-BEFORE: Final = 4
+# Indices of `Track.registers`.
+GONE: Final = 0  # the walks run
+ENDED: Final = 1  # those that ended where nothing was enabled
+START: Final = 2  # the initial state of the last one
+AT_FAULT: Final = 3  # the faulty step plus one
+BEFORE: Final = 4  # how many steps came before it
 WALK_REGISTERS: Final = 5
 
-# Places in `Round.registers`: the lock; the next piece to expand, and to arrange; how many there are; the row for the
-# next new state; how many threads are at work, and how many of them expand.
+# Indices of `Round.registers`.
 LOCK: Final = 0
-EXPANDING: Final = 1
-ARRANGING: Final = 2
-PIECES: Final = 3
-ROW: Final = 4
-AT_WORK: Final = 5
-EXPANDERS: Final = 6
+EXPANDING: Final = 1  # the next piece to expand
+ARRANGING: Final = 2  # the next piece to arrange
+PIECES: Final = 3  # the number of pieces
+ROW: Final = 4  # the row for the next new state
+AT_WORK: Final = 5  # how many threads are at work
+EXPANDERS: Final = 6  # how many of them are expanding
 ROUND_REGISTERS: Final = 7
 
-# Why `share` returned: the round is over, or nothing can be done with the shards whose tables are there; it has done as
-# much as it was to do at a time; it has to wait for others.
-OVER: Final = 0
-MORE: Final = 1
-WAIT: Final = 2
+# Why `share` returned.
+OVER: Final = 0  # the round is over, or the shards whose tables are in memory have nothing left to do
+MORE: Final = 1  # it has done as many tasks as it may in one call
+WAIT: Final = 2  # it must wait for other threads
 
 RECENT_BITS: Final = 11
-"""The recent memory has 2**11 places: with two words a state it takes 32 KiB. With twice as many, two workers
-took some 3 % longer, and one as long."""
+"""The cache of recent states has 2**11 entries, which is 32 KiB for states of two words. With twice as many, two
+workers took about 3 % longer, and one worker took the same time."""
 
 
 class Functions(NamedTuple):
@@ -73,11 +73,12 @@ class Functions(NamedTuple):
     canonical_many: int = 0
 
 
-# The arrays, as kernels take them: with addresses instead (see `addresses`).
+# Python holds these tuples with arrays in them, and passes them to kernels with addresses (see `addresses`).
 
 
 class Rows(NamedTuple):
-    """One row a state: its words (64 bits each), the row that it was reached from (32), the step (16). And how many."""
+    """The stored states. Each has its `words`, its parent's row (32) and its step (16). `most` is the number of
+    rows."""
 
     words: Any
     parents: Any
@@ -86,7 +87,13 @@ class Rows(NamedTuple):
 
 
 class Table(NamedTuple):
-    """The slots (64 bits); by how much to shift a hash to get its home line; the last line; the most states."""
+    """The hash table. A *line* is eight slots, which fill one cache line.
+
+    slots   each has a tag and a row
+    shift   how far to shift a hash to get its home line
+    last    the last line
+    most    the most states that it may hold
+    """
 
     slots: Any
     shift: Any
@@ -95,12 +102,19 @@ class Table(NamedTuple):
 
 
 class Batch(NamedTuple):
-    """Successors, with their steps and parents, and candidates: those that were not met a moment ago.
+    """Successors that are looked up together. The *candidates* are those that are not in the cache of recent states.
 
-    For each candidate: its words, its place among the successors, its hash; the line at which its
-    lookup continues, the row to compare it with, and 1 if that row has its tag, else 0. `fresh` are the candidates that
-    are not in that row. `recent` outlasts the batch; see `_seen_recently`. All have 64 bits, but for steps (16) and
-    parents (32). `longest` is how many successors there may be.
+    steps     for each successor, its step (16)
+    words     the words of the successors, and later of the candidates
+    parents   for each successor, its parent (32)
+    places    for each candidate, its index among the successors
+    hashes    its hash
+    lines     the line at which its lookup continues
+    rows      the row to compare it with
+    tagged    1 if that row has its tag, or else 0
+    fresh     the candidates that are not in that row
+    recent    the cache of recent states, which outlasts the batch; see `_seen_recently`
+    longest   the most successors
     """
 
     steps: Any
@@ -117,13 +131,15 @@ class Batch(NamedTuple):
 
 
 class Outbox(NamedTuple):
-    """What one worker has generated: successors in buckets, a bucket for each shard, and where each comes from.
+    """The successors that one worker has generated, in a bucket for each shard.
 
-    `words` has `room` states for each bucket, and `filled` says how many there are. `origins` has for each successor,
-    in the order of generation, its parent (the lower 32 bits), its step (16) and its shard (16). `news` is the shards'
-    response: for each bucket the places of the states that are new, ascending, then NO_PARENT (32 bits each, `room + 1`
-    for a bucket), and `new_count` is how many these are. `read` are two counters for each bucket. `most` is how many
-    successors are enough.
+    words       `room` states for each bucket
+    filled      how many states each bucket has
+    origins     for each successor in order: its parent (the low 32 bits), its step (16 bits) and its shard (16 bits)
+    news        the shards' response, `room + 1` items (32) a bucket: its new states by index, ascending, then NO_PARENT
+    new_count   how many those are
+    read        two counters for each bucket
+    most        the number of successors at which the worker stops
     """
 
     words: Any
@@ -139,8 +155,11 @@ class Outbox(NamedTuple):
 
 
 class Bucket(NamedTuple):
-    """States for a shard, from a place in a bucket up to another: the address of the bucket's words, the two places,
-    and the addresses of the response and of its length, after which the shard appends."""
+    """The states from index `first` up to `end` of one shard's bucket.
+
+    `words` is the bucket's address. The shard appends its response to the array at `news`, whose length is at
+    `new_count`.
+    """
 
     words: int
     first: int
@@ -150,13 +169,16 @@ class Bucket(NamedTuple):
 
 
 class Round(NamedTuple):
-    """The data shared by the threads of a round. The thread that holds the lock may read and write it, except for the
-    addresses. All have 64 bits.
+    """The data that the threads of a round share. Only the holder of the lock may use it, except for the addresses.
 
-    `registers` as below. For each shard: the piece that it is to insert `next`; whether it is `busy`; how many states
-    there are for it in buckets. For each of the `slots`, its `stages`: 2 * piece if that one may have the slot, one
-    more once it is expanded there. And addresses, flat: for each slot an `Outbox` and where steps are counted; for each
-    slot and shard a `Bucket` and how many states were new; for each shard a `Table`, `Rows` and `Counters`.
+    next       for each shard, the next piece to insert
+    busy       for each shard, whether a thread is using it
+    posted     for each shard, how many states are in its buckets
+    stages     for each slot, 2 * piece if that piece may use the slot, and one more once it is expanded there
+    outboxes   for each slot, the addresses of an `Outbox` and of its counts of steps
+    buckets    for each slot and shard, a `Bucket` and the number of its new states
+    shards     for each shard, the addresses of a `Table`, `Rows` and `Counters`
+    slots      the number of slots, each of which has one outbox
     """
 
     registers: Any
@@ -171,8 +193,13 @@ class Round(NamedTuple):
 
 
 class Pieces(NamedTuple):
-    """States of the frontier from `first` up to `end`, `each` to a piece; how many steps there are to be counted; the
-    most states that there may be for a shard; how many tasks a thread is to do before it returns."""
+    """How a round divides the frontier's states from `first` up to `end`.
+
+    each        the states in one piece
+    steps       the number of steps to count
+    room        the most states that one shard may get
+    at_a_time   how many tasks a thread does before it returns
+    """
 
     first: int
     end: int
@@ -183,8 +210,7 @@ class Pieces(NamedTuple):
 
 
 class Links(NamedTuple):
-    """Edges by source: the rows to start from (32 bits), how many edges each has (32), the rows that these lead to (32)
-    and their steps (16), one source after the other."""
+    """Edges by source: the source rows (32), how many edges each has (32), and their targets (32) and steps (16)."""
 
     sources: Any
     counts: Any
@@ -193,9 +219,12 @@ class Links(NamedTuple):
 
 
 class Choice(NamedTuple):
-    """Edges to choose from, as rows: where each node's begin (64 bits), where they lead (32), whether they are `wanted`
-    and which nodes are (8 each). What is chosen gets rows of its own; `met` has space for one node number per node
-    (32).
+    """The input and output of `choose_edges`. Both graphs are in compressed rows.
+
+    starts, targets (32)                 all edges
+    wanted (8), nodes (8)                which edges and nodes to keep
+    met (32)                             scratch space, with an entry for each node
+    chosen_starts, chosen_targets (32)   the edges that are kept
     """
 
     starts: Any
@@ -208,8 +237,8 @@ class Choice(NamedTuple):
 
 
 class Ways(NamedTuple):
-    """Edges as rows, whose sources (32 bits) and targets (32) are states; where each row begins (64); and for each
-    state whether it is marked (8)."""
+    """Edges in compressed rows, whose `sources` (32) and `targets` (32) are states, and which states are `marked`
+    (8)."""
 
     sources: Any
     starts: Any
@@ -218,9 +247,9 @@ class Ways(NamedTuple):
 
 
 class Counters(NamedTuple):
-    """Successors counted by step, the first state of each predicate, and the registers; 64 bits each.
+    """The successors of each step, the first state that met each predicate, and the registers.
 
-    The registers are an array, not results, so that a Ctrl-C finds them up to date wherever it strikes.
+    The registers are an array and not return values, so that they are up to date wherever Ctrl-C strikes.
     """
 
     steps: Any
@@ -229,8 +258,15 @@ class Counters(NamedTuple):
 
 
 class Walks(NamedTuple):
-    """What random walks have in common: packed initial states and their number, the action of each step (16 bits), how
-    many steps are enough, the seed, the predicates looked for, and those with which it ends (masks)."""
+    """The settings that all random walks share.
+
+    initial      the packed initial states
+    starts       their number
+    actions      the action of each step (16)
+    most         the most steps of a walk
+    predicates   the mask of the predicates to look for
+    stop         the mask of those that end the walks
+    """
 
     initial: Any
     starts: int
@@ -242,11 +278,15 @@ class Walks(NamedTuple):
 
 
 class Track(NamedTuple):
-    """Where one walker is, and what it has seen, in 64 bits each but for steps.
+    """Where one walker is, and what it has seen.
 
-    The walker's state; its successors, and the steps that lead to them (16 bits); the steps of the walk so far (16).
-    How often each step was taken; for each predicate the length of the shortest path to it, and which walk found it.
-    And registers.
+    state        its state
+    successors   that state's successors
+    steps        the steps that lead to them (16)
+    path         the steps of the walk so far (16)
+    taken        how often each step was taken
+    shortest     for each predicate, the length of the shortest path to it
+    found        for each predicate, the walk that had that path
     """
 
     state: Any
@@ -263,14 +303,14 @@ Arrays = TypeVar("Arrays", Rows, Table, Batch, Outbox, Round, Links, Choice, Way
 
 
 def addresses(arrays: Arrays) -> Arrays:
-    """The same with addresses instead of arrays, as kernels take it; the arrays must outlive the call."""
+    """The tuple with addresses in place of arrays, as kernels take it. The arrays must outlive the call."""
     return type(arrays)(*map(_address, arrays))
 
 
 def _address(array: Any) -> int:
-    """Of an array, be it of C's numbers or of numpy's; what is none stays as it is.
+    """The address of a ctypes or numpy array. An integer stays as it is.
 
-    A search that is over in a moment has the former: to load numpy would take as long as all the rest of it.
+    A short search uses only ctypes, because importing numpy would take as long as the whole search.
     """
     if isinstance(array, int):
         return array
@@ -278,7 +318,7 @@ def _address(array: Any) -> int:
 
 
 def leaves(arguments: Iterable[Any]) -> Iterator[int]:
-    """Arguments one by one, those in tuples too."""
+    """Yield the integers in nested tuples, in order."""
     for each in arguments:
         if isinstance(each, tuple):
             yield from leaves(each)

@@ -1,10 +1,11 @@
-"""Counting over everything that a search has stored, by a protocol's compiled functions.
+"""Counts coverage over all stored states, with a protocol's compiled functions.
 
-Where a search has stored states up to symmetry, every state of every orbit is counted, and once: the proof covers
-permuting the members, and nothing is said of the single conditions of a guard, which only together need to mean the
-same. The states of an orbit are the images of the stored one under the whole group, and each of them comes up as often
-as there are permutations that leave the stored state as it is. So states are sorted by that number, and what is counted
-over all images is divided by it.
+Under symmetry, every state of every orbit is counted once. Counting only representatives would be wrong, since the
+proof covers whole guards, and a single condition need not be symmetric.
+
+The states of an orbit are the images of its representative under the whole group. Each occurs as often as there are
+permutations that leave the representative unchanged. So states are grouped by that number, their *repetition*, and the
+counts over all images are divided by it.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from tidegauge.checker._core.compile.coverage import NativeCoverage
 from tidegauge.checker._core.compile.predicates import LANES
 
 CHUNK: Final = 4_096
-"""States at a time: a moment's work, even with all their images."""
+"""The states that are counted between two pauses. Even with all their images, they take only a moment."""
 
 _States: TypeAlias = NDArray[np.uint64]
 
@@ -29,7 +30,7 @@ _SWAP: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64)
 
 
 class Cover:
-    """Running counters; each is correct at any time for the states that were counted so far."""
+    """Running counters. At any pause, they are correct for the states that were counted so far."""
 
     def __init__(self, native: NativeCoverage, counters: int) -> None:
         self._native = native
@@ -53,7 +54,7 @@ class Cover:
 
     @property
     def counters(self) -> list[int]:
-        """What was counted over them."""
+        """The counts over those states."""
         sums = [0] * self._length
         for repetition, found in self._by_repetition.items():
             for number, value in enumerate(found.tolist()):
@@ -73,10 +74,11 @@ class Cover:
             self._images[repetition] = self._images.get(repetition, 0) + chosen * len(images)
 
     def _add_to(self, counters: _States, states: _States) -> None:
+        """Run the compiled counter on these states, padded to whole vectors."""
         length = len(states)
-        whole = np.zeros((-(-length // LANES) * LANES, self._native.words), np.uint64)
-        whole[:length] = states
-        self._count(whole.ctypes.data, length, counters.ctypes.data)
+        padded = np.zeros((-(-length // LANES) * LANES, self._native.words), np.uint64)
+        padded[:length] = states
+        self._count(padded.ctypes.data, length, counters.ctypes.data)
 
     def _all_images(self, states: _States) -> list[_States]:
         """The states under each permutation of the group, beginning with the one that changes nothing."""
@@ -87,8 +89,10 @@ class Cover:
         return images
 
     def _layers(self, images: list[_States], swaps: Sequence[Callable[..., Any]]) -> Iterator[list[_States]]:
-        """From the arrangements of some first members to those of one more: that one stays where it is, which gives
-        nothing new, or it moves on to each place below, one swap after the other."""
+        """Extend the permutations of the first members to one more member.
+
+        Each layer that is yielded has that member moved down by one more place.
+        """
         for swap in reversed(swaps):
             images = [self._swapped(image, swap) for image in images]
             yield images

@@ -1,11 +1,11 @@
-"""The edges of a finished search: where the steps of stored states lead, as compressed rows.
+"""The edges of a finished search, which say where the steps of stored states lead, in compressed rows.
 
-Of each source its edges stand one after the other, in the order of the compiled code:
+The edges of each source are consecutive, in the order of the compiled code:
 
     targets[starts[i] : starts[i + 1]]      the states that the steps of source i lead to
     steps[starts[i] : starts[i + 1]]        the steps
 
-Steps that lead back to where they start from are left out.
+Steps that do not change the state are left out.
 """
 
 from __future__ import annotations
@@ -43,8 +43,10 @@ def chosen(
     nodes: NDArray[np.bool_],
     loop: LinkLoop,
 ) -> tuple[NDArray[np.int64], NDArray[np.int32]]:
-    """The wanted edges among wanted nodes, as rows of their own: starts and targets. None leads where another one of
-    the same node does. An edge that leads to no node must not be wanted."""
+    """The starts and targets of the subgraph with these `nodes` and the `wanted` edges, without parallel edges.
+
+    An edge that leads to no node must not be wanted.
+    """
     met = np.full(len(nodes), arrays.NO_PARENT, np.uint32)
     own_starts = np.empty(len(starts), np.int64)
     own_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
@@ -53,17 +55,21 @@ def chosen(
 
 
 def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwards: bool) -> int:
-    """Mark sources from which an edge leads to a marked state, from the first to the last or `backwards`; one that is
-    marked counts for those that follow. Returns how many were marked."""
+    """Mark each source that has an edge to a marked state, and return how many were marked.
+
+    This is one pass, from the first source or `backwards`. A new mark counts for the rest of it.
+    """
     count = len(edges.sources)
     ways = addresses(arrays.Ways(edges.sources, edges.starts, edges.targets, marked))
-    return loop.mark_sources(ways, *((count - 1, -1) if backwards else (0, 1)), count)
+    if backwards:
+        return loop.mark_sources(ways, count - 1, -1, count)
+    return loop.mark_sources(ways, 0, 1, count)
 
 
 def edges_of(
     store: VisitedStore, sources: NDArray[np.uint32], each: int | None = None, cache: Cache = NO_CACHE
 ) -> Edges:
-    """The edges of some different states of a complete search; only `each` per state, if that is enough."""
+    """The edges from these distinct states of a complete search. With `each`, at most that many from each state."""
     each = store.native.max_successors if each is None else each
     functions, table, rows = store.parts
     sources = np.ascontiguousarray(sources, np.uint32)

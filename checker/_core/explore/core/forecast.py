@@ -1,8 +1,8 @@
-"""How large a search will get, from the sizes of its levels so far.
+"""Estimates how large a search will get, from the sizes of its levels so far.
 
-Levels grow, slower and slower, and then shrink. So the share of the last level in all states so far indicates how much
-is still to come: at an eighth, 15 to 70 % more; at two fifths, four to forty times as much. The bounds are drawn around
-what 33 models of replication with 50,000 to 10,800,000 states did: of 652 levels one is outside
+Levels grow more and more slowly, and then shrink. So the last level's share of all states so far indicates how much is
+still to come: 15 to 70 % more at an eighth, and four to forty times as much at two fifths. The bounds are fitted to 33
+models of replication with 50,000 to 10,800,000 states. One of their 652 levels is outside
 (`tests/core/explore/test_forecast.py`).
 """
 
@@ -18,14 +18,14 @@ EARLY: Final = 0.45
 """With a larger share than that in the last level, nothing useful can be said."""
 
 SLOW: Final = 0.1
-"""Levels that still grow, with a smaller share than that, are of another kind, and may keep growing for long."""
+"""Levels that still grow with a smaller share than this do not fit the pattern, and may keep growing for long."""
 
 FIRST_STATES: Final = 10_000
 """Until this search has found this many states, no forecast is made."""
 
 
 class Disk(NamedTuple):
-    """Where states are kept: bytes that are free, and those that each state takes."""
+    """The free bytes on the disk that has the states, and the bytes that each state takes there."""
 
     free: int
     a_state: int
@@ -54,9 +54,11 @@ def forecast(
     kept: int = 0,
     disk: Disk | None = None,
 ) -> Forecast | None:
-    """The estimated cost of the search, if the remaining states are like those so far, which take `memory` bytes and
-    took `seconds`, not counting those that an earlier search has `kept`. `resident` is the memory in use now, and
-    `limit` the most allowed; None if it makes no difference. With a `disk` memory is always enough."""
+    """Estimate the size and cost of the whole search, assuming that the remaining states are like those so far.
+
+    Those took `memory` bytes and `seconds`, apart from the ones `kept` from a resumed search. `resident` is the memory
+    in use now, and `limit` the most allowed, if any. With a `disk`, its free space counts instead of memory.
+    """
     expected = expected_states(levels)
     if expected is None or states - kept < FIRST_STATES:
         return None

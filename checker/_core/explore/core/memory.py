@@ -18,9 +18,11 @@ def memory_of_machine() -> int:
 
 
 def reserve(size: int, *, sparse: bool = False) -> mmap.mmap:
-    """Zeros at new addresses, which take memory page by page as they are touched; by small pages if only some places
-    here and there will be. The system is not to count them before: else a process with more addresses than the machine
-    has memory could not start another."""
+    """Reserve zeroed addresses, which take memory only as their pages are touched. A `sparse` area uses small pages.
+
+    The system must not count them before that, or a process with more addresses than the host has memory could not
+    fork.
+    """
     area = mmap.mmap(-1, size, flags=mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS | _NOT_COUNTED)
     if size >= HUGE_PAGE and hasattr(mmap, "MADV_HUGEPAGE"):
         advise(area, mmap.MADV_NOHUGEPAGE if sparse else mmap.MADV_HUGEPAGE, 0, size)
@@ -28,12 +30,12 @@ def reserve(size: int, *, sparse: bool = False) -> mmap.mmap:
 
 
 def reserved(kind: Any, count: int, *, sparse: bool = False) -> Any:
-    """This many of C's numbers, all zero, which take memory as `reserve` has it. OSError if the system refuses."""
+    """A zeroed ctypes array on addresses from `reserve`. Raises `OSError` if the system refuses."""
     return (kind * count).from_buffer(reserve(max(1, count) * ctypes.sizeof(kind), sparse=sparse))
 
 
 def address_of(area: mmap.mmap) -> int:
-    """Where it begins, as long as it is there."""
+    """The address of an area, which is valid until the area is closed."""
     return ctypes.addressof(ctypes.c_char.from_buffer(area))
 
 

@@ -33,7 +33,7 @@ NOT_MET: Final = 2**63
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """What the first `steps` steps of a walk lead to."""
+    """A path: the first `steps` steps of walk number `walk`."""
 
     walk: int
     steps: int
@@ -41,10 +41,14 @@ class Way:
 
 @dataclass(frozen=True, slots=True)
 class Walked:
-    """The results of the walks. `walks`: how many were run; `steps_taken`: how often each step was taken; `met`: for
-    each predicate the shortest path to it, from the first walk that has it; `ended`: walks that reached a state in
-    which nothing is enabled; `fault`: the path to a state in which an enabled step leaves its domain, which ended the
-    walks."""
+    """The results of the walks.
+
+    walks         how many were run
+    steps_taken   how often each step was taken
+    met           for each predicate, the shortest path to it, from the first walk that has one so short
+    ended         how many walks reached a state in which nothing is enabled
+    fault         the path to a state in which an enabled step leaves a domain, which ended the walks
+    """
 
     walks: int
     steps_taken: tuple[int, ...]
@@ -57,8 +61,14 @@ class Walked:
 
 @dataclass(frozen=True)
 class Ground:
-    """Where walks begin and what they may do: packed initial states; the number of the action that each step belongs
-    to; how many predicates `violated` knows; how many steps a walk has at most; the seed (0 to 2**63 - 1)."""
+    """The settings of random walks.
+
+    initial      the packed initial states
+    actions      the number of each step's action
+    predicates   how many bits of `violated` count
+    depth        the most steps of a walk
+    seed         from 0 to 2**63 - 1
+    """
 
     functions: NativeFunctions
     initial: Sequence[Sequence[int]]
@@ -77,9 +87,11 @@ class Ground:
         progress: Callable[[int], None] = lambda _walks: None,
         interrupted: Callable[[], bool] = lambda: False,
     ) -> Walked:
-        """Run this many walks, or fewer: until one meets a predicate of the bit mask `stop_mask`, until the deadline on
-        the monotonic clock, or until a Ctrl-C. `progress` is called with the number done."""
-        # Only one walker can stop at the very walk that makes an end.
+        """Run this many walks, in rounds. After each round, `progress` is called with the number done.
+
+        They end early if one meets a predicate in `stop_mask`, at the `deadline` on the monotonic clock, or at Ctrl-C.
+        """
+        # Several walkers could not all stop exactly at the first walk that meets a predicate.
         walkers = [_Walker(self, stop_mask) for _ in range(1 if stop_mask else workers)]
         started = time.perf_counter()
         counted = 0
@@ -101,10 +113,10 @@ class Ground:
                     done = last
                     size = _paced(size, time.perf_counter() - began)
                     progress(done)
-                    is_found = any(walker.met & stop_mask for walker in walkers)
-                    stopped = (
-                        Stopped.FAIL_FAST if is_found else _why_over(interrupted, deadline) if done < walks else None
-                    )
+                    if any(walker.met & stop_mask for walker in walkers):
+                        stopped = Stopped.FAIL_FAST
+                    elif done < walks:
+                        stopped = _why_over(interrupted, deadline)
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
         return _together(walkers, time.perf_counter() - started, stopped)
@@ -124,7 +136,7 @@ class Ground:
 
 
 def _up_to_fault(walkers: Sequence[_Walker], before: Sequence[Track], done: int, faulty: int, seconds: float) -> Walked:
-    """After a model error, nothing seen on later walks counts: the last round is rerun up to the faulty walk."""
+    """The results up to a model error. Later walks must not count, so the last round is rerun up to the faulty one."""
     for walker, track in zip(walkers, before, strict=True):
         walker.track = track
     walkers[0].go(done, faulty + 1)
@@ -133,18 +145,20 @@ def _up_to_fault(walkers: Sequence[_Walker], before: Sequence[Track], done: int,
 
 
 def _paced(size: int, seconds: float) -> int:
-    """How many walks make the next round."""
+    """The number of walks in the next round, which should take `ROUND_SECONDS`. It at most doubles."""
     return max(1, min(2 * size, int(size * ROUND_SECONDS / max(seconds, 1e-9))))
 
 
 def _why_over(interrupted: Callable[[], bool], deadline: float | None) -> Stopped | None:
     if interrupted():
         return Stopped.INTERRUPTED
-    return Stopped.TIME_LIMIT if deadline is not None and time.monotonic() >= deadline else None
+    if deadline is not None and time.monotonic() >= deadline:
+        return Stopped.TIME_LIMIT
+    return None
 
 
 class _Walker:
-    """Goes walks, one after the other, and keeps count."""
+    """Runs walks one after the other, and keeps their counts."""
 
     def __init__(self, ground: Ground, stop_mask: int) -> None:
         functions = ground.functions
@@ -172,8 +186,10 @@ class _Walker:
         )
 
     def go(self, first: int, end: int) -> int:
-        """Run these walks; returns the number of the next one, which hit a model error if it is not `end`. Earlier
-        results stay unchanged, for callers that still hold them."""
+        """Run the walks from `first` up to `end`. Returns `end`, or else the number of the walk with a model error.
+
+        The old `track` stays unchanged, for callers that still hold it.
+        """
         self.track = Track(*(array.copy() for array in self.track))
         return self._loop.walk(self._functions, addresses(self._walks), addresses(self.track), first, end)
 

@@ -1,4 +1,4 @@
-"""The kernels as machine code, compiled on first use and cached."""
+"""The kernels as machine code, compiled on first use and cached. Each is callable as long as its loop object lives."""
 
 from __future__ import annotations
 
@@ -20,17 +20,16 @@ from tidegauge.checker._core.explore.core.loop_ir import MODULES, loop_ir
 
 CACHE_KIND = "loop"
 
-#: Of LLVM's standard pipeline. A third level compiles for longer to no effect that could be measured.
+#: The level of LLVM's standard pipeline. Level 3 compiles for longer, with no measurable gain.
 SPEED_LEVEL = 2
 
-#: Calls through ctypes let go of Python's lock, so that other threads run meanwhile.
+#: A call through ctypes releases the GIL, so other threads run meanwhile.
 _ENTRY = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
 
 
 @dataclass(frozen=True, slots=True)
 class SearchLoop:
-    """The kernels of a single-threaded search, for states of this many words; see `kernels.py`. Callable as long as
-    this object lives."""
+    """The kernels of a single-threaded search; see `kernels.py`."""
 
     advance: Callable[..., int]
     move: Callable[..., int]
@@ -39,8 +38,7 @@ class SearchLoop:
 
 @dataclass(frozen=True, slots=True)
 class ShardLoop:
-    """The kernels of a search over shards; see `shard_kernels.py` and `round_kernels.py`. Callable as long as this
-    object lives."""
+    """The kernels of a search over shards; see `shard_kernels.py` and `round_kernels.py`."""
 
     expand: Callable[..., int]
     insert: Callable[..., int]
@@ -53,8 +51,7 @@ class ShardLoop:
 
 @dataclass(frozen=True, slots=True)
 class LinkLoop:
-    """The kernels that find edges again, choose among them, and look along them; see `edge_kernels.py`. Callable as
-    long as this object lives."""
+    """The kernels that recompute, filter and follow edges; see `edge_kernels.py`."""
 
     find_edges: Callable[..., int]
     choose_edges: Callable[..., int]
@@ -64,7 +61,7 @@ class LinkLoop:
 
 @dataclass(frozen=True, slots=True)
 class WalkLoop:
-    """The kernel of random walks; see `walk_kernels.py`. Callable as long as this object lives."""
+    """The kernel of random walks; see `walk_kernels.py`."""
 
     walk: Callable[..., int]
     loaded: LoadedObject = field(repr=False)
@@ -87,19 +84,19 @@ def search_loop(words: int, kept: Cache) -> SearchLoop:
 
 @cache
 def shard_loop(words: int, kept: Cache) -> ShardLoop:
-    """The same for shards."""
+    """The kernels for shards, loaded once in a process."""
     return _loaded(ShardLoop, "round_kernels", words, kept)
 
 
 @cache
 def link_loop(words: int, kept: Cache) -> LinkLoop:
-    """The same for edges."""
+    """The kernels for edges, loaded once in a process."""
     return _loaded(LinkLoop, "link_kernels", words, kept)
 
 
 @cache
 def walk_loop(words: int, kept: Cache) -> WalkLoop:
-    """The same for walks."""
+    """The kernel for random walks, loaded once in a process."""
     return _loaded(WalkLoop, "walk_kernels", words, kept)
 
 
@@ -110,6 +107,7 @@ def beam_loop(kept: Cache) -> _BeamLoop:
 
 
 def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
+    """Compile a module of kernels, or take it from the cache. The fields of the class `loop` name its functions."""
     identity = code_hash(MODULES[module]), code_hash(__name__), module, str(words)
     content, _ = kept_object(kept, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
     names = [name for name in loop.__annotations__ if name != "loaded"]
@@ -123,7 +121,7 @@ def compiled(words: int, module: str = "kernels", written: str | None = None) ->
 
 
 def _called(address: int) -> Callable[..., int]:
-    """An entry as a Python function of its kernel's arguments."""
+    """Wrap the kernel at an address as a Python function, which passes its arguments as one array of words."""
     entry = _ENTRY(address)
 
     def call(*arguments: object) -> int:

@@ -1,20 +1,18 @@
-"""The visited store: every state that has been found, whole, and the step that led to it.
+"""The visited store of a single thread: every state that has been found, whole, with its parent and step.
 
-The search never looks inside; it asks for
+The search uses only the interface in `store.py`:
 
-    admit(states)              keep initial states
-    advance(end)               expand stored states in order, up to an index, and keep the new successors
-    close()                    keep nothing new from now on
-    grow(), growth             grow when `advance` reports that the store is crowded, and the bytes that takes
+    admit(states)              store the initial states
+    advance(end)               expand stored states in order, up to an index, and store the new successors
+    close()                    store nothing new from now on
+    grow(), growth             grow when `advance` reports that the table is crowded, and the bytes that takes
     len(), cursor, seen        states stored, the next one to expand, predicates that some state has met
     state(), origin(), …       what is stored
 
-so this is where a store belongs that is partitioned by hash, spills to disk or writes checkpoints.
-
-This one lives in memory. Three arrays hold one row a state: words, parent, step. Their addresses are reserved at the
-start, as many as the machine could fill, and cost nothing until they are touched, so rows are only ever appended: no
-copies, no peaks. The hash table alone is rebuilt, at a load of 3/4, into one of twice the size, and the old one gives
-its memory back while it is being swept. So a state of two words takes 22 bytes of rows and 11 to 22 bytes of table.
+This store is in memory. Three arrays hold a row for each state: its words, parent and step. As many addresses as the
+host could fill are reserved at the start, and cost nothing until they are touched. So rows are only appended, and never
+copied. Only the hash table is rebuilt: at a load of 3/4 it doubles, and the old one releases its memory while it is
+swept. A state of two words takes 22 bytes of rows, and 11 to 22 bytes of table.
 """
 
 from __future__ import annotations
@@ -102,7 +100,7 @@ class NativeFunctions:
 
 
 class Yielded(enum.Enum):
-    """Why the store stopped advancing: there, out of table, out of rows, or at a state with a faulty step."""
+    """Why the store stopped advancing; see the constants in `arrays.py`."""
 
     DONE = arrays.DONE
     CROWDED = arrays.CROWDED
@@ -111,7 +109,7 @@ class Yielded(enum.Enum):
 
 
 def successors(functions: NativeFunctions, state: Sequence[int]) -> Iterator[tuple[int, tuple[int, ...]]]:
-    """One state's steps, in the order of the compiled code, and what is stored for the state that each leads to."""
+    """Yield each enabled step of a state, in the order of the compiled code, with its successor's representative."""
     words = functions.words
     room = functions.max_successors
     packed = (ctypes.c_uint64 * words)(*state)
@@ -136,27 +134,31 @@ class Slots:
         return ctypes.sizeof(self.table.slots)
 
     def grow(self, move: Callable[..., int], side_by_side: SideBySide = map) -> Iterator[None]:
-        """Double it by the kernel `move`, pausing now and then. Needs to be iterated to the end. OSError if the system
-        refuses."""
+        """Double the table with the kernel `move`, yielding now and then. The caller must iterate to the end.
+
+        Raises `OSError` if the system refuses the memory.
+        """
         old = self.table.slots
         area = self._area
-        left = []
+        postponed = []
         self.table, self._area = empty_table(2 * len(old))
         for slots in side_by_side(partial(self._sweep, move, old, area), range(0, len(old), SWEEP)):
-            left += slots
+            postponed += slots
             yield
-        for slot in left:
+        for slot in postponed:
             self.enter(slot)
 
     def _sweep(self, move: Callable[..., int], old: Any, area: mmap.mmap, first: int) -> list[int]:
-        """Move some of the old slots to the new ones, and give their memory back. Returns those that belong, or had to
-        be passed on, to where another sweep may be busy."""
+        """Move a range of old slots to the new table, and release their memory.
+
+        Returns the slots that were not moved, because their new place is where another sweep may be writing.
+        """
         end = min(first + SWEEP, len(old))
         lines = first // SLOTS_OF_A_LINE, end // SLOTS_OF_A_LINE
-        left: list[int] = old[first : first + move(ctypes.addressof(old), *lines, addresses(self.table))]
+        postponed: list[int] = old[first : first + move(ctypes.addressof(old), *lines, addresses(self.table))]
         size = ctypes.sizeof(WORD)
         give_back(area, first * size, (end - first) * size)
-        return left
+        return postponed
 
     def enter(self, slot: int) -> None:
         """Put a slot into the first empty place from its home line on."""
@@ -180,9 +182,9 @@ class VisitedStore:
         """Make an empty store for at most `most_states` states; MemoryError if not even one can be reserved."""
         self._cache = cache
         self._words = functions.words
-        self._initial = functions.steps
+        self._initial = functions.steps  # the step number that is stored for an initial state
         self._functions = addresses_of(functions)
-        self.native = functions  # the code is there as long as this is
+        self.native = functions  # keeps the machine code alive
         self._rows = _reserve_rows(functions.words, min(most_states, MOST_STATES))
         self._batch_size = BATCH
         self._batch = empty_batch(functions.words, BATCH + functions.max_successors)
@@ -194,17 +196,17 @@ class VisitedStore:
         self._loop  # noqa: B018  # asking for it is enough
 
     def admit(self, states: Sequence[Sequence[int]]) -> Yielded:
-        """Keep initial states, or their representatives; equal ones once. FULL if one finds no row left, else DONE."""
+        """Store the initial states, or their representatives, once each. Returns FULL if no row is left, else DONE."""
         for first in range(0, len(states), self._batch_size):
             some = states[first : first + self._batch_size]
             self._batch.words[: len(some) * self._words] = [word for state in some for word in state]
             self._batch.steps[: len(some)] = [self._initial] * len(some)
             self._batch.parents[: len(some)] = [arrays.NO_PARENT] * len(some)
-            while (pause := self._advance(len(some), 0)) is Yielded.CROWDED:
+            while (yielded := self._advance(len(some), 0)) is Yielded.CROWDED:
                 for _ in self.grow():
                     pass
-            if pause is Yielded.FULL:
-                return pause
+            if yielded is Yielded.FULL:
+                return yielded
         return Yielded.DONE
 
     def advance(self, end: int) -> Yielded:
@@ -215,6 +217,7 @@ class VisitedStore:
         return self._advance(0, end)
 
     def _advance(self, given: int, end: int) -> Yielded:
+        """Run the kernel: store the `given` states that are already in the batch, and expand rows up to `end`."""
         table = addresses(self._slots.table)
         rows = addresses(self._rows)
         tally = addresses(self._tally)
@@ -222,7 +225,7 @@ class VisitedStore:
         return Yielded(self._loop.advance(self._functions, table, rows, batch, given, self._batch_size, tally, end))
 
     def make_do(self, limit: int) -> bool:  # noqa: ARG002  # other stores can
-        """Stay within this many bytes of resident memory from now on; False if that cannot be."""
+        """Always False: this store cannot shrink to stay within a limit on memory."""
         return False
 
     def close(self) -> None:
@@ -239,9 +242,9 @@ class VisitedStore:
         return self._slots.growth
 
     def grow(self) -> Iterator[None]:
-        """Double the table, pausing now and then; OSError if the system refuses.
+        """Double the table, yielding now and then. Raises `OSError` if the system refuses the memory.
 
-        Needs to be iterated to the end. Left halfway, the store can still be read, but not advanced.
+        If the caller stops iterating halfway, the store can still be read, but not advanced.
         """
         return self._slots.grow(self._loop.move)
 
@@ -266,7 +269,7 @@ class VisitedStore:
     @property
     def seen(self) -> int:
         """Bit mask of the predicates that some state has met."""
-        return (1 << self.predicates) - 1 & ~int(self._tally.registers[arrays.UNSEEN])
+        return ((1 << self.predicates) - 1) & ~int(self._tally.registers[arrays.UNSEEN])
 
     @property
     def faulty_step(self) -> int:
@@ -280,20 +283,21 @@ class VisitedStore:
 
     def first(self, predicate: int) -> int | None:
         """Index of the first state that met a predicate, None if there is none."""
-        return int(self._tally.first[predicate]) if self.seen >> predicate & 1 else None
+        return int(self._tally.first[predicate]) if (self.seen >> predicate) & 1 else None
 
     def path(self, index: int) -> list[tuple[tuple[int, ...], int | None]]:
         """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
         states: list[tuple[tuple[int, ...], int | None]] = []
         while (origin := self.origin(index)) is not None:
-            states.append((self.state(index), origin[1]))
-            index = origin[0]
+            parent, step = origin
+            states.append((self.state(index), step))
+            index = parent
         states.append((self.state(index), None))
         return states[::-1]
 
     @property
     def parts(self) -> tuple[Functions, Table, Rows]:
-        """What it takes to expand stored states and to look others up."""
+        """The functions, table and rows, for kernels that expand stored states and look others up."""
         return self._functions, self._slots.table, self._rows
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
@@ -337,8 +341,10 @@ def addresses_of(functions: NativeFunctions) -> Functions:
 
 
 def slots_for(states: int) -> int:
-    """The slots of the smallest table that holds this many; with one line alone, hashes would be shifted out of their
-    bits."""
+    """The number of slots in the smallest table that holds this many states.
+
+    A table has at least two lines, since with one a hash would be shifted by all its 64 bits.
+    """
     slots = max(FIRST_SLOTS, 2 * SLOTS_OF_A_LINE)
     while states > slots // 4 * 3:
         slots *= 2
@@ -364,13 +370,16 @@ def empty_batch(words: int, length: int) -> Batch:
 
 
 def forget_recent(batch: Batch) -> None:
-    """Nothing was met a moment ago: that is what zeros mean, but in the first place, where a hash may be zero."""
+    """Empty the cache of recent states.
+
+    Zeros mean empty, except in the first entry: a hash of zero belongs there, and could seem to be present.
+    """
     ctypes.memset(batch.recent, 0, ctypes.sizeof(batch.recent))
     batch.recent[0] = 2**64 - 1
 
 
 def empty_tally(steps: int, predicates: int) -> Counters:
-    registers = reserved(WORD, arrays.REGISTERS)  # a page of its own: one thread's counts are not to slow another one
+    registers = reserved(WORD, arrays.REGISTERS)  # a page of its own, to avoid false sharing between threads
     registers[arrays.UNSEEN] = (1 << predicates) - 1
     # One more step than there are: the one that "leads" to the initial states.
     return Counters(_zeros(_COUNT, steps + 1), _zeros(_COUNT, predicates), registers)
@@ -379,11 +388,12 @@ def empty_tally(steps: int, predicates: int) -> Counters:
 def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
     area = reserve(slots * 8)
     lines = slots // SLOTS_OF_A_LINE
-    return Table((WORD * slots).from_buffer(area), 65 - lines.bit_length(), lines - 1, slots // 4 * 3), area
+    table = Table((WORD * slots).from_buffer(area), shift=65 - lines.bit_length(), last=lines - 1, most=slots // 4 * 3)
+    return table, area
 
 
 def _reserve_rows(words: int, most: int) -> Rows:
-    """Reserve rows for as many states as there may be and the machine has memory for."""
+    """Reserve rows for `most` states, or for as many as this host has memory for."""
     rows = max(1, min(most, memory_of_machine() // (8 * words + 6)))
     while rows:
         try:
@@ -403,7 +413,7 @@ def _zeros(kind: Any, count: int) -> Any:
 
 
 def _rows_of(numbers: Any, count: int) -> NDArray[Any]:
-    """The first of C's numbers, for bulk access."""
+    """The first `count` items of a ctypes array, as a read-only numpy array."""
     from numpy import ctypeslib
 
     return frozen(ctypeslib.as_array(numbers)[:count])

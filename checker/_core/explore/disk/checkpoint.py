@@ -1,13 +1,13 @@
-"""Checkpoints: rows in named files, and marks that say how much of each file counts and what its checksum is.
+"""Checkpoints: rows in named files, and *marks* that say how much of each file counts and what its checksum is.
 
-    identity           what is searched: a JSON object
-    marks              a line for each mark, with a digest in front; of a line that was cut short nothing is believed
-    parents, steps     for every state the number of the one that it was reached from, and the step
+    identity           what is searched, as a JSON object
+    marks              a line for each mark, with a digest in front, so that a torn line is ignored
+    parents, steps     for every state, the number of its parent, and the step
     states-N           the words of shard N's states
     frontier-N         the words of the level that begins with state N, in order
 
-What a mark counts has reached the disk before the mark is written, and nothing of it is changed afterwards. So whatever
-happens at whatever moment, the files hold what the last whole mark says, and perhaps something behind it.
+A mark is written only after its data has reached the disk, and that data never changes afterwards. So after a crash at
+any moment, the files have what the last complete mark says, perhaps followed by more.
 """
 
 from __future__ import annotations
@@ -63,9 +63,11 @@ class Checkpoint(Storage):
     """A folder with a search, which one process at a time may resume."""
 
     def __init__(self, folder: Path, identity: Mapping[str, Any], *, resume: bool) -> None:
-        """Start a checkpoint, or resume the one that is there. `identity` says what is searched: `version`, `model` and
-        `symmetry`, which `part` this is if it is shared, and perhaps its `origin`. Raises `UsageError` if the folder
-        has another search, or cannot be used."""
+        """Start a checkpoint, or resume the one that is there.
+
+        `identity` says what is searched: `version`, `model` and `symmetry`, which `part` of a cluster this is, if any,
+        and perhaps its `origin`. Raises `UsageError` if the folder has another search, or cannot be used.
+        """
         super().__init__(folder)
         self._path = folder
         self._columns: dict[str, Column] = {}
@@ -82,9 +84,8 @@ class Checkpoint(Storage):
             fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             if not resume:
                 _require_unused(folder, whole)  # another process may have been faster
-                write_text(
-                    folder / _IDENTITY, json.dumps({**identity, "checksum": _digest_of(identity)}, indent=2) + "\n"
-                )
+                stored = {**identity, "checksum": _digest_of(identity)}
+                write_text(folder / _IDENTITY, json.dumps(stored, indent=2) + "\n")
                 _sync(folder / _IDENTITY)
             self._marks = self._usable_marks()
         except BlockingIOError as error:
@@ -105,11 +106,11 @@ class Checkpoint(Storage):
 
     @property
     def within_reach(self) -> tuple[tuple[int, str], ...]:
-        """The marks that can be restored, as all their data is there: the number of each, from 1, and its `whole`."""
+        """The marks whose data is all still there, each as its number, from 1, and its field `whole`."""
         return tuple((number, mark.whole) for number, mark in enumerate(self._marks, start=1) if self._has(mark))
 
     def go_back(self, number: int) -> Mark | None:
-        """Forget all marks behind the one with that number, which is returned; with 0 all of them."""
+        """Forget all marks after the one with this number, and return that one. With 0, forget them all."""
         if 0 < number < len(self._marks):
             self._verify(self._marks[number - 1])
         del self._marks[number:]
@@ -118,19 +119,19 @@ class Checkpoint(Storage):
         return self.last
 
     def require(self) -> None:
-        """It has been seen to already."""
+        """Do nothing, since the constructor has checked that the folder is writable."""
 
     def column(self, name: str, kind: Kind, width: int = 1, parts: int = 1) -> Column:  # noqa: ARG002  # they are files
-        """What is in the file of that name, or an empty one."""
+        """Open the column in the file of this name, creating it if needed."""
         self._columns[name] = Column(kind, width, os.open(self._path / name, os.O_RDWR | os.O_CREAT, 0o600))
         return self._columns[name]
 
     def renewed(self, column: Column, name: str) -> Column:
-        """Another file: a mark may need the old one."""
+        """Open a new file instead of reusing the column, since a mark may still need its rows."""
         return self.column(name, column.kind, column.width)
 
     def mark(self, at: Mark) -> None:
-        """Let everything up to a mark last, if it is time. OSError if the system refuses."""
+        """Write a mark if one is due, and delete old frontiers. Raises `OSError` if the system refuses."""
         started = time.monotonic()
         if started >= self._due:
             self.keep(at)
@@ -138,27 +139,28 @@ class Checkpoint(Storage):
         self.tidy(at)
 
     def keep(self, at: Mark) -> None:
-        """Let everything up to a mark last. OSError if the system refuses."""
+        """Flush all columns to the disk, and then append the mark. Raises `OSError` if the system refuses."""
         for column in self._columns.values():
             column.sync()
         _sync(self._path)
         at = replace(at, checksums=checksums(self._path, at, self._seed, self.last))
         line = _line(at)
-        if os.write(self._file, line) < len(line):  # the disk is full, and nothing may come behind half a line
+        if os.write(self._file, line) < len(line):  # the disk is full, and nothing may follow half a line
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
         os.fsync(self._file)
         self._marks.append(at)
 
     def tidy(self, at: Mark) -> None:
         """Drop the frontiers of levels that are over, unless one of the last two marks needs them."""
-        needed = {f"{_FRONTIER}{number}" for number in (at.end, *(mark.start for mark in (*self._marks[-2:], at)))}
+        starts = [mark.start for mark in self._marks[-2:]]
+        needed = {f"{_FRONTIER}{start}" for start in (*starts, at.start, at.end)}
         for path in self._path.glob(f"{_FRONTIER}*"):
             if path.name not in needed:
                 self._columns.pop(path.name, None)
                 path.unlink()
 
     def _usable_marks(self) -> list[Mark]:
-        """All marks up to the last one of which everything is there; the rest is truncated."""
+        """Read the marks up to the last one whose data is all there, and truncate the file after it."""
         marks = []
         ends = [0]
         for line in (self._path / _MARKS).read_bytes().splitlines(keepends=True):
@@ -185,7 +187,7 @@ class Checkpoint(Storage):
 
 
 def _require_unused(folder: Path, whole: Path) -> None:
-    """Never overwrite existing files. `whole` is the folder that a user named."""
+    """Create the folder, or raise `UsageError` if it has files. `whole` is the folder that the user named."""
     if (folder / _IDENTITY).exists():
         instead = f"Resume it with {shlex.join(['--resume', str(whole)])}, or name another directory"
         raise UsageError(f"{whole} already has a checkpoint", instead=instead)
@@ -195,6 +197,7 @@ def _require_unused(folder: Path, whole: Path) -> None:
 
 
 def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
+    """Raise `UsageError` unless the folder has an intact checkpoint of this search."""
     try:
         present = json.loads((folder / _IDENTITY).read_bytes())
         is_format_1 = present["version"] == _FORMAT_1
@@ -217,6 +220,7 @@ def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
 def _model_differs(
     folder: Path, present: Mapping[str, Any], identity: Mapping[str, Any], is_format_1: bool
 ) -> UsageError | None:
+    """An error that says how the checkpoint's model differs, if that can be worked out."""
     if "origin" not in identity:
         return None
     if "origin" in present:
@@ -251,7 +255,7 @@ def _digest(text: bytes) -> bytes:
 
 
 def _sync(path: Path) -> None:
-    """Let a file last, or the names of new ones in a folder."""
+    """Flush a file to the disk, or a folder with the names of its new files."""
     opened = os.open(path, os.O_RDONLY)
     try:
         os.fsync(opened)

@@ -18,21 +18,25 @@ if TYPE_CHECKING:  # see `arrays.addresses`
     from numpy.typing import NDArray
 
 STEP: Final = 2**20
-"""Files grow by whole steps of so many bytes, and by an eighth at least."""
-
+"""A file grows by a multiple of this many bytes, and by at least an eighth."""
 
 UNEVEN: Final = 8
 """How many times its even share of the rows one of several columns may get."""
 
 
 class Column:
-    """Rows of `width` numbers each, all of one type. In memory the capacity is as many rows as the machine can hold,
-    which costs nothing until they are written to; in a file it is as many as have been reserved."""
+    """Rows of `width` numbers each, all of one type.
+
+    In memory, it has room for as many rows as the host can hold, which costs nothing until they are written. In a file,
+    it has room for as many as were reserved.
+    """
 
     def __init__(self, kind: Kind, width: int, file: int | None = None, parts: int = 1) -> None:
-        """`file` is an open descriptor, which is closed with the column. If several `parts` share the rows, memory is
-        reserved for only a few times the share of one: a process has limited address space. OSError if the system
-        refuses."""
+        """Map `file`, an open descriptor that is closed with the column, or else reserve memory. May raise `OSError`.
+
+        If several `parts` share the rows, each reserves only a few times its even share, since address space is
+        limited.
+        """
         self.kind = kind
         self.width = width
         self._file = file
@@ -49,7 +53,7 @@ class Column:
             os.close(self._file)
 
     def _mapped(self, file: int, size: int) -> mmap.mmap:
-        """The file, with so much of the disk set aside for it that writing to memory cannot fail later."""
+        """Map the file, after allocating its blocks, so that a later write to memory cannot fail on a full disk."""
         if hasattr(os, "posix_fallocate"):
             os.posix_fallocate(file, 0, size)
         else:
@@ -60,15 +64,14 @@ class Column:
 
     @property
     def free(self) -> int | None:
-        """Bytes that are left on the disk that it is on, if it is on one."""
+        """The free bytes on the column's disk, or None if it is in memory."""
         if self._file is None:
             return None
         disk = os.fstatvfs(self._file)
         return disk.f_bavail * disk.f_frsize
 
     def scatter(self) -> None:
-        """From now on rows are read here and there, not one after the other. To read their neighbours too would push
-        more out of memory than it brings."""
+        """Tell the system that rows will be read at random. Reading ahead would evict more than it gains."""
         self._order = mmap.MADV_RANDOM
         if self._file is not None:
             advise(self._area, self._order, 0, len(self._area))
@@ -80,7 +83,8 @@ class Column:
             return
         if self._file is None:
             raise MemoryError
-        self._area = self._mapped(self._file, -(-max(needed, len(self._area) * 9 // 8) // STEP) * STEP)
+        size = max(needed, len(self._area) * 9 // 8)
+        self._area = self._mapped(self._file, -(-size // STEP) * STEP)  # rounded up
 
     @property
     def address(self) -> int:
@@ -106,17 +110,19 @@ class Column:
         ctypes.memmove(self.address, source, rows * self.row_bytes)
 
     def find(self, row: Sequence[int], first: int, end: int) -> int:
-        """The first of some rows that has these numbers; -1 if there is none."""
+        """The number of the first row from `first` up to `end` that equals `row`, or -1."""
         wanted = bytes((self.kind * self.width)(*row))
         stop = end * self.row_bytes
         place = self._area.find(wanted, first * self.row_bytes, stop)
-        while place > 0 and place % self.row_bytes:
+        while place > 0 and place % self.row_bytes:  # a match across two rows does not count
             place = self._area.find(wanted, place + 1, stop)
         return place // self.row_bytes
 
     def cool(self, first: int, end: int) -> None:
-        """Rows that will hardly be read again need no memory, if they are in a file. Rows that are read occasionally
-        may stay cached while the system has free memory; it has more if it does not keep the rest."""
+        """Release the memory of these rows, which will rarely be read again, if they are in a file.
+
+        Sequential columns also leave the page cache, which makes room there for those that are read at random.
+        """
         start = -(-first * self.row_bytes // mmap.PAGESIZE)
         stop = end * self.row_bytes // mmap.PAGESIZE
         if self._file is not None and start < stop:
@@ -133,15 +139,14 @@ class Column:
             os.fsync(self._file)
 
     def expect(self, end: int) -> None:
-        """All rows up to `end` are about to be read, one after the other. Of whatever Linux is asked for at a time it
-        reads but the first few MiB."""
+        """Prefetch all rows up to `end`. This asks in steps, since Linux reads only the first few MiB of a request."""
         if self._file is not None and hasattr(mmap, "MADV_WILLNEED"):
             for start in range(0, min(len(self._area), end * self.row_bytes), STEP):
                 advise(self._area, mmap.MADV_WILLNEED, start, STEP)
 
 
 class Storage:
-    """Where columns are: in memory, or in a folder, as files without names that vanish with the process."""
+    """Creates columns: in memory, or in a folder as unlinked files, which vanish with the process."""
 
     def __init__(self, folder: Path | None = None) -> None:
         self.folder = folder
@@ -152,7 +157,7 @@ class Storage:
         return None
 
     def mark(self, at: Mark) -> None:
-        """A level begins. Nothing lasts here."""
+        """Note that a level begins. Only a `Checkpoint` stores that."""
 
     def require(self) -> None:
         """Raises `UsageError` if nothing can be written there."""
@@ -165,11 +170,11 @@ class Storage:
             raise UsageError(what, instead="Name a writable directory") from error
 
     def renewed(self, column: Column, name: str) -> Column:  # noqa: ARG002  # files may have names
-        """A column for new rows, in place of this one, whose rows are no longer needed: here it is the same one."""
+        """A column for new rows, to replace one whose rows are no longer needed. Here the same one is reused."""
         return column
 
     def column(self, name: str, kind: Kind, width: int = 1, parts: int = 1) -> Column:  # noqa: ARG002  # files may have names
-        """An empty one, one of `parts` columns that share their rows. OSError if the system refuses."""
+        """Create an empty column, as one of `parts` that share their rows. Raises `OSError` if the system refuses."""
         if self.folder is None:
             return Column(kind, width, parts=parts)
         path = self.folder / f"tidegauge-{os.getpid()}-{os.urandom(8).hex()}"

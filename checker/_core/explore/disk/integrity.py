@@ -13,8 +13,10 @@ _CHUNK: Final = 2**20
 
 
 def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None) -> tuple[int, ...]:
-    """A CRC-32 of each file, as far as the mark counts it. Files only grow, so only what was added since the `previous`
-    mark is read."""
+    """A CRC-32 of each file, as far as the mark counts it.
+
+    Files only grow, so only what was added since the `previous` mark is read.
+    """
     known = {}
     if previous is not None and previous.checksums:
         known = {
@@ -24,6 +26,7 @@ def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None)
 
 
 def _extended(path: Path, start: int, crc: int, end: int) -> int:
+    """Extend a CRC by the file's bytes from `start` up to `end`."""
     with path.open("rb") as file:
         file.seek(start)
         for position in range(start, end, _CHUNK):
@@ -42,7 +45,7 @@ def damage(folder: Path, mark: Mark, seed: int) -> str | None:
 
 
 def _frontier_is_in_shards(folder: Path, mark: Mark) -> bool:
-    """Format 1 has no checksums, but it stores the frontier twice: its states are also the last rows of the shards."""
+    """Whether the frontier equals the last rows of the shards. Format 1 has no checksums, but has this redundancy."""
     import numpy as np
 
     def rows(name: str, count: int) -> Any:

@@ -15,10 +15,15 @@ FORMAT: Final = "2"
 class Mark:
     """How far a search is, between two rounds. States are numbered in the order in which they were found.
 
-    `levels` are the first states of all levels up to the one being expanded, `cursor` is the next state to expand, and
-    `end` the one after the last of that level. `states` is the number of states and `words` the size of each; then
-    comes the number that each shard keeps. Then successors by step, and the first state that met each predicate, -1 for
-    none. Where this is one part of a search on a cluster, `whole` says how far all of it is (`coordinator.py`).
+    levels        the first state of each level, up to the one being expanded
+    cursor        the next state to expand
+    end           the state after the last one of that level
+    states        the number of states
+    words         the size of each
+    kept          the number of states in each shard
+    steps_taken   how many successors each step generated
+    first         the first state that met each predicate, or -1
+    whole         for one member of a cluster, how far the whole search is (`coordinator.py`)
     """
 
     levels: tuple[int, ...]
@@ -34,7 +39,7 @@ class Mark:
 
     @property
     def written(self) -> bytes:
-        """As JSON, in one line."""
+        """The mark as one line of JSON."""
         fields = asdict(self)
         if not self.checksums:
             del fields["checksums"]
@@ -53,7 +58,7 @@ class Mark:
 
     @classmethod
     def read(cls, written: bytes) -> Mark:
-        """One that was written."""
+        """The inverse of `written`."""
         found = json.loads(written).items()
         values: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in found}
         return cls(**values)

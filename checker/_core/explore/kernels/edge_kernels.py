@@ -1,8 +1,7 @@
-"""The loop that finds the edges of a finished search again: it takes the steps of stored states once more, and looks up
-where they lead.
+"""The loops that recompute and filter the edges of a finished search.
 
-A search counts its steps and forgets them, all but one for each state. Its store still knows every state, so an edge
-costs as much as it did the first time, and only the requested edges are computed.
+A search keeps only one edge into each state. To get the others, `find_edges` takes the steps of stored states again,
+and looks up where they lead. An edge costs as much as it did the first time, and only the requested ones are computed.
 """
 
 from __future__ import annotations
@@ -57,8 +56,10 @@ def _row_of(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> An
 def find_edges(
     functions: Any, table: Any, rows: Any, batch: Any, most: Any, links: Any, first: Any, end: Any, each: Any
 ) -> Any:
-    """Write down where the steps of the sources from `first` up to `end` lead, unless they lead back to the source;
-    returns how many that are. Of each source `each` steps are looked at. `most` successors make a batch."""
+    """Write the edges of the sources from `first` up to `end`, except self-loops, and return their number.
+
+    At most `each` steps of a source are considered. A batch has `most` successors.
+    """
     width, done = functions.width, np.int64(0)
     size_of_state = len(width) * _EIGHT
     while first < end:
@@ -87,7 +88,7 @@ def find_edges(
 
 @kernel
 def choose_edges(choice: Any, nodes: Any) -> Any:
-    """Write down the wanted edges among wanted nodes, of those between two nodes the first; returns how many."""
+    """Copy the wanted edges among the wanted nodes, only the first of any parallel ones, and return their number."""
     done = np.int64(0)
     for node in range(nodes):
         place = np.uint64(node)
@@ -105,8 +106,10 @@ def choose_edges(choice: Any, nodes: Any) -> Any:
 
 @kernel
 def mark_sources(ways: Any, place: Any, more: Any, count: Any) -> Any:
-    """Mark sources from which an edge leads to a marked state: this many rows one after the other, from that at `place`
-    on, up or down by one (`more`). What is marked counts for those that follow. Returns how many were marked."""
+    """Mark each source that has an edge to a marked state, and return how many were marked.
+
+    It visits `count` rows from `place`, adding `more` (1 or -1) each time. A new mark counts for the rows that follow.
+    """
     found = np.int64(0)
     for _ in range(count):
         state = np.uint64(read_32(ways.sources, np.uint64(place)))

@@ -1,7 +1,7 @@
-"""Processor operations that the kernels need and Python lacks: memory at an address, calls of compiled functions,
-prefetching, a comparison of a whole line of slots, and locks.
+"""Processor operations that the kernels need and Python lacks.
 
-An address is an int64, as Python's numbers are, and with an index it makes an array.
+They are access to memory, calls of compiled functions, prefetching, a comparison of a whole line of slots, and locks.
+An array is passed as its address, which is an int64.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ def _pointer(builder: Any, array: Any, index: Any, kind: ir.Type) -> Any:
 
 
 def memory(bits: int, sign: str = "uint") -> tuple[Any, Any]:
-    """How to read and to write an item of an array of numbers."""
+    """Return the intrinsics that read and write an item of an array of numbers with this many bits."""
     kind = ir.IntType(bits)
 
     @as_intrinsic(signed=sign == "int")
@@ -52,26 +52,25 @@ def call_expand(builder: Any, expand: Any, state: Any, successors: Any, steps: A
 
 @as_intrinsic()
 def call_violated(builder: Any, violated: Any, words: Any, start: Any) -> Any:
-    """Call it for the state that starts at an index of the words."""
+    """Call `violated` on the state that begins at index `start` of the words."""
     return _call(builder, _WORD, violated, _pointer(builder, words, start, _WORD))
 
 
 @as_intrinsic()
 def call_canonical(builder: Any, canonical: Any, words: Any, start: Any) -> Any:
-    """Call it for the state that starts at an index of the words; the result takes its place."""
+    """Call `canonical`, in place, on the state that begins at index `start` of the words."""
     state = _pointer(builder, words, start, _WORD)
     _call(builder, ir.VoidType(), canonical, state, state)
 
 
 @as_intrinsic()
 def call_many(builder: Any, canonical_many: Any, words: Any, count: Any) -> Any:
-    """The same for this many states from the first word on."""
+    """Call `canonical_many` on the first `count` states."""
     _call(builder, ir.VoidType(), canonical_many, words, count)
 
 
 def _prefetching(to_write: int) -> Any:
-    """How to prefetch the line of memory that a word is in, to be read soon, or to be written to; an address that does
-    not exist does no harm."""
+    """Return the intrinsic that prefetches a word's cache line, to read or to write. An invalid address is harmless."""
 
     @as_intrinsic()
     def prefetch(builder: Any, words: Any, index: Any) -> None:
@@ -106,14 +105,17 @@ def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
 
 @as_intrinsic()
 def lowest(builder: Any, bits: Any) -> Any:
-    """The place of the lowest bit that is set."""
+    """The index of the lowest bit that is set."""
     return builder.cttz(bits, ir.IntType(1)(1))
 
 
 @as_intrinsic()
 def lock(builder: Any, word: Any) -> None:
-    """Wait until a word is zero, and set it to one. What other threads wrote before they released it is then visible. A
-    waiting thread only reads, so that the word need not move between processors."""
+    """Take a spin lock: wait until the word is zero, and set it to one.
+
+    What other threads wrote before they released it is then visible. A waiting thread only reads, so that the word's
+    cache line need not move between processors.
+    """
     pointer = builder.inttoptr(word, _WORD.as_pointer())
     again, free, held = (builder.function.append_basic_block(name) for name in ("again", "free", "held"))
     builder.branch(again)
@@ -128,5 +130,5 @@ def lock(builder: Any, word: Any) -> None:
 
 @as_intrinsic()
 def unlock(builder: Any, word: Any) -> None:
-    """Let go of it."""
+    """Release a spin lock."""
     builder.store_atomic(_WORD(0), builder.inttoptr(word, _WORD.as_pointer()), "release", 8)

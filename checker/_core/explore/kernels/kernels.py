@@ -1,27 +1,28 @@
 """The inner loops of the search, which must be fast.
 
-The kernels know nothing of levels, limits or memory: they fill arrays that `visited.py` owns, and return when the
-caller has to act. They are given the arrays' addresses. The layout of `functions`, `table`, `rows`, `batch` and `tally`
-is described in `arrays.py`.
+The kernels know nothing of levels, limits or memory. They fill arrays that `visited.py` owns, and return when the
+caller has to act. `arrays.py` describes their arguments `functions`, `table`, `rows`, `batch` and `tally`.
 
-How a state is looked up. Its hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
+*The table.* A state's hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
 
     slot   63 ........ 32 | 31 ........ 0
               tag           index + 1          a slot of 0 is empty
 
-Eight slots are a line, 64 bytes: what memory delivers in one go, and what one vector instruction compares. The first
-bits of the tag give the home line; a full line passes on to the next. So a slot alone determines where it belongs:
-doubling the table is one orderly sweep that touches no state, and threads can share it. The other bits of the tag
-distinguish nearly all different states; an equal tag proves nothing, so then the whole states are compared.
+Eight slots are a *line* of 64 bytes, which memory delivers at once, and one vector instruction compares. The first bits
+of the tag give the home line, and a full line overflows into the next. So a slot alone determines where it belongs, and
+doubling the table is one sweep that reads no state and that threads can share. The other bits of the tag tell nearly
+all different states apart. An equal tag proves nothing, so then the whole states are compared.
 
-Memory latency is what a look-up costs: it waits for a line of slots, and for the words of a state if the tag is there.
-Two things are done about it. First, most successors that are not new were met a moment ago, because steps that do not
-touch each other can be taken in either order: a small *recent* memory, which stays in the processor's cache, recognises
-these, and only the others become candidates. Then, candidates are looked up in batches. `_generate` asks for all lines
-of slots, `prefetch_rows` for all states that they point to, and only then does `_keep_unknown` compare, and
-`find_state` look again for what is left, in the order in which the candidates were generated. Neither changes what is
-found, only when memory is read; and where a processor cannot guess which way a comparison goes, the code computes both
-ways instead of branching."""
+*Latency.* A lookup mostly waits for memory: for a line of slots, and then for a state's words if the tag is there. Two
+things reduce that, and neither changes what is found:
+
+- Most duplicates were generated a moment ago, because independent steps can be taken in either order. A small cache
+  of *recent* states, which stays in the processor's cache, recognises them. Only the others become *candidates*.
+- Candidates are looked up in batches. `_generate` prefetches all their lines, and `prefetch_rows` all the states that
+  those point to. Only then does `_keep_unknown` compare, and `find_state` look up the rest, in generation order.
+
+Where the processor could not predict a comparison, the code computes both outcomes instead of branching.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +68,7 @@ EMPTY: Final = np.uint64(0)
 ONE: Final = np.uint64(1)
 HALF: Final = np.uint64(32)
 INDEX: Final = np.uint64(2**32 - 1)
-_SLOTS: Final = np.uint64(8)  # of a line; so also bits of each half of what `compare` says
+_SLOTS: Final = np.uint64(8)  # in a line, and so also the bits in each half of the result of `compare`
 _TOGETHER: Final = np.uint64(8)  # rows checked by `violated_by_any`
 _BYTE: Final = np.uint64(2**8 - 1)
 _LAST_SLOT: Final = np.uint64(2**7)
@@ -83,7 +84,7 @@ _LAST: Final = np.uint64(0x3C6EF372FE94F82B)
 
 @part
 def _after(table: Any, line: Any) -> Any:
-    """The line that a full one passes on to."""
+    """The line into which a full one overflows."""
     return line + ONE & table.last
 
 
@@ -111,7 +112,7 @@ def are_equal(some: Any, start: Any, others: Any, other_start: Any, width: Any) 
 
 @part
 def copy_state(words: Any, source: Any, others: Any, target: Any, width: Any) -> None:
-    """Write a state elsewhere."""
+    """Copy the state at index `source` of `words` to index `target` of `others`."""
     for word in range(len(width)):
         write(others, target + np.uint64(word), read(words, source + np.uint64(word)))
 
@@ -127,9 +128,11 @@ def ask_for_home(table: Any, hashed: Any) -> None:
 
 @part
 def seen_recently(batch: Any, hashed: Any, start: Any, width: Any) -> Any:
-    """Whether the recent memory has a state of the batch; if not, it has it from now on. A place is for all hashes that
-    begin with its number, and holds one state: its hash, then its words but for the last one. With these equal the last
-    words are equal too, because each step of hashing can be undone."""
+    """Whether a state of the batch is in the cache of recent states. Either way, it is there afterwards.
+
+    The first bits of the hash choose an entry, which holds the hash and all words except the last. If those are equal
+    then so is the last word, because each step of the hash is invertible.
+    """
     place = (hashed >> _RECENT) * np.uint64(len(width))
     difference = read(batch.recent, place) ^ hashed
     write(batch.recent, place, hashed)
@@ -142,7 +145,7 @@ def seen_recently(batch: Any, hashed: Any, start: Any, width: Any) -> Any:
 
 @part
 def canonicalise(functions: Any, batch: Any, count: Any) -> None:
-    """Replace the first states of the batch by their representatives. The few that follow may be overwritten."""
+    """Replace the first `count` states of the batch by their representatives. The next few may be overwritten."""
     if functions.canonical != 0 and count > 0:
         if functions.canonical_many != 0:
             call_many(functions.canonical_many, batch.words, count)
@@ -153,9 +156,9 @@ def canonicalise(functions: Any, batch: Any, count: Any) -> None:
 
 @part
 def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
-    """Turn successors into candidates: canonicalise and hash them, leave out those just met, prefetch home lines.
+    """Turn successors into candidates, and return their number.
 
-    Returns the number of candidates. One that was just met is overwritten by the next.
+    Each is canonicalised and hashed, and its home line is prefetched. A recent one is overwritten by the next.
     """
     width, words, last = functions.width, np.uint64(len(functions.width)), EMPTY
     canonicalise(functions, batch, count)
@@ -172,10 +175,10 @@ def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
 
 @part
 def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: Any, most: Any) -> Any:
-    """Add to `count` successors those of the states from `first` on, until there are `most`; the last state may add
-    more. Without `expand` each state is its own successor.
+    """Append the successors of the states from `first` on to the `count` in the batch, until there are at least `most`.
 
-    Returns how many there are, the next state to expand, and -1 or the faulty step in that state.
+    Without `expand`, each state is its own successor. Returns the new count, the next state to expand, and the faulty
+    step in that state or -1.
     """
     width, more = functions.width, 1
     while first < end and count < most:
@@ -196,7 +199,7 @@ def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: A
 
 @part
 def as_candidates(batch: Any, words: Any, count: Any, width: Any) -> Any:
-    """The batch with this many states at an address as its candidates."""
+    """Hash `count` states at the address `words`, and return the batch with these as its candidates."""
     for i in range(count):
         write(batch.hashes, i, hash_of(words, np.uint64(i * len(width)), width))
     return batch._replace(words=words)
@@ -237,7 +240,7 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
 
 @part
 def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
-    """List the candidates that are not in the rows found for them; returns their number."""
+    """List in `fresh` the candidates that differ from the rows found for them, and return their number."""
     words, fresh = np.uint64(len(width)), EMPTY
     for i in range(size):
         candidate = np.uint64(i)
@@ -267,8 +270,11 @@ def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) ->
 
 @part
 def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any, tally: Any) -> Any:
-    """Store those of the first `size` candidates that are new, in order; returns the one that finds no row left, or -1.
-    They are listed in `fresh`. The table must have more than `size` empty slots. For `ahead` see `prefetch_rows`."""
+    """Store the new ones of the first `size` candidates, in order, and list them in `fresh`.
+
+    Returns the candidate for which no row is left, or -1. The table must have more than `size` empty slots. For
+    `ahead`, see `prefetch_rows`.
+    """
     prefetch_rows(table, rows, batch, size, width, ahead)
     words, count = np.uint64(len(width)), read(tally.registers, COUNT)
     first = count
@@ -288,7 +294,7 @@ def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: An
 
 @part
 def _note_origins(rows: Any, batch: Any, first: Any, end: Any) -> None:
-    """Write down where the rows from `first` up to `end` come from: the candidates listed in `fresh`."""
+    """Store the parents and steps of the rows from `first` up to `end`, which are the candidates listed in `fresh`."""
     for i in range(end - first):
         place = read(batch.places, read(batch.fresh, i))
         write_32(rows.parents, first + i, read_32(batch.parents, place))
@@ -297,8 +303,10 @@ def _note_origins(rows: Any, batch: Any, first: Any, end: Any) -> None:
 
 @part
 def judge_states(functions: Any, rows: Any, first: Any, end: Any, tally: Any) -> None:
-    """Record, in order, rows from `first` up to `end` as the first ones for the predicates that they are first to meet.
-    Rows are checked eight at a time as long as there is nothing to record."""
+    """Test the predicates on the rows from `first` up to `end`, and record the first row that meets each.
+
+    Rows are tested eight at a time, as long as there is nothing to record.
+    """
     unseen, words = read(tally.registers, UNSEEN), np.uint64(len(functions.width))
     if unseen == EMPTY:
         return
@@ -326,8 +334,10 @@ def count_steps(batch: Any, successors: Any, tally: Any) -> None:
 
 @part
 def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, place: Any, tally: Any) -> Any:
-    """Look up `size` candidates, made of `place` successors; False if a new one finds no row left. Every successor up
-    to there counts for its step, new or not."""
+    """Look up and store `size` candidates, which came from `place` successors. Returns False if the rows run out.
+
+    Every successor up to that point counts for its step, new or not.
+    """
     first = read(tally.registers, COUNT)
     failed = keep_new(table, rows, batch, size, functions.width, NONE, tally)
     end = read(tally.registers, COUNT)
@@ -341,10 +351,10 @@ def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, place:
 
 @kernel
 def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most: Any, tally: Any, end: Any) -> Any:
-    """Expand the rows from the cursor up to, and not including, row `end`; returns why it stopped.
+    """Expand the rows from the cursor up to `end`, and return why it stopped.
 
-    The batch starts with `given` states that came from elsewhere: initial states, with their steps and parents. Its
-    arrays are longer than `most`, the successors that make a batch, by the most successors that a state can have.
+    The batch starts with `given` initial states, with their steps and parents. `most` successors make a batch, and its
+    arrays have room for the successors of one more state.
     """
     cursor = np.int64(read(tally.registers, CURSOR))
     while given > 0 or cursor < end:
@@ -373,14 +383,16 @@ def _taken(slots: Any, line: Any) -> Any:
 
 @part
 def _taken_in_pair(table: Any, line: Any) -> Any:
-    """The same of a line and of the one after it, in a byte each."""
+    """How many slots are taken in a line and in the next one, in a byte each."""
     return _taken(table.slots, line) | _taken(table.slots, line + ONE) << _SLOTS
 
 
 @part
 def enter_state(table: Any, slot: Any, first: Any, lines: Any) -> Any:
-    """Put a slot into the first line, from its home line on, that is not full. False if it would have to leave the
-    `lines` lines from `first` on."""
+    """Put a slot into the first line with room, from its home line on.
+
+    Returns False if that would leave the `lines` lines that begin at `first`.
+    """
     line = slot >> table.shift
     while line - first < lines:
         used = _taken(table.slots, line)
@@ -393,13 +405,13 @@ def enter_state(table: Any, slot: Any, first: Any, lines: Any) -> Any:
 
 @kernel
 def move(old: Any, first: Any, end: Any, table: Any) -> Any:
-    """Enter lines `first` to `end`, not included, of an old table's slots into a table of twice the size.
+    """Move the lines from `first` up to `end` of an old table into a table of twice the size.
 
-    Slots at home in a line go to one of two new lines. How many slots of these are taken is counted in two bytes of a
-    word. What had been passed on by another line, and what finds its new line full, is entered like anything else.
+    A slot that is in its home line goes to one of two new lines, whose used slots are counted in two bytes of a word. A
+    slot that had overflowed, or finds its new line full, goes through `enter_state`.
 
-    No other line is touched than those two for each: what belongs elsewhere is left. Returns how many slots that are;
-    they are at the beginning of the old lines then.
+    Only the new lines of this range are written, so that threads can share the work. Slots that belong elsewhere are
+    gathered at the start of the old lines, and their number is returned.
     """
     left, start, lines = EMPTY, np.uint64(first), np.uint64(end - first)
     for i in range(first, end):
@@ -422,7 +434,7 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
 
 
 def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:
-    """What kernels are given, for states of this many words: only the types matter."""
+    """Example arguments for the kernels, for states of this many words. Only their types matter."""
     functions, table, rows = Functions(0, 0, 0, 0, (0,) * words), Table(0, EMPTY, EMPTY, 0), Rows(0, 0, 0, EMPTY)
     return functions, table, rows, Batch(*[0] * len(Batch._fields)), Counters(0, 0, 0)
 

@@ -1,11 +1,11 @@
-"""The loop of the threads that share a round: each idle thread takes the next available task.
+"""The loop of the threads that share a round. Each idle thread takes the next task that is ready:
 
-    expand     the next piece of the frontier, once there is an outbox for it
-    insert     the bucket of a piece, once its shard is through with all pieces before
-    arrange    the new states of a piece, once all shards have answered; it is given its rows in the order of pieces
+    expand     the next piece of the frontier, once an outbox is free for it
+    insert     a piece's bucket, once its shard has finished all earlier pieces
+    arrange    a piece's new states, once all shards have responded; rows are handed out in the order of the pieces
 
-A thread finds that task under a lock, by reading a few numbers. So no thread waits for all others, as it would between
-the parts of a round; and what a piece has generated is still in the processor's cache when it is inserted and arranged.
+A thread finds its task under a lock, by reading a few numbers. So no thread waits for all the others, as it would at a
+barrier, and a piece's successors are still in the processor's cache when they are inserted and arranged.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ def _clear(words: Any, count: Any) -> None:
         write(words, np.uint64(i), EMPTY)
 
 
-# From addresses to what is there
+# These rebuild the tuples of `arrays.py` from flat arrays of words.
 
 
 @part
@@ -85,12 +85,12 @@ def _counters(given: Any) -> Any:
     return Counters(_number(given, 0), _number(given, 1), _number(given, 2))
 
 
-# The next task, for the thread that holds the lock: the task, the piece, and the shard or the first row
+# These need the lock. Each returns the kind of task, the piece, and the shard or the first row.
 
 
 @part
 def _to_arrange(shared: Any, shards: Any) -> Any:
-    """Whether all shards have answered for the next piece; if so, it gets its rows."""
+    """Claim the next piece for arranging, and reserve its rows, if all shards have responded to it."""
     piece = read(shared.registers, arrays.ARRANGING)
     for shard in range(shards):
         if read(shared.next, np.uint64(shard)) <= piece:
@@ -105,7 +105,7 @@ def _to_arrange(shared: Any, shards: Any) -> Any:
 
 @part
 def _to_insert(shared: Any, shards: Any, start: Any) -> Any:
-    """The first shard, from a given one on, for which a piece is ready and which no thread is working on."""
+    """Claim the first idle shard, from `start` on, whose next piece is expanded."""
     for i in range(shards):
         shard = (start + np.uint64(i)) % shards
         piece = read(shared.next, shard)
@@ -119,8 +119,10 @@ def _to_insert(shared: Any, shards: Any, start: Any) -> Any:
 
 @part
 def _to_expand(shared: Any, shards: Any, room: Any) -> Any:
-    """The next piece, if its slot is free and no shard can overflow. If one could, and no thread is still expanding a
-    piece that would refine the estimate, the round ends here."""
+    """Claim the next piece for expanding, if its slot is free and no shard can overflow.
+
+    If one could, and no thread is still expanding a piece that would refine the estimate, the round ends here.
+    """
     piece = read(shared.registers, arrays.EXPANDING)
     ended = piece >= read(shared.registers, arrays.PIECES)
     if ended or read(shared.stages, piece % shared.slots) != piece + piece:
@@ -139,7 +141,7 @@ def _to_expand(shared: Any, shards: Any, room: Any) -> Any:
 
 @part
 def _choose(shared: Any, shards: Any, room: Any, start: Any) -> Any:
-    """The task nearest to completion comes first: it frees space for others."""
+    """Claim a task. Those nearest to completion come first, since they free space for others."""
     task, piece, place = _to_arrange(shared, shards)
     if task == _NOTHING:
         task, piece, place = _to_insert(shared, shards, start)
@@ -207,10 +209,10 @@ def _arrange(functions: Any, pieces: Any, shared: Any, rows: Any, taken: Any, pi
 def share(
     functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, most: Any, rows: Any, taken: Any, start: Any
 ) -> Any:
-    """Do what there is to do in a round. Returns why it stopped.
+    """Do the tasks of a round, and return why it stopped.
 
-    Inserts `most` states at a time, and looks after the shards from `start` on first; counts the successors of what it
-    arranges by step.
+    It inserts `most` states at a time, and prefers the shards from `start` on. The successors of each piece that it
+    arranges are counted, by step, in `taken`.
     """
     shards, tries, done = _outbox(shared.outboxes).shards, 0, 0
     while tries < _PATIENCE:

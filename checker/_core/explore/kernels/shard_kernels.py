@@ -63,9 +63,9 @@ _HALF_WORD: Final = np.uint64(4)  # bytes of a response
 
 @part
 def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, count: Any, before: Any) -> Any:
-    """Put this many successors into buckets, but for those just met. There are states `before` row 0 of the frontier.
+    """Put `count` successors into their shards' buckets, except recent ones.
 
-    Returns how many there are in all buckets, and in the fullest.
+    Row 0 of the frontier is state number `before`. Returns the number of states in all buckets, and in the fullest.
     """
     width, words = functions.width, np.uint64(len(functions.width))
     last = np.uint64(size)
@@ -90,10 +90,10 @@ def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, coun
 def expand(
     functions: Any, frontier: Any, first: Any, end: Any, parent: Any, batch: Any, most: Any, outbox: Any, tally: Any
 ) -> Any:
-    """Expand the frontier's states from `first` up to `end` while there is space; `first` has the number `parent`.
+    """Expand the frontier's rows from `first` up to `end`, while the outbox has room. Row `first` is state `parent`.
 
-    Takes some `most` successors at a time. The registers say how many there are in the buckets, before as well as
-    after, at which state it stopped, and the faulty step plus one, if it stopped for that.
+    It takes about `most` successors at a time. The outbox's registers have the number of states in its buckets, the row
+    at which it stopped, and the faulty step plus one, or 0.
     """
     before, size, fullest, faulty = parent - first, np.int64(read(outbox.registers, COUNT)), EMPTY, -1
     for shard in range(outbox.shards):
@@ -111,7 +111,7 @@ def expand(
 
 @part
 def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news: Any, most: Any, tally: Any) -> Any:
-    """Keep what is new in one of the buckets; returns how many states that are. `news` is where their places go."""
+    """Store the new states of one bucket, list their indices in `news`, and return their number."""
     width, listed = functions.width, EMPTY
     words, place, end = np.int64(read(bucket, EMPTY)), np.int64(read(bucket, _FIRST)), np.int64(read(bucket, _END))
     while place < end:
@@ -131,9 +131,9 @@ def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news
 
 @kernel
 def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, count: Any, most: Any, tally: Any) -> Any:
-    """Keep the new states of the buckets, in order, check the predicates on them, and list their places.
+    """Store the new states of the buckets, in order, test the predicates on them, and list their indices.
 
-    Takes `most` states at a time. The table and the rows must have capacity for all of them.
+    It takes `most` states at a time. The table and the rows must have room for all of them.
     """
     for i in range(count):
         bucket = buckets + i * np.int64(_FIELDS) * 8
@@ -148,9 +148,9 @@ def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, coun
 
 @kernel
 def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any:
-    """Write the new states of all buckets to rows `first` to `end`, in the order in which they were generated.
+    """Write the new states of all buckets to the rows from `first` up to `end`, in generation order.
 
-    What is not new is written too, and the next one over it.
+    To avoid a branch, a duplicate is written too, and then overwritten by the next state.
     """
     width, words = functions.width, np.uint64(len(functions.width))
     answers, row, i = outbox.room + ONE, np.uint64(first), EMPTY
@@ -172,8 +172,7 @@ def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any
 
 @part
 def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
-    """The same where there is one bucket alone: its shard has the new states in this order, and only their origins are
-    still to be written."""
+    """Do the work of `arrange` for a single shard. It already has the states in order, so only origins are written."""
     for i in range(end - first):
         origin, row = read(outbox.origins, np.uint64(read_32(outbox.news, i))), first + i
         write_32(rows.parents, row, origin & INDEX)
@@ -182,7 +181,7 @@ def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
 
 @kernel
 def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
-    """Enter states from `first` up to `end` into a table; all of them are different, and none is there."""
+    """Enter the rows from `first` up to `end` into a table. They must be distinct, and not yet in it."""
     width, size = functions.width, np.uint64(len(functions.width))
     for i in range(first, end):
         row = np.uint64(i)

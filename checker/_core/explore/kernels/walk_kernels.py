@@ -1,9 +1,10 @@
 """The loop of random walks: from an initial state, one randomly chosen enabled step after the other.
 
-The random numbers depend on the seed and on the number of the walk alone, and what is chosen does not depend on the
-order in which compiled code tries steps. So a walk is the same on every machine, whichever worker runs it, and can be
-replayed to see its steps. An action is chosen first, then its parameters: else those with few choices, such as a crash,
-would hardly ever happen.
+The random numbers depend only on the seed and the walk's number, and a choice does not depend on the order in which
+compiled code tries steps. So a walk is the same on every host and worker, and can be replayed to see its steps.
+
+An action is chosen first, and then its parameters. Otherwise an action with few steps, such as a crash, would hardly
+ever happen.
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ _FIRST_SHIFT: Final = np.uint64(30)
 _SECOND_SHIFT: Final = np.uint64(27)
 _LAST_SHIFT: Final = np.uint64(31)
 
-# Each has a number of its own to draw with: steps those from 1 to 2**16, actions multiples above that.
+# Each draw has a salt of its own: steps use 1 to 2**16, and actions the larger multiples of 2**16.
 _ACTION: Final = np.uint64(2**16)
 _TWO: Final = np.uint64(2)
 _ALL_ONES: Final = np.uint64(2**64 - 1)
@@ -41,7 +42,7 @@ _ALL_ONES: Final = np.uint64(2**64 - 1)
 
 @part
 def _rolled(dice: Any) -> Any:
-    """The next number of a sequence without a pattern."""
+    """The next pseudorandom number."""
     mixed = dice + _NEXT
     mixed = (mixed ^ mixed >> _FIRST_SHIFT) * _FIRST
     mixed = (mixed ^ mixed >> _SECOND_SHIFT) * _SECOND
@@ -50,7 +51,10 @@ def _rolled(dice: Any) -> Any:
 
 @part
 def _chosen(walks: Any, track: Any, count: Any, dice: Any) -> Any:
-    """The place of one of this many successors. Each action draws a lot, and each step: the lowest of both wins."""
+    """The index of a random one of `count` successors.
+
+    Each action draws the high half of a random number, and each step the low half. The lowest number wins.
+    """
     best, place, winner = _ALL_ONES, EMPTY, _ALL_ONES
     for i in range(count):
         step = np.uint64(read_16(track.steps, i))
@@ -63,8 +67,7 @@ def _chosen(walks: Any, track: Any, count: Any, dice: Any) -> Any:
 
 @part
 def _judge(functions: Any, track: Any, walks: Any, number: Any, taken: Any) -> Any:
-    """Note the walk for the predicates that its state meets after fewer steps than any before; gives all that it
-    meets."""
+    """Return the predicates that the walker's state meets. Record this walk for each that it meets in fewest steps."""
     met = call_violated(functions.violated, track.state, EMPTY) & walks.predicates
     left = met
     while left != EMPTY:
@@ -78,8 +81,10 @@ def _judge(functions: Any, track: Any, walks: Any, number: Any, taken: Any) -> A
 
 @kernel
 def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
-    """Run the walks from `first` up to, and not including, `end`. Returns the number of the next one: of one that hits
-    a model error, or of the one after a walk that met a predicate of the mask `stop`."""
+    """Run the walks from `first` up to `end`, and return the number of the next one.
+
+    It stops early at a walk with a model error, and after a walk that meets a predicate in the mask `stop`.
+    """
     words, most = np.uint64(len(functions.width)), np.uint64(walks.most)
     for each in range(first, end):
         number, taken = np.uint64(each), EMPTY

@@ -1,7 +1,7 @@
 """The frontiers of a search over shards: the states of the level being expanded, and those of the next one.
 
-Kernels find a state by its number, in the order in which states were found. So addresses are those that state 0 would
-have if all states were there.
+Kernels index a frontier by a state's number in the whole search. So they are given the address that state 0 would have
+if the frontier held all states.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from tidegauge.checker._core.explore.disk.marks import Mark
 
 
 class LevelsInShard:
-    """In the rows of the one shard that there is: these are in that order."""
+    """The frontiers of a store with one shard. Its rows are already in order, so they serve as both frontiers."""
 
     def __init__(self, rows: Column) -> None:
         self._rows = rows
@@ -37,24 +37,24 @@ class LevelsInShard:
         return row
 
     def begin(self, end: int) -> None:
-        """Nothing has to be moved for another level."""
+        """Begin the next level, for which nothing has to move."""
 
     def cool(self, at: Mark) -> None:
-        """All is in memory."""
+        """Do nothing, since this store is in memory."""
 
 
 class LevelsInColumns:
-    """In a column each, to which they are copied from the buckets of all shards."""
+    """The frontiers of a store with several shards. Each is a column, into which new states are copied in order."""
 
     def __init__(self, storage: Storage, words: int, at: Mark) -> None:
-        """With what the storage has kept of them. OSError if the system refuses."""
+        """Open the two columns, with any rows that the storage has kept. Raises `OSError` if the system refuses."""
         self._storage = storage
         self._start = at.start
         self._end = at.end
         self._this, self._next = (storage.column(_name(start), WORD, words) for start in (at.start, at.end))
 
     def write(self, states: int, words: int) -> None:
-        """Expand this many states first, whose words are at an address."""
+        """Fill the first frontier with this many states, copied from the address `words`."""
         self._this.write(states, words)
 
     @property
@@ -63,8 +63,7 @@ class LevelsInColumns:
         return self._this.address - self._start * self._this.row_bytes
 
     def found(self, states: int) -> int:
-        """The address of state 0 for the next level, with capacity for this many states; OSError if there is no
-        space."""
+        """The address of state 0 for the next level, with room up to state number `states`. May raise `OSError`."""
         self._next.make_room(states - self._end)
         return self._next.address - self._end * self._next.row_bytes
 
@@ -73,17 +72,19 @@ class LevelsInColumns:
         return self._this.row(number - self._start)
 
     def number(self, rows: Column, row: int, found: range) -> int:
-        """The number of a state that a shard has in a row. It is one of those of the next level that were `found`."""
+        """The number of the state in a shard's row, which must be among the states `found` for the next level."""
         return self._end + self._next.find(rows.row(row), found.start - self._end, found.stop - self._end)
 
     def begin(self, end: int) -> None:
-        """Expand the next level. What is found then has numbers from `end` on."""
-        self._this, self._next = self._next, self._storage.renewed(self._this, _name(end))
+        """Begin to expand the next level. The states that it finds are numbered from `end`."""
+        renewed = self._storage.renewed(self._this, _name(end))
+        self._this = self._next
+        self._next = renewed
         self._start = self._end
         self._end = end
 
     def cool(self, at: Mark) -> None:
-        """Neither the states already expanded nor those found for the next level are read for now."""
+        """Release the memory of the states that are already expanded, and of those found for the next level."""
         self._this.cool(0, at.cursor - at.start)
         self._next.cool(0, at.states - at.end)
 
@@ -92,5 +93,5 @@ Levels: TypeAlias = "LevelsInShard | LevelsInColumns"
 
 
 def _name(start: int) -> str:
-    """Of the column with the level that begins with a state."""
+    """The name of the column for the level that begins with this state."""
     return f"frontier-{start}"

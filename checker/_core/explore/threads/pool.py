@@ -33,8 +33,10 @@ SLOTS: Final = 8
 
 @dataclass(frozen=True, slots=True)
 class Done:
-    """How far a round came: the next row of the frontier to expand, the states there are, and successors by step; also
-    the step that is enabled in that row and leaves the domains, if there is one."""
+    """How far a round came: the next state to expand, the number of states, and the successors of each step.
+
+    `faulty_step` is a step that is enabled in that next state and leaves a domain, if there is one.
+    """
 
     cursor: int
     states: int
@@ -47,18 +49,18 @@ _NO_PARTS: Final = (0,) * sum(len(part._fields) for part in (Table, Rows, Counte
 
 
 class WorkerPool:
-    """Owns outboxes, and what threads remember of the states that they met last."""
+    """Runs the rounds of a search on several threads. It owns their outboxes and their caches of recent states."""
 
     def __init__(
         self, functions: NativeFunctions, shards: int, threads: int, side_by_side: SideBySide, piece: int, cache: Cache
     ) -> None:
-        """Pieces of the frontier are to have some `piece` successors each; one may have twice as many."""
+        """Allocate for pieces of the frontier with about `piece` successors each. One piece may have twice as many."""
         self._loop = shard_loop(functions.words, cache)
         self._map = side_by_side
         self._piece = piece
         self._steps = functions.steps
         self._most_successors = functions.max_successors
-        self._fan = 1.0 + functions.max_successors  # successors to be expected of a state
+        self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
         self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
         self._taken = [self._no_steps() for _ in range(threads)]
         longest = self._batches[0].longest
@@ -83,36 +85,47 @@ class WorkerPool:
         shards: Shards,
         room_for: Callable[[int], Rows],
     ) -> Done:
-        """Expand these states of the frontier: until there is no more, or until a shard might get more than it can
-        hold. State 0 would be at the address that is given. New states have numbers from `first` on, and go to the rows
-        that `room_for` returns for their number."""
+        """Run one round on these states of the frontier. It ends early if a shard might get more than it can hold.
+
+        `frontier` is the address that state 0 would have. New states are numbered from `first`, and go to the rows that
+        `room_for` returns when it is told how many there may be.
+        """
         threads = len(self._batches)
         count = len(shards.each)
-        each = max(1, min(int(self._piece / self._fan), len(states) // (4 * threads)))
+        each = max(1, min(int(self._piece / self._fan_out), len(states) // (4 * threads)))
         pieces = -(-len(states) // each)
-        if shards.take_turns:  # each of them has to be there until the last shard has had its turn
+        if shards.take_turns:  # then each piece keeps its outbox until the last shard has had its turn
             pieces = min(pieces, len(self._outboxes))
-        layout = Pieces(states.start, states.stop, each, self._steps, shards.room, 1 if shards.take_turns else 2**32)
+        layout = Pieces(
+            first=states.start,
+            end=states.stop,
+            each=each,
+            steps=self._steps,
+            room=shards.room,
+            at_a_time=1 if shards.take_turns else 2**32,
+        )
         shared = self._round(count)
         shared.registers[arrays.PIECES] = pieces
         shared.registers[arrays.ROW] = first
         new = [min(shards.room, len(states) * self._most_successors)] * count
-        for there in shards.in_turn():
-            shared.busy[:] = [number not in there for number in range(count)]
-            rows = room_for(sum(new)) if there.stop == count else _NO_ROWS  # nothing is arranged before the last one
-            parts = _flat(shard.parts(new[i]) if i in there else _NO_PARTS for i, shard in enumerate(shards.each))
+        for in_memory in shards.in_turn():
+            shared.busy[:] = [number not in in_memory for number in range(count)]
+            rows = (
+                room_for(sum(new)) if in_memory.stop == count else _NO_ROWS
+            )  # nothing is arranged before the last one
+            parts = _flat(shard.parts(new[i]) if i in in_memory else _NO_PARTS for i, shard in enumerate(shards.each))
             held = shards, room_for
             task = partial(self._share, held, functions, frontier, layout, shared._replace(shards=parts), rows)
             try:
                 list(self._map(task, range(threads)))
             except BaseException:
-                shared.registers[arrays.PIECES] = 0  # a Ctrl-C: threads are to end with what they are at
+                shared.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
                 raise
             new = shared.posted[:]
         return self._done(shared, states.start + (shared.registers[arrays.PIECES] - 1) * each)
 
     def _round(self, shards: int) -> Round:
-        """Nothing is done, and every outbox is free."""
+        """The shared data for a new round, in which nothing is done and every outbox is free."""
         for taken in self._taken:
             ctypes.memset(taken, 0, ctypes.sizeof(taken))
         return Round(
@@ -137,8 +150,10 @@ class WorkerPool:
         rows: Rows,
         thread: int,
     ) -> None:
-        """One thread's part of a round. Each begins with its own shards, whose tables may still be in its cache.
-        `_held` keeps the owners of the addresses alive: after a Ctrl-C there may be no other reference to them."""
+        """Do one thread's part of a round. It begins with its own shards, whose tables may still be in its cache.
+
+        `_held` keeps the owners of the addresses alive, since after Ctrl-C there may be no other reference to them.
+        """
         batch = addresses(self._batches[thread])
         taken = ctypes.addressof(self._taken[thread])
         start = thread * len(shared.next) // len(self._batches)
@@ -149,13 +164,13 @@ class WorkerPool:
                 time.sleep(0)
 
     def _done(self, shared: Round, last_piece: int) -> Done:
-        """What came of it; the last piece that counts begins with a state."""
+        """Read the result of a round. `last_piece` is the first state of the last piece that counts."""
         assert shared.registers[arrays.ARRANGING] == shared.registers[arrays.PIECES], "every shard had its turn"
         last = self._outboxes[(shared.registers[arrays.PIECES] - 1) % len(self._outboxes)].registers
         if shared.registers[arrays.EXPANDING] > shared.registers[arrays.PIECES]:
-            for batch in self._batches:  # what was not inserted must not be taken for known
+            for batch in self._batches:  # states that were not inserted must not count as known
                 forget_recent(batch)
-        self._fan = 1.0 + 1.1 * last[arrays.COUNT] / max(1, last[arrays.CURSOR] - last_piece)
+        self._fan_out = 1.0 + 1.1 * last[arrays.COUNT] / max(1, last[arrays.CURSOR] - last_piece)
         return Done(
             cursor=last[arrays.CURSOR],
             states=shared.registers[arrays.ROW],
@@ -165,6 +180,6 @@ class WorkerPool:
 
 
 def _flat(numbers: Iterable[Any]) -> Any:
-    """Words for the threads to read."""
+    """Flatten nested tuples into an array of words, for the kernels to read."""
     words = list(leaves(numbers))
     return (WORD * len(words))(*words)

@@ -56,7 +56,7 @@ SHARDS_EACH: Final = 2
 order, so nothing has to be copied, and processing its buckets is still less than half of the work."""
 
 SHARDS_IN_FILES: Final = 32
-"""Where memory may get short there are more shards than workers, as it is by whole shards that it is saved."""
+"""A search on disk has more shards than workers, because it saves memory by evicting the tables of whole shards."""
 
 
 class ShardedStore:
@@ -75,8 +75,10 @@ class ShardedStore:
         storage: Storage | None = None,
         cache: Cache = NO_CACHE,
     ) -> None:
-        """Continue from a store that is at the end of a level, or resume from what the storage has kept of this search;
-        `levels` are the first states of all levels so far. OSError if the system refuses."""
+        """Take over from a store that is at the end of a level, or resume from what the storage has kept.
+
+        `levels` has the first state of each level so far. Raises `OSError` if the system refuses.
+        """
         storage = storage or Storage()
         self._functions = addresses_of(functions)
         self._native = functions
@@ -85,11 +87,17 @@ class ShardedStore:
         self.predicates = visited.predicates
         self.faulty_step = 0
         self._map: SideBySide = ThreadPoolExecutor(threads).map if threads > 1 else map
-        count = SHARDS_IN_FILES if storage.folder else 1 if threads == 2 else threads * SHARDS_EACH
+        if storage.folder:
+            count = SHARDS_IN_FILES
+        elif threads == 2:
+            count = 1
+        else:
+            count = threads * SHARDS_EACH
         kept = storage.last.kept if storage.last else [0] * count
         columns = [storage.column(f"states-{number}", WORD, functions.words, len(kept)) for number in range(len(kept))]
         shards = [
-            Shard(functions, column, visited.predicates, cache, of) for column, of in zip(columns, kept, strict=True)
+            Shard(functions, column, visited.predicates, cache, rows)
+            for column, rows in zip(columns, kept, strict=True)
         ]
         self._shards = Shards(shards, self._map, threads)
         self._storage = storage
@@ -98,27 +106,27 @@ class ShardedStore:
         self._initial = [visited.state(number) for number in range(levels[1] if len(levels) > 1 else len(visited))]
         self._threads = threads
         self._start_pool(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
-        self._others: int | None = None  # what else was in memory when that got short
+        self._others: int | None = None  # the bytes in use, apart from tables, when memory first got short
         self._warm = [self._shards.kept] * 2  # how many states each shard had at the start of the last two levels
         at = storage.last or self._taken_over(visited, tuple(levels))
         self._levels = self._levels_at(at, addresses(visited.parts[2]).words)
         if storage.last is None:
             storage.mark(at)
         self._at = at
-        self.capacity = max(self.capacity, at.states)  # of what an earlier search has kept none is given up
+        self.capacity = max(self.capacity, at.states)  # a resumed search keeps all its states
 
     def _start_pool(self, most: int, pieces: int) -> None:
-        """Have a pool for rounds in which each thread generates this many successors, in this many pieces."""
+        """Create a pool for rounds in which each thread generates `most` successors, in this many pieces."""
         shards = len(self._shards.each)
         self._pool = WorkerPool(self._native, shards, self._threads, self._map, -(-most // pieces), self._cache)
         self._plan(most * self._threads)
 
     def _plan(self, successors: int) -> None:
-        """Size a round to generate this many."""
+        """Size the next rounds to generate this many successors."""
         self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
 
     def _levels_at(self, at: Mark, words: int) -> Levels:
-        """Where states are found by number from a mark on; unless they were kept, all of them are at an address."""
+        """The frontiers at a mark. Unless the search is resumed, the first is copied from the rows at `words`."""
         if self._shards.is_one:
             return LevelsInShard(self._shards.each[0].words)
         levels = LevelsInColumns(self._storage, self._native.words, at)
@@ -127,6 +135,7 @@ class ShardedStore:
         return levels
 
     def _taken_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
+        """Copy all states from the single-threaded store, and return the mark at which it stands."""
         states = len(visited)
         rows = addresses(visited.parts[2])
         self._parents.write(states, rows.parents)
@@ -148,6 +157,7 @@ class ShardedStore:
         if self._shards.is_one:
             self._shards.each[0].have(words, states)
             return
+        # Without `expand`, each state is its own only successor.
         itself = self._functions._replace(expand=0, canonical=0)
         done = 0
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
@@ -157,8 +167,10 @@ class ShardedStore:
             self._shards.insert(worker)
 
     def advance(self, end: int) -> Yielded:
-        """Do a round with states from the cursor on, up to and not including number `end` at most, and move the cursor
-        along. CROWDED if the store has to grow first; FULL and FAULT as `VisitedStore.advance` has them."""
+        """Run one round on the states from the cursor up to at most `end`, and move the cursor.
+
+        Returns CROWDED if the store must grow first, and otherwise the same as `VisitedStore.advance`.
+        """
         if self.growth:
             return Yielded.CROWDED
         if self._at.cursor == self._at.end:
@@ -194,7 +206,7 @@ class ShardedStore:
         )
 
     def _room_for(self, new: int) -> Rows:
-        """The destination of this many more states; OSError if there is no space."""
+        """Reserve rows for this many more states. Raises `OSError` if there is no space."""
         most = self._at.states + new
         self._parents.make_room(most)
         self._steps.make_room(most)
@@ -212,7 +224,7 @@ class ShardedStore:
         self._warm = [self._warm[1], self._at.kept]
 
     def _cool(self) -> None:
-        """Origins are not read again, and states from more than one level ago hardly ever are."""
+        """Release the memory of parents and steps, and of states from before the last level. They are rarely read."""
         self._parents.cool(0, self._at.states)
         self._steps.cool(0, self._at.states)
         self._levels.cool(self._at)
@@ -226,16 +238,16 @@ class ShardedStore:
 
     @property
     def disk(self) -> Disk | None:
-        """What is free there, and what a state takes."""
+        """The free space on the disk, and the bytes that a state takes there."""
         free = self._parents.free
         columns = (self._shards.each[0].words, self._parents, self._steps)
         return None if free is None else Disk(free, sum(column.row_bytes for column in columns))
 
     def make_do(self, limit: int) -> bool:
-        """Stay within this many bytes of resident memory from now on; False if that cannot be.
+        """Stay within this many bytes of resident memory from now on. Returns False if that is impossible.
 
-        With rows in files, tables can be put away, and made anew when it is their turn. So that this is not needed too
-        often, rounds are longer then: a quarter of the memory is for outboxes.
+        With rows in files, tables can be evicted, and rebuilt when it is their turn. Rounds then get longer, so that
+        this is needed less often: a quarter of the memory goes to outboxes.
         """
         if not self.on_disk:
             return False
@@ -249,9 +261,9 @@ class ShardedStore:
         return self._shards.make_do(limit - max(others, self._others + self._pool.bytes))
 
     def _first(self, states: int) -> tuple[int, ...]:
-        """For each predicate the first state that met it, of all up to number `states`."""
+        """For each predicate, the first state that met it, among the first `states` states."""
         at = self._at
-        first = list(self._at.first)
+        first = list(at.first)
         for shard in self._shards.each:
             for predicate, row in shard.met(at.unseen):
                 number = self._number(shard, row, states)
@@ -263,11 +275,13 @@ class ShardedStore:
         return self._levels.number(shard.words, row, range(self._at.states, states))
 
     def _cut(self, after: Mark) -> Mark:
-        """What one worker would have found when there was no row left for the next new state: nothing that was
-        generated from that one on counts."""
+        """Cut back a round that passed the limit on states, to exactly what a single worker would have found.
+
+        Nothing counts that was generated from the first state beyond the limit on.
+        """
         at = self._at
         last = self.capacity
-        parent, step = self._noted(last)
+        parent, step = self._stored_origin(last)
         steps = at.steps_taken
         worker = Worker(self._native, 1, ROUND, self._cache)
         row = at.cursor
@@ -289,9 +303,10 @@ class ShardedStore:
 
     def origin(self, number: int) -> tuple[int, int] | None:
         """The number of the state that a state was first reached from, and the step; None for an initial state."""
-        return None if number < len(self._initial) else self._noted(number)
+        return None if number < len(self._initial) else self._stored_origin(number)
 
-    def _noted(self, number: int) -> tuple[int, int]:
+    def _stored_origin(self, number: int) -> tuple[int, int]:
+        """The parent and step that are stored for a state."""
         return self._parents.row(number)[0], self._steps.row(number)[0]
 
     @property
@@ -320,7 +335,7 @@ class ShardedStore:
     @property
     def seen(self) -> int:
         """Bit mask of the predicates that some state has met."""
-        return (1 << self.predicates) - 1 & ~self._at.unseen
+        return ((1 << self.predicates) - 1) & ~self._at.unseen
 
     @property
     def steps_taken(self) -> tuple[int, ...]:
@@ -339,6 +354,7 @@ class ShardedStore:
             steps.append(step)
         path: list[tuple[tuple[int, ...], int | None]] = [(self._initial[number], None)]
         for step in reversed(steps):
+            # Shards cannot find a state by its number, so the step is taken again.
             path.append((dict(successors(self._native, path[-1][0]))[step], step))
         return path
 
@@ -353,5 +369,5 @@ class ShardedStore:
 
 
 def _summed(*counts: Sequence[int]) -> tuple[int, ...]:
-    """Successors by step, of several together."""
+    """Add up counts of successors, step by step."""
     return tuple(map(sum, zip(*counts, strict=True)))

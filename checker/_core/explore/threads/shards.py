@@ -2,23 +2,22 @@
 
     shard      a part of the visited states, chosen by hash: their words in rows, and the table that finds them
     frontier   the states of one level, in the order in which they were found
-    origins    for every state the number of the one that it was reached from, and the step
-    outbox     what came of a piece of the frontier: successors in buckets, one for each shard, and their origins
-    mark       how far everything is; whatever is written behind a mark does not count until the next one
+    origins    for every state, the number of its parent, and the step
+    outbox     the successors of a piece of the frontier, in a bucket for each shard, and their origins
+    mark       how far the search is; what is written after a mark does not count until the next one
 
 The search proceeds in *rounds*. A round takes the next states of the frontier, in pieces, and does this for each:
 
     expand     fill an outbox with its successors
-    insert     a shard goes through its buckets in the order of the pieces, keeps and checks what is new, and responds
-               with the places in the bucket where that was
-    arrange    append its new states to the next frontier, in the order in which they were generated
+    insert     each shard goes through its buckets in the order of the pieces, stores and checks the new states, and
+               responds with their indices in the bucket
+    arrange    append the piece's new states to the next frontier, in the order in which they were generated
 
-So the order of the pieces is the order of generation, the first of equal successors is the one that is kept, and all
-states, origins and counts are those that one worker alone finds (`visited.py`), whatever the number of workers or
-shards.
+So of equal successors, the one that is generated first is stored. All states, origins and counts are therefore those
+that a single worker finds (`visited.py`), whatever the number of workers or shards.
 
-The threads of one process do what can be done next, piece by piece (`pool.py`). Between machines each of the three is
-done for a whole round, and the next one begins when parcels have arrived (`coordinator.py`).
+The threads of one process take whichever task is ready, piece by piece (`pool.py`). On a cluster, each of the three
+tasks is done for a whole round, and the next begins when its messages have arrived (`coordinator.py`).
 """
 
 from __future__ import annotations
@@ -30,7 +29,18 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._core.explore.core import arrays
-from tidegauge.checker._core.explore.core.arrays import INDEX, WORD, Bucket, Functions, Outbox, Rows, addresses, leaves
+from tidegauge.checker._core.explore.core.arrays import (
+    INDEX,
+    WORD,
+    Bucket,
+    Counters,
+    Functions,
+    Outbox,
+    Rows,
+    Table,
+    addresses,
+    leaves,
+)
 from tidegauge.checker._core.explore.core.memory import reserved
 from tidegauge.checker._core.explore.core.search_loop import shard_loop
 from tidegauge.checker._core.explore.core.visited import (
@@ -52,8 +62,10 @@ if TYPE_CHECKING:  # see `arrays.addresses`
 
 
 class Shard:
-    """Visited states that have something in their hashes in common. Their words are in a column; the table that finds
-    them is in memory, unless it is put away, and can be made from the words at any time."""
+    """The visited states whose hashes fall into one part.
+
+    Their words are in a column. The table that finds them can be evicted from memory, and rebuilt from the words.
+    """
 
     def __init__(
         self,
@@ -63,7 +75,7 @@ class Shard:
         cache: Cache,
         kept: int = 0,
     ) -> None:
-        """With the first `kept` rows of the column, which are different states."""
+        """Begin with the first `kept` rows of the column, which must be distinct states."""
         self.words = words
         words.scatter()
         self._loop = shard_loop(functions.words, cache)
@@ -77,13 +89,13 @@ class Shard:
         return int(self._tally.registers[arrays.COUNT])
 
     def have(self, words: int, states: int) -> None:
-        """Begin with this many states, all of them different, whose words are at an address."""
+        """Begin with this many distinct states, copied from the address `words`."""
         self.words.write(states, words)
         self._tally.registers[arrays.COUNT] = states
 
     @property
     def table_bytes(self) -> int:
-        """What the table takes now."""
+        """The bytes that the table takes now."""
         return self._slots.growth if self._slots else 0
 
     def bytes_for(self, more: int) -> int:
@@ -91,8 +103,7 @@ class Shard:
         return 8 * slots_for(len(self) + more)
 
     def open(self, more: int) -> Slots:
-        """The table. If it was evicted it is rebuilt, with capacity for this many more states; OSError if the system
-        refuses."""
+        """Return the table. If it was evicted, rebuild it with room for this many more states. May raise `OSError`."""
         if self._slots is None:
             self._slots = Slots(slots_for(len(self) + more))
             self.words.expect(len(self))
@@ -108,7 +119,7 @@ class Shard:
                 pass
 
     def close(self) -> None:
-        """Put the table away."""
+        """Evict the table."""
         self._slots = None
         self.words.cool(0, len(self))
 
@@ -117,28 +128,33 @@ class Shard:
         self._tally.registers[arrays.UNSEEN] = unseen
 
     def met(self, unseen: int) -> Iterator[tuple[int, int]]:
-        """Of these predicates those that some state has met, each with the row of the first."""
+        """Yield each predicate in the mask `unseen` that a state has met since, with the row of the first such
+        state."""
+        newly_met = unseen & ~int(self._tally.registers[arrays.UNSEEN])
         for predicate, row in enumerate(self._tally.first):
-            if (unseen & ~int(self._tally.registers[arrays.UNSEEN])) >> predicate & 1:
+            if (newly_met >> predicate) & 1:
                 yield predicate, row
 
     def parts(self, more: int) -> tuple[int, ...]:
-        """What the threads of a round need to insert this many more states: a `Table`, `Rows` and `Counters`, by
-        address. The table must be open; OSError if there is no space for the words."""
+        """The addresses of the `Table`, `Rows` and `Counters` with which threads can insert this many more states.
+
+        The table must be open. Raises `OSError` if there is no space for the words.
+        """
+        return tuple(leaves(self._with_room(more)))
+
+    def _with_room(self, more: int) -> tuple[Table, Rows, Counters]:
         assert self._slots is not None
         self.words.make_room(len(self) + more)
-        rows = Rows(self.words.address, 0, 0, 2**32 - 1)
-        return tuple(leaves((addresses(self._slots.table), rows, addresses(self._tally))))
+        rows = Rows(self.words.address, parents=0, steps=0, most=2**32 - 1)
+        return addresses(self._slots.table), rows, addresses(self._tally)
 
     def insert(self, buckets: Sequence[Bucket]) -> list[int]:
-        """Keep what is new in buckets, one after the other. Returns how many states were new in each. The table must be
-        open, with capacity for all of them; OSError if there is no space for their words."""
-        assert self._slots is not None
-        self.words.make_room(len(self) + sum(bucket.end - bucket.first for bucket in buckets))
-        rows = Rows(self.words.address, 0, 0, 2**32 - 1)
-        table = addresses(self._slots.table)
+        """Store the new states of these buckets, in order, and return how many each bucket had.
+
+        The table must be open, with room for all of them. Raises `OSError` if there is no space for their words.
+        """
+        table, rows, tally = self._with_room(sum(bucket.end - bucket.first for bucket in buckets))
         batch = addresses(self._batch)
-        tally = addresses(self._tally)
         fields = len(Bucket._fields) + 1  # the last one is how many states were new
         given = (WORD * (len(buckets) * fields))(*(number for bucket in buckets for number in (*bucket, 0)))
         self._loop.insert(self._judging, table, rows, batch, addressof(given), len(buckets), BATCH, tally)
@@ -146,8 +162,8 @@ class Shard:
 
 
 class Shards:
-    """All shards. Where memory is short, only some of them have their tables there all the time; the others take turns,
-    and each round makes their tables anew."""
+    """All shards. If memory is short, only some keep their tables. The others take turns, and rebuild them each
+    round."""
 
     def __init__(self, shards: Sequence[Shard], side_by_side: SideBySide, threads: int) -> None:
         self.each = shards
@@ -159,7 +175,7 @@ class Shards:
 
     @property
     def is_one(self) -> bool:
-        """Whether one has all states. Its rows are in the order in which these were found."""
+        """Whether there is only one shard. Its rows are then in the order in which the states were found."""
         return len(self.each) == 1
 
     @property
@@ -169,11 +185,11 @@ class Shards:
 
     @property
     def table_bytes(self) -> int:
-        """What all tables take now."""
+        """The bytes that all tables take now."""
         return sum(shard.table_bytes for shard in self.each)
 
     def make_do(self, budget: int) -> bool:
-        """Let all tables together take no more than this many bytes from now on; False if that cannot be."""
+        """Keep all tables together within this many bytes from now on. Returns False if that is impossible."""
         self._budget = budget - self._threads * max(shard.bytes_for(self.room) for shard in self.each)
         for shard in self.each[self._staying :]:
             shard.close()
@@ -181,7 +197,7 @@ class Shards:
 
     @property
     def _staying(self) -> int:
-        """How many of them, from the first, have their tables in memory all the time."""
+        """How many shards, counting from the first, always keep their tables in memory."""
         if self._budget is None:
             return len(self.each)
         sizes = accumulate(shard.bytes_for(self.room) for shard in self.each)
@@ -194,23 +210,26 @@ class Shards:
 
     @property
     def growth(self) -> int:
-        """Bytes that are wanted for a round."""
+        """The bytes by which the tables in memory must grow before the next round."""
         staying = self.each[: self._staying]
         return sum(max(0, shard.bytes_for(self.room) - shard.table_bytes) for shard in staying)
 
     def grow(self) -> None:
-        """Take these bytes; OSError if the system refuses."""
+        """Grow those tables. Raises `OSError` if the system refuses."""
         self._open(range(self._staying))
 
     def _open(self, numbers: range) -> None:
-        """Threads make tables anew one for each, but let one grow after the other, together."""
+        """Rebuild these tables in parallel, and then grow them one at a time, with all threads on each."""
         list(self._map(lambda number: self.each[number].open(self.room), numbers))
         for shard in self.each[numbers.start : numbers.stop]:
             shard.grow(self.room, self._map)
 
     def in_turn(self) -> Iterator[range]:
-        """The numbers of those whose tables are there: first of all that stay, which have grown before, then of some
-        others at a time, until everyone was there."""
+        """Yield the shards in groups, each while its tables are in memory.
+
+        First come all that stay, which must already have grown. The others follow, as many at a time as there are
+        threads.
+        """
         staying = self._staying
         count = len(self.each)
         yield range(staying)
@@ -222,7 +241,7 @@ class Shards:
                 shard.close()
 
     def insert(self, worker: Worker) -> None:
-        """Keep what is new in an outbox. All tables must be open, with capacity for it."""
+        """Store the new states of a worker's outbox. All tables must be open, with room for them."""
         list(self._map(lambda number: self.each[number].insert([worker.bucket(number)]), range(len(self.each))))
 
 
@@ -230,7 +249,7 @@ class Worker:
     """Expands pieces of the frontier; owns an outbox."""
 
     def __init__(self, functions: NativeFunctions, shards: int, most: int, cache: Cache) -> None:
-        """Stops where it has generated this many successors."""
+        """Allocate an outbox for `most` successors, after which the worker stops."""
         self._loop = shard_loop(functions.words, cache)
         self._width = functions.words
         self._batch = empty_batch(functions.words, BATCH + functions.max_successors)
@@ -246,17 +265,20 @@ class Worker:
     @property
     def faulty_step(self) -> int | None:
         """The step that is enabled in the state at which the worker stopped, and leaves the domains."""
-        return int(self._outbox.registers[arrays.FAULTY]) - 1 if self._outbox.registers[arrays.FAULTY] else None
+        stored = int(self._outbox.registers[arrays.FAULTY])  # the step plus one
+        return stored - 1 if stored else None
 
     def expand(self, functions: Functions, frontier: int, piece: range, number: int) -> int:
-        """Expand rows of the frontier, which is at an address; the first of them is state `number`. Returns the row at
-        which it stopped: for a faulty step, or because the outbox is full."""
+        """Empty the outbox, and expand a piece of the frontier at this address. Its first row is state `number`.
+
+        Returns the row at which it stopped, which is early if a step is faulty or the outbox is full.
+        """
         for used in (self._outbox.filled, self._outbox.new_count, self._outbox.registers, self._tally.steps):
             memset(used, 0, sizeof(used))
         return self.expand_more(functions, frontier, piece, number)
 
     def expand_more(self, functions: Functions, frontier: int, piece: range, number: int) -> int:
-        """The same behind what is in the outbox already."""
+        """Like `expand`, but append to the outbox."""
         batch = addresses(self._batch)
         outbox = addresses(self._outbox)
         tally = addresses(self._tally)
@@ -264,7 +286,7 @@ class Worker:
         return int(self._outbox.registers[arrays.CURSOR])
 
     def forget(self) -> None:
-        """What was generated last will not be inserted: it must not be taken for known."""
+        """Empty the cache of recent states, because the last successors will not be inserted and so are not known."""
         forget_recent(self._batch)
 
     @property
@@ -274,11 +296,11 @@ class Worker:
         return filled
 
     def bucket(self, shard: int) -> Bucket:
-        """All that there is for a shard."""
+        """The bucket for a shard."""
         return bucket_of(self._outbox, shard)
 
     def words_for(self, shard: int) -> NDArray[np.uint64]:
-        """The same, for one that is elsewhere: the words of the states, until the outbox is filled again."""
+        """The words of the states for a remote shard. They are valid until the outbox is filled again."""
         from numpy import ctypeslib
 
         start = shard * self._outbox.room * self._width
@@ -286,7 +308,7 @@ class Worker:
         return words[start : start + self._outbox.filled[shard] * self._width]
 
     def answer(self, shard: int, news: NDArray[np.uint32]) -> None:
-        """Record a remote shard's response: the places of the new states."""
+        """Record a remote shard's response: the indices of the new states in its bucket."""
         from numpy import ctypeslib
 
         start = shard * (self._outbox.room + 1)
@@ -301,7 +323,7 @@ class Worker:
 
 
 def bucket_of(outbox: Outbox, shard: int) -> Bucket:
-    """All that there is in an outbox for a shard."""
+    """An outbox's bucket for a shard."""
     size = sizeof(outbox.words) // outbox.shards
     room = outbox.room
     return Bucket(
@@ -314,9 +336,11 @@ def bucket_of(outbox: Outbox, shard: int) -> Bucket:
 
 
 def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
-    """For this many successors, and the `longest` that there may be more: where there are many steps, hardly any bucket
-    is ever filled. What changes with each successor is on pages of its own: two threads that write to one line of
-    memory would wait for each other."""
+    """An outbox for `most` successors, which one last batch may exceed by `longest`.
+
+    With many steps, hardly any bucket ever fills, so their memory is sparse. The counters are on pages of their own,
+    since two threads that write to one cache line would wait for each other.
+    """
     room = most * 5 // 4 // shards + 2 * longest
     return Outbox(
         words=reserved(WORD, shards * room * words, sparse=True),
@@ -333,5 +357,5 @@ def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
 
 
 def outbox_bytes(words: int) -> int:
-    """What an outbox takes for each successor."""
+    """The bytes that an outbox takes for each successor."""
     return (8 * words + 4) * 5 // 4 + 8

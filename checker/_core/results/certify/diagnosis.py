@@ -134,7 +134,10 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
         search = searched(protocol, symmetry.certificate if symmetry else None, limits, clock)
     except LimitReached as reached:
         return replace(found, stopped=reached.stopped)
-    traces = {each.name: trace for each in wanted if (trace := search.trace_to(each))}
+    traces = {}
+    for each in wanted:
+        if trace := search.trace_to(each):
+            traces[each.name] = trace
     explored = search.exploration
     if not traces and (fault := search.fault()):
         return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(fault).what))
