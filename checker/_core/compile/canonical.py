@@ -157,7 +157,10 @@ class KeyWriter:
             return self._word(0)
         if len(values) == 1:
             return values[0]
-        mixed = [self.builder.mul(value, self._word(_MIX[i % len(_MIX)] + 2 * i)) for i, value in enumerate(values)]
+        mixed = []
+        for i, value in enumerate(values):
+            factor = _MIX[i % len(_MIX)] + 2 * i  # odd, and different for each word
+            mixed.append(self.builder.mul(value, self._word(factor)))
         return reduce(self.builder.add, mixed)
 
     def _word(self, value: int) -> ir.Value:

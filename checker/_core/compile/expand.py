@@ -241,7 +241,7 @@ class Changes:
                 sides[0].append((cell, then))
                 sides[1].append((cell, otherwise))
                 return
-            case Op.ADD if value.args[0].op is Op.READ and value.args[0].value == cell and value.args[1].is_constant:
+            case Op.ADD if _reads(value.args[0], cell) and value.args[1].is_constant:
                 self.increment += value.args[1].value << position.shift
                 return
             case Op.CONSTANT:
@@ -254,3 +254,7 @@ class Changes:
             case _:
                 self.computed.append((cell, value))
         self.cleared |= position.mask
+
+
+def _reads(expr: Expr, cell: int) -> bool:
+    return expr.op is Op.READ and expr.value == cell

@@ -30,7 +30,9 @@ def word(value: int) -> ir.Constant:
 
 def number_type(roots: Iterable[Expr], assigned: Iterable[Scalar] = ()) -> ir.IntType:
     """The narrowest machine integer that holds every node below the roots, and the code of every assigned cell."""
-    bounds = [(0, 0), *((node.low, node.high) for node in walk(roots)), *((each.low, each.high) for each in assigned)]
+    bounds = [(0, 0)]
+    bounds += [(node.low, node.high) for node in walk(roots)]
+    bounds += [(domain.low, domain.high) for domain in assigned]
     low = min(low for low, _ in bounds)
     high = max(high for _, high in bounds)
     for bits in (32, 64):

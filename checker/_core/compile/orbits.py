@@ -391,9 +391,12 @@ def _key_words(
     gathered: Iterable[tuple[int, Gathered]],
     counted: Iterable[tuple[tuple[int, int], tuple[tuple[Source, int], ...]]],
 ) -> tuple[KeyWord, ...]:
-    parts: dict[int, tuple[list[Gathered], list[Counted]]] = defaultdict(lambda: ([], []))
+    """Group the parts of a key by the word of the key that they go to."""
+    gathered_in: dict[int, list[Gathered]] = defaultdict(list)
     for word, part in gathered:
-        parts[word][0].append(part)
+        gathered_in[word].append(part)
+    counted_in: dict[int, list[Counted]] = defaultdict(list)
     for (word, shift), sources in counted:
-        parts[word][1].append(Counted(sources, shift))
-    return tuple(KeyWord(tuple(parts[word][0]), tuple(parts[word][1])) for word in sorted(parts))
+        counted_in[word].append(Counted(sources, shift))
+    words = sorted({*gathered_in, *counted_in})
+    return tuple(KeyWord(tuple(gathered_in[word]), tuple(counted_in[word])) for word in words)

@@ -173,6 +173,7 @@ def _exit_with(parent: int) -> None:
     os._exit(1)
 
 
-if __name__ == "__main__":
+if __name__ == "__main__":  # the child process of `_compiled_apart`
     threading.Thread(target=_exit_with, args=[int(sys.argv[2])], daemon=True).start()
-    sys.stdout.buffer.write(_compiled(sys.stdin.read(), int(sys.argv[1]) if sys.argv[1] else None))
+    _level = int(sys.argv[1]) if sys.argv[1] else None
+    sys.stdout.buffer.write(_compiled(sys.stdin.read(), _level))

@@ -105,7 +105,7 @@ class Recovers(Evidence):
 
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
-        """The evidence of a proof of recovery, with a proviso for each doubtful action that its plan uses."""
+        """The evidence of a proof of recovery, with provisos on the actions that its plan relies on."""
         goal = certificate.goal
         used = certificate.actions
         spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and skip the write at a bound."

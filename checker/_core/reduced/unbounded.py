@@ -181,7 +181,9 @@ class WindowSearch(ReducedSearch):
             protocol = with_situations(self.spec._resized(bounds).protocol())
         first = protocol.initial[start]
         renamed = {each.parameter for each in self.reduced.budgets}
-        for goal in (each for each in (*protocol.invariants, *protocol.witnesses) if each.name == name):
+        for goal in (*protocol.invariants, *protocol.witnesses):
+            if goal.name != name:
+                continue
             for run in _runs_like(protocol, first, steps, renamed):
                 trace = completed(replay(protocol, goal, first, run))
                 if trace.is_counterexample != trace.is_of_witness:
@@ -220,8 +222,12 @@ def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], rename
         yield []
         return
     action = protocol.action_named[pattern[0].action]
-    pairs = zip(action.parameters, pattern[0].arguments, strict=True)
-    choices = (list(each.domain.codes())[::-1] if each.name in renamed else [code] for each, code in pairs)
+    choices = []
+    for parameter, code in zip(action.parameters, pattern[0].arguments, strict=True):
+        if parameter.name in renamed:
+            choices.append(list(parameter.domain.codes())[::-1])
+        else:
+            choices.append([code])
     for arguments in product(*choices):
         number = protocol.step_numbers.get((action.name, arguments))
         if number is not None and enabled(step := protocol.steps[number], state):

@@ -81,7 +81,7 @@ def _choices_of(
     steps = [step for step in protocol.steps if step.action == action.name]
     # In reverse, so that the first occurrence of a choice overwrites the later ones.
     first = {(each.place, each.site): each.expr for step in reversed(steps) for each in reversed(step.choices)}
-    order = sorted(first, key=lambda key: (str(key[0] and key[0].file), key[0].line if key[0] else 0, key[1]))
+    order = sorted(first, key=lambda key: _source_order(*key))
     on_line: Counter[SourceLocation | None] = Counter()
     choices = []
     for place, site in order:
@@ -98,6 +98,12 @@ def _choices_of(
         chosen.append(found)
     several = (replace(each, is_one_of_several=on_line[each.place] > 1) for each in choices)
     return tuple(several), tuple(chosen)
+
+
+def _source_order(place: SourceLocation | None, site: tuple[int, int]) -> tuple[str, int, tuple[int, int]]:
+    if place is None:
+        return "None", 0, site
+    return str(place.file), place.line, site
 
 
 _Key: TypeAlias = "tuple[SourceLocation | None, int]"

@@ -205,7 +205,8 @@ class Usual(Beside):
         theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
         found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
         text = "" if self.is_users(guard) else next((text for _, text in found), "")
-        left = ", ".join(f"{e.path}={e.before} (here {e.after})" for e in differences(self.own, right, after))
+        changes = differences(self.own, right, after)
+        left = ", ".join(f"{each.path}={each.before} (here {each.after})" for each in changes)
         if guard or "rule returns" in text:
             return text
         return f"{text} Kafka leaves {left}.".lstrip()

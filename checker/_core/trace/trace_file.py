@@ -114,7 +114,8 @@ def _short(predicate: str) -> str:
     if re.fullmatch(r"\w+(-\d+)?", predicate):
         return predicate
     words = re.sub(r"\W+", "-", predicate, flags=re.ASCII).strip("-")
-    return f"{words[:MOST_OF_QUERY].rstrip('-')}-{hashlib.sha256(predicate.encode()).hexdigest()[:4]}"
+    digest = hashlib.sha256(predicate.encode()).hexdigest()
+    return f"{words[:MOST_OF_QUERY].rstrip('-')}-{digest[:4]}"
 
 
 def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:

@@ -123,7 +123,8 @@ class _Frame:
         self.constants.update(bound.arguments)
         for name in sorted(self.locals & bound.arguments.keys()):
             self.store(name, bound.arguments[name])
-        self.run([*self.body, ast.copy_location(ast.Return(None), self.body[-1])], (), self.exit)
+        implicit_return = ast.copy_location(ast.Return(None), self.body[-1])
+        self.run([*self.body, implicit_return], loop=(), after=self.exit)
         if not self.enter(self.exit):
             raise TypeError(f"{self.function.__name__} never returns")
         return self.load("the result")

@@ -380,7 +380,8 @@ class Member:
         """Bytes of states that went from here to other members, and of their responses."""
         filled = [worker.filled for worker in this.workers]
         mine = self._mine
-        states = sum(map(sum, filled)) - sum(sum(each[mine.start : mine.stop]) for each in filled)
+        local = sum(sum(each[mine.start : mine.stop]) for each in filled)
+        states = sum(map(sum, filled)) - local
         others = (answer for member, answer in enumerate(answers) if member != self._number)
         news = sum(places.nbytes for answer in others for lane in answer.to_lanes for places in lane.news)
         return states * 8 * self._native.words + news

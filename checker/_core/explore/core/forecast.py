@@ -40,7 +40,9 @@ def expected_states(levels: Sequence[int]) -> tuple[int, int] | None:
     growing = levels[-1] > levels[-2]
     if share > EARLY or (growing and share < SLOW):
         return None
-    return round(known * exp(9 * share**2)), round(known * exp(2 * share + 18 * share**2))
+    least = known * exp(9 * share**2)
+    most = known * exp(2 * share + 18 * share**2)
+    return round(least), round(most)
 
 
 def forecast(

@@ -388,7 +388,12 @@ def empty_tally(steps: int, predicates: int) -> Counters:
 def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
     area = reserve(slots * 8)
     lines = slots // SLOTS_OF_A_LINE
-    table = Table((WORD * slots).from_buffer(area), shift=65 - lines.bit_length(), last=lines - 1, most=slots // 4 * 3)
+    table = Table(
+        slots=(WORD * slots).from_buffer(area),
+        shift=65 - lines.bit_length(),  # 64 - log2(lines)
+        last=lines - 1,
+        most=slots // 4 * 3,
+    )
     return table, area
 
 

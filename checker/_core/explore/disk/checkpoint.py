@@ -73,7 +73,8 @@ class Checkpoint(Storage):
         self._columns: dict[str, Column] = {}
         self._due = 0.0
         # Files copied from a checkpoint of another search then fail their checksums.
-        self._seed = int(_digest_of({name: identity.get(name, "") for name in ("model", "symmetry", "part")})[:8], 16)
+        searched = {name: identity.get(name, "") for name in ("model", "symmetry", "part")}
+        self._seed = int(_digest_of(searched)[:8], 16)
         whole = folder.parent if "part" in identity else folder
         try:
             if resume:

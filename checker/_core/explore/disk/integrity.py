@@ -19,10 +19,13 @@ def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None)
     """
     known = {}
     if previous is not None and previous.checksums:
-        known = {
-            name: (size, crc) for (name, size), crc in zip(previous.sizes.items(), previous.checksums, strict=True)
-        }
-    return tuple(_extended(folder / name, *known.get(name, (0, seed)), size) for name, size in mark.sizes.items())
+        for (name, size), crc in zip(previous.sizes.items(), previous.checksums, strict=True):
+            known[name] = size, crc
+    found = []
+    for name, size in mark.sizes.items():
+        start, crc = known.get(name, (0, seed))
+        found.append(_extended(folder / name, start, crc, size))
+    return tuple(found)
 
 
 def _extended(path: Path, start: int, crc: int, end: int) -> int:

@@ -103,7 +103,8 @@ class ShardedStore:
         self._storage = storage
         self._parents = storage.column("parents", INDEX)
         self._steps = storage.column("steps", STEP)
-        self._initial = [visited.state(number) for number in range(levels[1] if len(levels) > 1 else len(visited))]
+        first_level_end = levels[1] if len(levels) > 1 else len(visited)
+        self._initial = [visited.state(number) for number in range(first_level_end)]
         self._threads = threads
         self._start_pool(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
         self._others: int | None = None  # the bytes in use, apart from tables, when memory first got short

@@ -83,7 +83,8 @@ class Review:
     def _details(self, setback: Setback) -> Iterator[str]:
         """Yield a claim's title, and the run that refutes it or the step that breaks it."""
         title = "False" if setback.fate is Fate.FALSE else "Needs a lemma"
-        yield " ".join((f"{title}: {setback.name}{' (yours)' if setback.is_own else ''}.", *setback.summary.split()))
+        name = f"{setback.name} (yours)" if setback.is_own else setback.name
+        yield " ".join((f"{title}: {name}.", *setback.summary.split()))
         if run := setback.run:
             steps = [step_text(run.protocol, each) for each in run.steps]
             if len(steps) > _LONGEST_RUN:
@@ -128,5 +129,6 @@ def by_owner(protocol: Protocol, old: State, new: State, names: Mapping[str, str
         variable, bracket, rest = change.path.partition("[")
         if name := (names or {}).get(variable, variable):
             *owner, path = f"{name}{bracket}{rest}".split(".", 1)
-            values.setdefault("".join(f"{each}: " for each in owner), []).append(f"{path}={change.after}")
+            heading = f"{owner[0]}: " if owner else ""
+            values.setdefault(heading, []).append(f"{path}={change.after}")
     return (f"  {owner}{', '.join(some)}" for owner, some in values.items())
