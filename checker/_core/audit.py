@@ -20,8 +20,10 @@ if TYPE_CHECKING:
 
 
 def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str | InconclusiveReason:
-    """Search again without symmetry, and compare: what was found in a sentence, or why it is not known. Raises
-    `InternalError` if anything differs."""
+    """Search again without symmetry, and compare the two searches.
+
+    Returns a sentence on the result, or the reason why the audit is incomplete. Raises `InternalError` if they differ.
+    """
     if not reduced.exploration.complete:
         return InconclusiveReason(ReasonKind.REQUEST, "The audit was skipped because the search is not complete.")
     try:
@@ -39,12 +41,17 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
 
 
 def _compare(reduced: Search, full: Search, group: Group) -> None:
-    """The search under symmetry must store exactly one state of every orbit. They are listed in plain Python: the
-    canonical form is what is in question."""
+    """Check that the search under symmetry stored exactly one state of every orbit.
+
+    Orbits are enumerated in plain Python, because the compiled canonical form is what is being audited.
+    """
     from tidegauge.checker._core.explore.reference import orbit_under
 
-    stored, orbit_of, pack = set(_packed_states(reduced)), orbit_under(reduced.protocol, group), reduced.packing.pack
-    size, least = 0, set()
+    stored = set(_packed_states(reduced))
+    orbit_of = orbit_under(reduced.protocol, group)
+    pack = reduced.packing.pack
+    size = 0
+    least = set()
     for state in stored:
         orbit = orbit_of(reduced.packing.unpack(state))
         size += len(orbit)

@@ -1,4 +1,4 @@
-"""The function `expand`: every enabled step's successor, written one after the other.
+"""Emits `expand`, which writes the successor of each enabled step, one after the other.
 
 expand(state, successors, step_ids) -> count, or -(step + 1) if that enabled step assigns outside a domain
 """
@@ -78,9 +78,11 @@ class _Expand:
         return count
 
     def _branch(self, node: Node, count: ir.Value) -> ir.Value:
+        """Emit the test of a node's conditions, and what they guard. Returns the number of successors after it."""
         condition = self.emitter.all_of(node.conditions)
         before = self.builder.block
-        inside, after = self.builder.append_basic_block(), self.builder.append_basic_block()
+        inside = self.builder.append_basic_block()
+        after = self.builder.append_basic_block()
         self.builder.cbranch(condition, inside, after)
         self.builder.position_at_end(inside)
         with self.emitter.branch():
@@ -91,19 +93,22 @@ class _Expand:
         return joined(self.builder, {before: count, last: more})
 
     def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
+        """Emit one enabled step. Returns the number of successors after it."""
         step = leaf.step
         self._check(step)
         self._write(step, count)
         return self.builder.add(count, word(1))
 
     def _check(self, step: Step) -> None:
+        """Emit a range check for each assignment that staging has not proved to stay in its domain."""
         for update in step.updates:
             if not update.proved and update.value.sort != BOOL:
                 self._check_one(step, update)
 
     def _check_one(self, step: Step, update: Update) -> None:
         domain = self.protocol.cells[update.cell].domain
-        value, kind = self.emitter.value(update.value), self.emitter.number
+        value = self.emitter.value(update.value)
+        kind = self.emitter.number
         code = self.builder.sub(value, ir.Constant(kind, domain.low))
         outside = self.builder.icmp_unsigned(">", code, ir.Constant(kind, domain.high - domain.low))
         self.faults[self.builder.block] = word(-(step.number + 1))
@@ -112,14 +117,17 @@ class _Expand:
         self.builder.position_at_end(inside)
 
     def _updated(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
+        """The words after the updates. Optimised code switches on an index that many of them test (cases.py)."""
         if not self.to_optimise:
-            return self.writer._words_changed(words, updates, 1)
+            return self.writer._words_changed(words, updates, choices=1)
         found = split(updates)
         if found is None:
             return self.writer.words_changed(words, updates)
-        words, index = self._updated(words, found.common), self.emitter.value(found.index)
+        words = self._updated(words, found.common)
+        index = self.emitter.value(found.index)
         blocks = {number: self.builder.append_basic_block() for number in found.cases}
-        switch, after = self.builder.switch(index, blocks[found.index.high]), self.builder.append_basic_block()
+        switch = self.builder.switch(index, blocks[found.index.high])
+        after = self.builder.append_basic_block()
         ends = {}
         for number, block in blocks.items():
             switch.add_case(constant(index.type, number), block)
@@ -131,6 +139,7 @@ class _Expand:
         return [joined(self.builder, {block: each[at] for block, each in ends.items()}) for at in range(len(words))]
 
     def _write(self, step: Step, count: ir.Value) -> None:
+        """Store the step's successor and its number at position `count`."""
         words = self._updated(self.words, [(each.cell, each.value) for each in step.updates])
         target = self.builder.mul(count, word(self.packing.words))
         store_words(self.builder, self.builder.gep(self.successors, [target], source_etype=WORD), words)
@@ -139,25 +148,30 @@ class _Expand:
 
 
 class WordWriter:
-    """Writes the instructions for one word of a state after some updates."""
+    """Emits the instructions that apply updates to the words of a state."""
 
     def __init__(self, emitter: Emitter) -> None:
-        self.emitter, self.builder, self.packing = emitter, emitter.builder, emitter.packing
+        self.emitter = emitter
+        self.builder = emitter.builder
+        self.packing = emitter.packing
 
     def words_changed(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
         """As `changed`, for every word of a state."""
         return self._words_changed(words, updates, MOST_CHOICES)
 
     def _words_changed(self, words: Sequence[ir.Value], updates: Updates, choices: int) -> list[ir.Value]:
-        return [
-            self.changed(base, [each for each in updates if self.packing.positions[each[0]].word == number], choices)
-            for number, base in enumerate(words)
-        ]
+        changed = []
+        for number, base in enumerate(words):
+            of_word = [(cell, value) for cell, value in updates if self.packing.positions[cell].word == number]
+            changed.append(self.changed(base, of_word, choices))
+        return changed
 
     def changed(self, base: ir.Value, updates: Sequence[tuple[int, Expr]], choices: int = MOST_CHOICES) -> ir.Value:
-        """The word after these updates of cells in it, with this many nested choices. All reads are of the state
-        before."""
-        changes = Changes(self.packing, updates, choices > 0)
+        """The word `base` after these updates of its cells. All reads are of the state before the step.
+
+        Conditionals up to a depth of `choices` select between whole words, so that cells with one condition share it.
+        """
+        changes = Changes(self.packing, updates, may_choose=choices > 0)
         result = self._plain(base, changes)
         for condition, (then, otherwise) in changes.choices.items():
             sides = [self.changed(result, side, choices - 1) for side in (then, otherwise)]
@@ -165,9 +179,12 @@ class WordWriter:
         return result
 
     def _plain(self, base: ir.Value, changes: Changes) -> ir.Value:
-        build, result, kind = self.builder, base, base.type
+        """Apply all changes except the conditional ones."""
+        build = self.builder
+        result = base
+        kind = base.type
         if changes.cleared:
-            result = build.and_(result, constant(kind, ~changes.cleared & (1 << WORD_BITS) - 1))
+            result = build.and_(result, constant(kind, ~changes.cleared & ((1 << WORD_BITS) - 1)))
         if changes.constant:
             result = build.or_(result, constant(kind, changes.constant))
         for (source, distance), mask in changes.copies.items():
@@ -179,8 +196,10 @@ class WordWriter:
         return result
 
     def _placed(self, cell: int, expr: Expr) -> ir.Value:
-        """The code of a value, where the cell stands."""
-        build, position, value = self.builder, self.packing.positions[cell], self.emitter.value(expr)
+        """The code of a value, shifted to the cell's position."""
+        build = self.builder
+        position = self.packing.positions[cell]
+        value = self.emitter.value(expr)
         low = self.packing.protocol.cells[cell].domain.low
         if expr.sort != BOOL and low:
             value = build.sub(value, constant(self.emitter.number, low))
@@ -188,8 +207,15 @@ class WordWriter:
 
 
 class Changes:
-    """Updates of the cells of one word, sorted by how they are best done: a choice between values, if it may be, as one
-    between words."""
+    """The updates of one word's cells, sorted by the cheapest way to make them.
+
+    cleared     the mask of the cells that are overwritten
+    constant    the bits of their constant values
+    increment   what to add to the word, for cells that change by a constant
+    copies      the masks of copied cells, by source word and distance
+    computed    the cells whose values must be computed
+    choices     the updates for both outcomes of each condition, if it `may_choose`
+    """
 
     def __init__(self, packing: Packing, updates: Sequence[tuple[int, Expr]], may_choose: bool) -> None:
         self.packing = packing
@@ -204,7 +230,8 @@ class Changes:
             self._add(cell, value)
 
     def _add(self, cell: int, value: Expr) -> None:
-        position, low = self.packing.positions[cell], self.packing.protocol.cells[cell].domain.low
+        position = self.packing.positions[cell]
+        low = self.packing.protocol.cells[cell].domain.low
         match value.op:
             case Op.READ if value.value == cell:
                 return
@@ -214,11 +241,12 @@ class Changes:
                 sides[0].append((cell, then))
                 sides[1].append((cell, otherwise))
                 return
-            case Op.ADD if value.args[0].op is Op.READ and value.args[0].value == cell and value.args[1].is_constant:
+            case Op.ADD if _reads(value.args[0], cell) and value.args[1].is_constant:
                 self.increment += value.args[1].value << position.shift
                 return
             case Op.CONSTANT:
-                self.constant |= (value.value - low) << position.shift & position.mask  # any value, if never taken
+                # A branch that is never taken may have a value outside the domain, hence the mask.
+                self.constant |= ((value.value - low) << position.shift) & position.mask
             case Op.READ if same_coding(value.value, cell, self.packing):
                 copy = copy_of(value.value, cell, self.packing)
                 key = (copy.source, copy.distance)
@@ -226,3 +254,7 @@ class Changes:
             case _:
                 self.computed.append((cell, value))
         self.cleared |= position.mask
+
+
+def _reads(expr: Expr, cell: int) -> bool:
+    return expr.op is Op.READ and expr.value == cell

@@ -41,13 +41,16 @@ _CONFLICTS_TO_SIMPLIFY: Final = 2_000
 def root_cause(
     certificate: InductionCertificate, lemmas: Sequence[Predicate], goals: Sequence[Predicate]
 ) -> Dropped | None:
-    """One lost lemma takes many claims with it. So go back from the first goal that was lost, each time to the earliest
-    lost claim that would have excluded its counterexample."""
+    """Find the dropped claim with which a failed proof began to come apart.
+
+    Dropping one lemma makes many other claims fail. So this starts at the first goal that was dropped, and repeatedly
+    goes back to the earliest dropped claim that would have excluded the current one's counterexample.
+    """
     exprs = {each.name: each.expr for each in (*lemmas, *goals)}
-    lost = [each for each in certificate.dropped if each.name in exprs]
-    cause = next((each for each in lost if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
+    dropped = [each for each in certificate.dropped if each.name in exprs]
+    cause = next((each for each in dropped if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
     while cause is not None and cause.state is not None and cause.step is not None:
-        earlier = lost[: lost.index(cause)] if cause in lost else lost
+        earlier = dropped[: dropped.index(cause)] if cause in dropped else dropped
         missed = next((each for each in earlier if not evaluate(exprs[each.name], cause.state)), None)
         if missed is None:
             break
@@ -58,10 +61,12 @@ def root_cause(
 def counterexample(
     protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False, _preferring: Expr = TRUE
 ) -> InductionCounterexample | None:
-    """Minimised, and confirmed by the evaluator; none if no step is known to break the claim."""
+    """A minimised counterexample to induction, confirmed by the evaluator. None if no step is known to break the
+    claim."""
     if cause.state is None or cause.step is None:
         return None
-    step, hypothesis = protocol.steps[cause.step], conjunction(cause.assumed)
+    step = protocol.steps[cause.step]
+    hypothesis = conjunction(cause.assumed)
     claim = next((each for each in (*protocol.lemmas, *protocol.properties) if each.name == cause.name), None)
     state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state, _preferring)
     if isinstance(claim, StepInvariant):
@@ -79,9 +84,14 @@ def counterexample(
 def _minimised(
     protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Expr
 ) -> State:
-    """Brings one cell after the other, lengths of sequences first, as close to its initial value as it can get."""
+    """A counterexample whose cells are as near to their initial values as possible, and `preferred` if it can be.
+
+    The cells are fixed one at a time, beginning with the lengths of sequences.
+    """
     now = arbitrary(protocol.cells)
-    after, within = now.after(step.updates), now.circuit.within
+    after = now.after(step.updates)
+    within = now.circuit.within
+    # Without a claim, the failure is that the step leaves a domain.
     broken = (after.in_domains(), -after.holds(claim.expr)) if claim else (-after.in_domains(),)
     if isinstance(claim, StepInvariant):
         broken = (now.holds(claim.violation(step)),)
@@ -91,7 +101,8 @@ def _minimised(
             state = answer.state
             solver.assume(now.holds(preferred))
         for cell in sorted(protocol.cells, key=lambda each: not isinstance(each.path.parts[-1], Length)):
-            value, initial = now.values[cell.number], protocol.initial[0][cell.number]
+            value = now.values[cell.number]
+            initial = protocol.initial[0][cell.number]
             for distance in range(abs(state[cell.number] - initial)):
                 answer = solver.prove(-within(value, initial - distance, initial + distance))
                 if isinstance(answer, Refuted):
@@ -102,7 +113,7 @@ def _minimised(
 
 
 def tested(found: Certification, options: Options, observer: Observer) -> Certification:
-    """With what a small search says of the unproved claims: one that it refutes is false, not just not inductive."""
+    """Test the unproved claims by a small search. A claim that it refutes is false, and not merely not inductive."""
     try:
         spec = _small(found.spec)
         with prints_aside():
@@ -116,32 +127,39 @@ def tested(found: Certification, options: Options, observer: Observer) -> Certif
     if not wanted:
         return found
     limits = replace(options, max_states=options.max_states or SMALL_SEARCH, reductions=False, workers=1)
-    protocol, clock = replace(protocol, invariants=tuple(wanted), witnesses=(), progress=()), limits.clock(observer)
+    protocol = replace(protocol, invariants=tuple(wanted), witnesses=(), progress=())
+    clock = limits.clock(observer)
     try:
         symmetry = symmetry_report(protocol, limits, clock)
         search = searched(protocol, symmetry.certificate if symmetry else None, limits, clock)
     except LimitReached as reached:
         return replace(found, stopped=reached.stopped)
-    traces, explored = {each.name: trace for each in wanted if (trace := search.trace_to(each))}, search.exploration
+    traces = {}
+    for each in wanted:
+        if trace := search.trace_to(each):
+            traces[each.name] = trace
+    explored = search.exploration
     if not traces and (fault := search.fault()):
         return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(fault).what))
 
     def judged(claim: Claim) -> Claim:
         return replace(claim, status=Status.FALSE, trace=traces[claim.name]) if claim.name in traces else claim
 
-    limit = explored.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
+    hit_limit = explored.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
     return replace(
         found,
         invariants=tuple(map(judged, found.invariants)),
         lemmas=tuple(map(judged, found.lemmas)),
         search=SmallSearch(spec, explored.distinct, explored.complete),
-        stopped=explored.stopped if limit else None,
+        stopped=explored.stopped if hit_limit else None,
     )
 
 
 def _small(spec: Spec) -> Spec:
-    """No size above the one in the spec's file, which its author chose for a search. Any other number, such as a
-    quorum, may decide whether a claim is true, and so stays as it was given."""
+    """The spec with no size above the one in its file, which its author chose for a search.
+
+    Any other number, such as a quorum, may decide whether a claim is true, and so stays as it was given.
+    """
     written = spec.written_source.used_bounds() if spec.written_source else {}
     written = {name: value for name, value in written.items() if name in traits_of(spec.protocol_source).sizes()}
     small = {name: min(value, written.get(name, value)) for name, value in spec.used_bounds().items()}
