@@ -1,4 +1,4 @@
-"""For the reductions that were dropped: where the user's code took part, and a declaration that restores late steps.
+"""Explains reductions that were not proved, and suggests a declaration that restores late steps.
 
 Nothing here decides what a search skips. A declaration takes effect only once it is pasted and proved again.
 """
@@ -27,20 +27,22 @@ from tidegauge.model.language.reductions import Declared
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.reductions.obligations import Prover
 
-#: Sets of declarations that are put to the solver.
+#: At most this many sets of declarations are put to the solver.
 _MOST_TRIALS: Final = 8
 
 
 def advised(
     protocol: Protocol, declared: Declared, group: Group, budget: int, results: Sequence[ReductionResult]
 ) -> Iterator[ReductionResult]:
-    """The results, each failure with its place in the user's code, and refuted late steps with a suggestion."""
+    """Yield the results. Each failure gains its place in the user's code, and refuted late steps a suggestion."""
     lemmas = {each.name for each in results if each.kind == "lemma" and each.finding is Finding.PROVED}
     for result in results:
-        actions = result.about.split(" after ")[::-1]
-        place = next(filter(None, (custom_place(protocol, each) for each in actions)), "")
+        actions = result.about.split(" after ")[::-1]  # a failed swap is about "LATE after TIMELY"
+        places = (custom_place(protocol, each) for each in actions)
+        place = next(filter(None, places), "")
         suggestion = None
-        if result.kind == "late steps" and result.finding is Finding.REFUTED and len(actions) == 2:
+        is_about_a_swap = result.kind == "late steps" and len(actions) == 2
+        if is_about_a_swap and result.finding is Finding.REFUTED:
             suggestion = _LateAdvice(protocol, declared, group, budget, lemmas).suggestion(*actions)
         yield replace(result, place=place, suggestion=suggestion)
 
@@ -49,14 +51,17 @@ class _LateAdvice:
     """Tries declarations for the custom action at which the proof stops, then for the next, and so on."""
 
     def __init__(self, protocol: Protocol, declared: Declared, group: Group, budget: int, lemmas: set[str]) -> None:
-        self._protocol, self._declared, self._group, self._budget = protocol, declared, group, budget
+        self._protocol = protocol
+        self._declared = declared
+        self._group = group
+        self._budget = budget
         self._lemmas = [each.expr for each in declared.lemmas if each.name in lemmas]
         self._trials = 0
 
     def suggestion(self, timely: str, late: str) -> Suggestion:
-        """`late` could not be moved before `timely`."""
+        """Return advice for a proof in which the action `late` could not be moved before the action `timely`."""
         cause = f"A late step of {late} cannot be moved before {self._named(timely)}.{self._conflict(timely, late)}"
-        found = self._extended((), timely) if self._is_open(timely, ()) else None
+        found = self._extended((), timely)
         if found is None:
             tried = f"None of the existing @late conditions could be proved for {timely}. " if self._trials else ""
             hint = "Late steps are skipped only if the order of the two does not matter, or both are late."
@@ -65,7 +70,8 @@ class _LateAdvice:
         verdict = "The declaration below restores late steps (verified at these bounds)."
         if failure:
             verdict = f"The declaration below is only a guess: with it, the proof stops at {failure}."
-        sources, names = [each.source for each in chosen], [each.mark.function.__name__ for each in chosen]
+        sources = [each.source for each in chosen]
+        names = [each.mark.function.__name__ for each in chosen]
         if any(map(is_shipped, self._declared._late_marks)):
             where = "Paste it at the end of your mechanism's install(model):"
             # An import of `late` there would hide the module's own `late` in all of install().
@@ -73,10 +79,17 @@ class _LateAdvice:
             sources = ["from tidegauge.model.language import late as _late", *sources, f"model.add({', '.join(names)})"]
         else:
             where = f"Paste it beside the other @late conditions, and add {listed(names)} to the reductions:"
-        return Suggestion(f"{cause} {verdict} {where}", textwrap.indent("\n\n".join(sources), "    "), not failure)
+        declaration = textwrap.indent("\n\n".join(sources), "    ")
+        return Suggestion(f"{cause} {verdict} {where}", declaration, verified=not failure)
 
     def _extended(self, chosen: tuple[Candidate, ...], action: str) -> tuple[tuple[Candidate, ...], str] | None:
-        """With a declaration for the action, and what still fails then; none if each one fails at that action."""
+        """Add a declaration for the action to those `chosen`, and then for each action at which the proof stops.
+
+        Return the declarations, and where the proof stops with them, which is empty if it succeeds. Return None if no
+        declaration gets the proof past this action.
+        """
+        if not self._is_open(action, chosen):
+            return None
         best = None
         for candidate in candidates(self._protocol, self._declared._late_marks, self._protocol.action_named[action]):
             more = (*chosen, candidate)
@@ -85,21 +98,26 @@ class _LateAdvice:
             if not failure:
                 return more, ""
             late, _, timely = failure.partition(" after ")
-            found = self._extended(more, timely) if self._is_open(timely, more) else None
-            if found and not found[1]:
+            found = self._extended(more, timely)
+            if found and not found[1]:  # a complete proof
                 return found
-            is_elsewhere = timely and not {late, timely} & {each.action for each in more}
-            best = best or found or ((more, failure) if is_elsewhere else None)
+            best = best or found
+            stops_elsewhere = timely and {late, timely}.isdisjoint(each.action for each in more)
+            if not best and stops_elsewhere:
+                best = more, failure
         return best
 
     def _is_open(self, action: str, chosen: Sequence[Candidate]) -> bool:
-        """Whether it is the user's, and has no declaration yet."""
+        """Whether the action is the user's, and has no declaration yet."""
         declared = {name for mark in self._declared._late_marks for name in mark.actions}
         is_declared = action in declared or any(each.action == action for each in chosen)
         return not is_declared and bool(custom_place(self._protocol, action))
 
     def _failure(self, chosen: Sequence[Candidate]) -> str | None:
-        """What the proof stops at: empty if it succeeds, none if the declarations cannot be staged."""
+        """Try the proof with these further declarations, and return where it stops.
+
+        The result is empty if the proof succeeds, and None if the declarations cannot be staged.
+        """
         from tidegauge.checker._core.prove.reductions.late_steps import LateSteps
         from tidegauge.checker._core.prove.reductions.obligations import NotProved
 
@@ -126,18 +144,20 @@ class _LateAdvice:
         return f"{action} ({place})" if place else action
 
     def _conflict(self, timely: str, late: str) -> str:
-        """The variables through which the order can matter, if they are few enough to be of use."""
+        """Return a sentence on the variables that one action reads and the other writes, if they are few."""
         for reader, writer in ((timely, late), (late, timely)):
             if names := self._shared(reader, writer):
                 return f" {reader} reads {listed(names)}, which {writer} writes." if len(names) <= 3 else ""
         return ""
 
     def _shared(self, reader: str, writer: str) -> list[str]:
-        steps, cells = self._protocol.steps, self._protocol.cells
+        """Return the names of the variables that the action `reader` reads and the action `writer` writes."""
+        steps = self._protocol.steps
         exprs = (expr for step in steps if step.action == reader for expr in step.expressions())
         read = {node.value for node in ex.walk(exprs) if node.op is ex.Op.READ}
         written = {update.cell for step in steps if step.action == writer for update in step.updates}
-        fields = (
-            [part.name for part in cells[n].path.parts if isinstance(part, Field)] for n in sorted(read & written)
-        )
-        return list(dict.fromkeys(".".join(each[:2]) for each in fields))
+        names = []
+        for cell in sorted(read & written):
+            fields = [part.name for part in self._protocol.cells[cell].path.parts if isinstance(part, Field)]
+            names.append(".".join(fields[:2]))
+        return list(dict.fromkeys(names))

@@ -22,7 +22,7 @@ class Refuted:
 
 @dataclass(frozen=True, slots=True)
 class Unknown:
-    """Neither, for example because the budget ran out."""
+    """The solver has neither proved nor refuted the claim, for example because the budget ran out."""
 
     reason: str
 

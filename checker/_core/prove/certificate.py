@@ -56,7 +56,7 @@ class Obligation:
 
 @dataclass(frozen=True, slots=True)
 class Attempt:
-    """One permutation and what came out for each part. `seconds` is for people; nothing may depend on it."""
+    """One permutation, and the result for each part of the protocol. `seconds` is only for reports."""
 
     permutation: Permutation
     obligations: tuple[Obligation, ...]
@@ -64,18 +64,25 @@ class Attempt:
 
     @property
     def finding(self) -> Finding:
+        """The worst result of any part."""
         found = {obligation.finding for obligation in self.obligations}
-        return next((worst for worst in (Finding.REFUTED, Finding.UNKNOWN) if worst in found), Finding.PROVED)
+        for worst in (Finding.REFUTED, Finding.UNKNOWN):
+            if worst in found:
+                return worst
+        return Finding.PROVED
 
     def count(self, kind: Kind, finding: Finding = Finding.PROVED) -> int:
-        """How many initial states, steps, invariants or witnesses came out so."""
+        """Count the initial states, steps, invariants or witnesses that have this result."""
         return sum(each.count for each in self.obligations if each.kind is kind and each.finding is finding)
 
 
 @dataclass(frozen=True)
 class SymmetryCertificate:
-    """The permutations tried for the protocol with this content hash. `normal_form` says that the proofs assume, and
-    that it was shown, that sequences keep the lowest value in their unused places."""
+    """The permutations that were tried for the protocol with this content hash.
+
+    `normal_form` says that sequences were shown to keep the lowest value in their unused places, and that the proofs
+    assume it.
+    """
 
     model_hash: str
     scalarsets: tuple[Scalarset, ...]

@@ -1,6 +1,6 @@
 """Boolean circuits with structural hashing, and bounded integers over them in the order encoding.
 
-A literal is a signed gate number, as in DIMACS: `-x` is the negation of `x`. Equal gates get the same number, this many
+A literal is a signed gate number, as in DIMACS: `-x` is the negation of `x`. Equal gates get the same number, so many
 claims are `TRUE` before any solver sees them.
 
     >>> circuit = Circuit()
@@ -40,7 +40,11 @@ class TooWide(ModelError):
 
 
 class Integer(NamedTuple):
-    """A number: its possible `values`, ascending, and for each the literal that says it is at least that value."""
+    """A number in the order encoding.
+
+    `values` are its possible values, ascending. For each, `thresholds` has the literal that says that the number is at
+    least that value. So the first threshold is `TRUE`, and each implies the one before it.
+    """
 
     values: tuple[int, ...]
     thresholds: tuple[Literal, ...]
@@ -50,11 +54,13 @@ class Integer(NamedTuple):
         return self.thresholds[index] if index < len(self.values) else FALSE
 
     def rungs(self) -> Iterator[tuple[int, Literal]]:
-        """Each value with its threshold."""
+        """Yield each value with its threshold."""
         return zip(self.values, self.thresholds, strict=True)
 
     def negated(self) -> Integer:
-        return Integer(tuple(-v for v in reversed(self.values)), (TRUE, *(-t for t in self.thresholds[:0:-1])))
+        """Return minus the number. It is at least -v unless the number reaches the next value above v."""
+        values = tuple(-value for value in reversed(self.values))
+        return Integer(values, (TRUE, *map(neg, self.thresholds[:0:-1])))
 
 
 def constant(value: int) -> Integer:
@@ -62,11 +68,14 @@ def constant(value: int) -> Integer:
 
 
 def zero_or_one(literal: Literal) -> Integer:
-    return constant(int(literal == TRUE)) if abs(literal) == TRUE else Integer((0, 1), (TRUE, literal))
+    """Return the number that is 1 where the literal holds, and 0 elsewhere."""
+    if abs(literal) == TRUE:
+        return constant(int(literal == TRUE))
+    return Integer((0, 1), (TRUE, literal))
 
 
 def _integer(values: list[int], thresholds: list[Literal]) -> Integer:
-    """Leaves out a value whose threshold is also that of the next: the number cannot have it."""
+    """Make a number without its impossible values: those whose threshold is also that of the next value."""
     kept = [*map(ne, thresholds, [*thresholds[1:], FALSE])]
     return Integer(tuple(compress(values, kept)), tuple(compress(thresholds, kept)))
 
@@ -75,7 +84,7 @@ class Circuit:
     """Makes literals and integers. `gates[n]` defines the literal `n`."""
 
     def __init__(self) -> None:
-        self.gates: list[Gate] = [(), (AND,)]
+        self.gates: list[Gate] = [(), (AND,)]  # 0 is no literal, and `TRUE` is the empty conjunction
         self._numbers: dict[Gate, Literal] = {}
         self._comparisons: dict[tuple[Integer, Integer], Literal] = {}
         self._equalities: dict[tuple[Integer, Integer], Literal] = {}
@@ -83,7 +92,8 @@ class Circuit:
     @contextmanager
     def scratch(self) -> Iterator[None]:
         """Forget afterwards every gate that is made inside."""
-        count, tables = len(self.gates), (dict(self._numbers), dict(self._comparisons), dict(self._equalities))
+        count = len(self.gates)
+        tables = dict(self._numbers), dict(self._comparisons), dict(self._equalities)
         try:
             yield
         finally:
@@ -91,11 +101,12 @@ class Circuit:
             self._numbers, self._comparisons, self._equalities = tables
 
     def variable(self, implying: Literal = TRUE) -> Literal:
-        """A new free literal, which can be true only where `implying` is."""
+        """Return a new free literal, which can be true only where `implying` is."""
         self.gates.append((INPUT, implying))
         return len(self.gates) - 1
 
     def _gate(self, gate: Gate) -> Literal:
+        """Return the literal of a gate, which is added unless the circuit has it already."""
         number = self._numbers.get(gate)
         if number is None:
             number = self._numbers[gate] = len(self.gates)
@@ -113,7 +124,7 @@ class Circuit:
 
     def all_of(self, literals: Iterable[Literal]) -> Literal:
         parts = {TRUE, *literals}
-        if not parts.isdisjoint(map(neg, parts)):
+        if not parts.isdisjoint(map(neg, parts)):  # a literal and its negation, which includes `FALSE`
             return FALSE
         parts.remove(TRUE)
         if len(parts) < 2:
@@ -130,8 +141,14 @@ class Circuit:
         return self.both(self.implies(left, right), self.implies(right, left))
 
     def where(self, condition: Literal, then: Literal, otherwise: Literal) -> Literal:
+        """Return the literal of an if-then-else.
+
+        The gate's condition and first branch are made positive, so that equal choices share a gate. A choice with a
+        branch that is constant, or is the condition, needs only an AND.
+        """
         if condition < 0:
-            condition, then, otherwise = -condition, otherwise, then
+            condition = -condition
+            then, otherwise = otherwise, then
         if condition == TRUE or then == otherwise:
             return then
         if then in (TRUE, condition):
@@ -147,8 +164,10 @@ class Circuit:
         return self._gate((IF, condition, then, otherwise))
 
     def conjuncts(self, literal: Literal) -> list[Literal]:
-        """Literals whose conjunction is `literal`, none of them a conjunction itself."""
-        found, seen, stack = [], set(), [literal]
+        """Split a literal into its conjuncts, none of which is a conjunction itself."""
+        found = []
+        seen = set()
+        stack = [literal]
         while stack:
             part = stack.pop()
             if part not in seen:
@@ -162,7 +181,7 @@ class Circuit:
     # Integers
 
     def integer(self, low: int, high: int, name: str = "a number") -> Integer:
-        """A new free number in `low..high`. Raises `TooWide`."""
+        """Return a new free number in `low..high`. Raises `TooWide`."""
         if high - low >= MOST_VALUES:
             what = f"{name} has {high - low + 1:,} values, and a proof can encode at most {MOST_VALUES:,}"
             raise TooWide(what, instead="Use a smaller range")
@@ -172,6 +191,7 @@ class Circuit:
         return Integer(tuple(range(low, high + 1)), tuple(thresholds))
 
     def at_most(self, left: Integer, right: Integer) -> Literal:
+        """Return the literal of `left <= right`: every value that `left` reaches, `right` reaches too."""
         if len(left.values) == 1:
             return right.at_least(left.values[0])
         if len(right.values) == 1:
@@ -186,9 +206,11 @@ class Circuit:
         return self._equalities.get((left, right)) or self.both(self.at_most(left, right), self.at_most(right, left))
 
     def within(self, number: Integer, low: int, high: int) -> Literal:
+        """Return the literal of `low <= number <= high`."""
         return self.both(number.at_least(low), -number.at_least(high + 1))
 
     def choose(self, condition: Literal, then: Integer, otherwise: Integer) -> Integer:
+        """Return the number that is `then` where the condition holds, and `otherwise` elsewhere."""
         if condition == TRUE or then == otherwise:
             return then
         if condition == FALSE:
@@ -197,14 +219,21 @@ class Circuit:
         return _integer(values, [self.where(condition, then.at_least(v), otherwise.at_least(v)) for v in values])
 
     def maximum(self, left: Integer, right: Integer) -> Integer:
-        """Needs no comparison, and is the same gates in whatever order several numbers are taken."""
+        """Return the larger of two numbers: it is below a value if both are.
+
+        This needs no comparison. The conjunctions are flattened, so the maximum of several numbers has the same gates
+        in whatever order they are taken.
+        """
         least = max(left.values[0], right.values[0])
         values = sorted(value for value in {*left.values, *right.values} if value >= least)
         below = (self.conjuncts(-left.at_least(value)) + self.conjuncts(-right.at_least(value)) for value in values)
         return _integer(values, [-self.all_of(each) for each in below])
 
     def add(self, left: Integer, right: Integer) -> Integer:
-        """Raises `TooWide`."""
+        """Return the sum. Raises `TooWide`.
+
+        It reaches a total if, for some value `a`, `left` reaches `a` and `right` reaches the rest.
+        """
         if len(left.values) > len(right.values):
             left, right = right, left
         if len(left.values) == 1:
@@ -216,7 +245,7 @@ class Circuit:
         return _integer(sums, [self.any_of(each) for each in ways])
 
     def multiply(self, left: Integer, right: Integer) -> Integer:
-        """Raises `TooWide`."""
+        """Return the product, with a case for each pair of values. Raises `TooWide`."""
         _want_few(len(left.values) * len(right.values))
         ways: dict[int, list[Literal]] = {}
         for a in left.values:
@@ -225,7 +254,7 @@ class Circuit:
         return self._by_cases({product: self.any_of(each) for product, each in ways.items()})
 
     def renamed(self, number: Integer, image: Mapping[int, int]) -> Integer:
-        """The number after a one-to-one change of its values."""
+        """Return the number after a one-to-one change of its values."""
         cases = {image[value]: self.equal(number, constant(value)) for value in number.values}
         result = self._by_cases(cases)
         for value, case in cases.items():  # so that symmetric conditions become the same gates
@@ -233,11 +262,13 @@ class Circuit:
         return result
 
     def _by_cases(self, cases: Mapping[int, Literal]) -> Integer:
-        """The number that has each value where its case holds; exactly one must."""
-        values, falling = sorted(cases), [FALSE]
-        for value in values[:0:-1]:
+        """Return the number that has each value where its case holds. Exactly one case must hold."""
+        values = sorted(cases)
+        # From the top down: the number reaches a value if it reaches the next, or has this one.
+        falling = [FALSE]
+        for value in reversed(values[1:]):
             falling.append(self.any_of((falling[-1], cases[value])))
-        return _integer(values, [TRUE, *falling[:0:-1]])
+        return _integer(values, [TRUE, *reversed(falling[1:])])
 
 
 def _want_few(pairs: int) -> None:

@@ -1,4 +1,4 @@
-"""The gates of a circuit as clauses, for either SAT solver."""
+"""Translates the gates of a circuit to clauses, for either SAT solver."""
 
 from __future__ import annotations
 
@@ -10,46 +10,60 @@ from tidegauge.model.language.protocol import State
 
 
 class Clauses:
-    """Translates each gate at most once. `names` has the solver's literal for each, numbered without gaps."""
+    """The Tseitin encoding of a circuit, made on demand. Each gate is translated at most once.
+
+    `names` maps a literal of the circuit to the solver's literal. The solver's variables are numbered without gaps.
+    """
 
     def __init__(self, circuit: Circuit) -> None:
         self._circuit = circuit
         self.names: dict[Literal, int] = {}
 
     def below(self, root: Literal) -> list[tuple[int, ...]]:
-        """The clauses that define a literal, except those returned earlier."""
-        names, gates = self.names, self._circuit.gates
-        new, stack = set(), [root]
+        """Return the clauses that define a literal, except those returned earlier."""
+        names = self.names
+        gates = self._circuit.gates
+        new = set()
+        stack = [root]
         while stack:
             number = abs(stack.pop())
             if number not in names and number not in new:
                 new.add(number)
                 stack += gates[number][1:]
+
         clauses: list[tuple[int, ...]] = []
-        for number in sorted(new):
-            out = len(names) // 2 + 1
-            names[number], names[-number] = out, -out
+        for number in sorted(new):  # a gate's arguments have lower numbers, so they are named before it
+            out = len(names) // 2 + 1  # each variable has two entries, one for each sign
+            names[number] = out
+            names[-number] = -out
             gate = gates[number]
             args = [names[arg] for arg in gate[1:]]
             if gate[0] == IF:
                 condition, then, otherwise = args
-                # The third clause of each line is redundant, but it propagates.
+                # The third clause of each line is redundant, but it helps unit propagation.
                 clauses += (-condition, -then, out), (condition, -otherwise, out), (-then, -otherwise, out)
                 clauses += (-condition, then, -out), (condition, otherwise, -out), (then, otherwise, -out)
                 continue
+            # Both an AND and an INPUT imply their arguments. Only an AND also follows from them.
             clauses += [(-out, arg) for arg in args]
             if gate[0] == AND:
                 clauses.append((out, *[-arg for arg in args]))
         return clauses
 
     def state(self, cells: Sequence[Integer], true: Container[int | None]) -> State:
-        """The cells' values in a solver's model. Inputs that it never saw are false, which breaks no implication."""
+        """Read the cells' values from a solver's model, given as the literals that are `true`.
+
+        The number of a cell's true thresholds is the index of its value. An input that the solver never saw counts as
+        false, which breaks no implication between thresholds.
+        """
         return tuple(cell.values[sum(self.names.get(each) in true for each in cell.thresholds[1:])] for cell in cells)
 
 
 def implied(circuit: Circuit, roots: Iterable[Literal], done: set[Literal]) -> list[tuple[int, ...]]:
-    """Only the clauses that say what these literals imply (Plaisted and Greenbaum), with gate numbers as names. Leaves
-    out the literals that are `done`, and adds the others to those."""
+    """Return only the clauses that say what the `roots` imply (the encoding of Plaisted and Greenbaum).
+
+    The solver's literals are those of the circuit. Literals in `done` are skipped, and the others are added to it.
+    """
     clauses: list[tuple[int, ...]] = []
     stack = list(roots)
     while stack:
@@ -58,16 +72,18 @@ def implied(circuit: Circuit, roots: Iterable[Literal], done: set[Literal]) -> l
         done.add(literal)
         gate = circuit.gates[abs(literal)]
         if gate[0] == IF:
+            # The negation of a choice is the choice between the negated branches.
             condition, then, otherwise = gate[1:] if literal > 0 else (gate[1], -gate[2], -gate[3])
             clauses += (-literal, -condition, then), (-literal, condition, otherwise), (-literal, then, otherwise)
             stack += condition, -condition, then, otherwise
-        elif literal > 0:
+        elif literal > 0:  # a true AND or INPUT implies each argument
             for arg in gate[1:]:
                 clauses.append((-literal, arg))
                 stack.append(arg)
-        elif gate[0] == AND:
-            clauses.append(clause := (-literal, *map(neg, gate[1:])))
+        elif gate[0] == AND:  # a false AND has a false argument
+            clause = (-literal, *map(neg, gate[1:]))
+            clauses.append(clause)
             stack += clause[1:]
-        else:  # an input always implies its argument
+        else:  # a false INPUT implies nothing, but the clause of the true one keeps the thresholds in order
             stack.append(-literal)
     return clauses

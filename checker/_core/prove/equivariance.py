@@ -26,15 +26,22 @@ _MOST_VALUES: Final = 64
 
 
 class Equivariance:
-    """Tries permutations of one protocol. `budget`, in z3's resource units, is for each of them in each encoding."""
+    """Tries permutations of one protocol.
+
+    `budget` is in z3's resource units, for each permutation in each encoding.
+    """
 
     def __init__(self, protocol: Protocol, budget: int) -> None:
         self.protocol = protocol
-        self.states = (InOrderEncoding if _is_narrow(protocol) else TypeCorrect)(protocol, budget)
+        encoding = InOrderEncoding if _is_narrow(protocol) else TypeCorrect
+        self.states = encoding(protocol, budget)
         self._budget = budget
 
     def attempt(self, permutation: Permutation) -> Attempt:
-        """What comes out for each part of the protocol."""
+        """Check the permutation against each part of the protocol.
+
+        If the order encoding does not decide it, this attempt and all later ones use bit-vectors.
+        """
         start = time.perf_counter()
         if isinstance(self.states, InOrderEncoding):
             with suppress(TooWide):  # the circuit can give a number more values than staging does
@@ -45,7 +52,8 @@ class Equivariance:
         return Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
 
     def _obligations(self, permutation: Permutation) -> tuple[Obligation, ...]:
-        terms, solver = self.states.terms, self.states.solver(self._budget)
+        terms = self.states.terms
+        solver = self.states.solver(self._budget)
 
         def prove(claim: Term, *premises: Term) -> Answer:
             return solver.prove(terms.implies(terms.all_of(premises), claim))
@@ -58,7 +66,10 @@ class Equivariance:
 
 
 def _is_narrow(protocol: Protocol) -> bool:
-    """A choice between distant values, such as a sentinel, has a wide range but few values, so it does not count."""
+    """Whether all cells and all results of arithmetic have few enough values for the order encoding.
+
+    A choice between distant values, such as a sentinel, has a wide range but few values, so it does not count.
+    """
     arithmetic = (Op.ADD, Op.SUBTRACT, Op.MULTIPLY)
     spans = [cell.domain.high - cell.domain.low for cell in protocol.cells]
     spans += [node.high - node.low for node in walk(protocol.expressions()) if node.op in arithmetic]

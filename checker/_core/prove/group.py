@@ -40,8 +40,8 @@ class Group:
     scalarsets: tuple[Scalarset, ...] = ()
 
     def __post_init__(self) -> None:
-        tied = [(part.scalarset, member) for part in self.components for member in part.members]
-        if len(set(tied)) != len(tied):
+        members = [(part.scalarset, member) for part in self.components for member in part.members]
+        if len(set(members)) != len(members):
             raise InternalError(f"the components {self.components} overlap")
         if any(part.members[-1] >= self._count(part.scalarset) for part in self.components):
             raise InternalError(f"the components {self.components} name strangers")
@@ -56,28 +56,31 @@ class Group:
 
     @property
     def name(self) -> str:
-        """`Sym(3)` for the one scalarset as a whole; `Sym(B, C)`; `Sym(Replica: A, B) x Sym(Client)`; `trivial`."""
+        """The group as reports show it.
+
+        It is `Sym(3)` for the whole of the only scalarset. Others are `Sym(B, C)`, `Sym(Replica: A, B) x Sym(Client)`
+        and `trivial`.
+        """
         return " x ".join(f"Sym({self._part_name(part)})" for part in self.components) or "trivial"
 
     def _part_name(self, part: Component) -> str:
-        alone = len(self.scalarsets or {each.scalarset for each in self.components}) == 1
-        whole = len(part.members) == self._count(part.scalarset)
-        if whole:
-            return str(len(part.members)) if alone else part.scalarset
-        members = Scalarset(part.scalarset, self._count(part.scalarset)).members
+        has_one_scalarset = len(self.scalarsets or {each.scalarset for each in self.components}) == 1
+        count = self._count(part.scalarset)
+        if len(part.members) == count:
+            return str(count) if has_one_scalarset else part.scalarset
+        members = Scalarset(part.scalarset, count).members
         names = ", ".join(members[member] for member in part.members)
-        return names if alone else f"{part.scalarset}: {names}"
+        return names if has_one_scalarset else f"{part.scalarset}: {names}"
 
     def __contains__(self, permutation: Permutation) -> bool:
-        """Whether it moves members within components only."""
-        places = {
-            m: part.members for part in self.components if part.scalarset == permutation.scalarset for m in part.members
-        }
+        """Whether the permutation moves members only within their components."""
+        parts = (part for part in self.components if part.scalarset == permutation.scalarset)
+        component_of = {member: part.members for part in parts for member in part.members}
         moves = ((member, image) for member, image in enumerate(permutation.image) if member != image)
-        return all(image in places.get(member, ()) for member, image in moves)
+        return all(image in component_of.get(member, ()) for member, image in moves)
 
     def transpositions(self) -> tuple[Permutation, ...]:
-        """Swaps of consecutive members of each component: they generate the group."""
+        """Return the swaps of consecutive members of each component. They generate the group."""
         return tuple(
             swap(part.scalarset, self._count(part.scalarset), one, other)
             for part in self.components
@@ -85,7 +88,10 @@ class Group:
         )
 
     def elements(self) -> Iterator[tuple[Permutation, ...]]:
-        """Every element, the identity first, as permutations to be applied in any order: one for each component."""
+        """Yield every element, the identity first.
+
+        An element is one permutation for each component. These may be applied in any order.
+        """
         return product(*(self._arrangements(part) for part in self.components))
 
     def _arrangements(self, part: Component) -> Iterator[Permutation]:
@@ -96,41 +102,44 @@ class Group:
             yield Permutation(part.scalarset, tuple(image))
 
     def _count(self, scalarset: str) -> int:
-        known = [each.count for each in self.scalarsets if each.name == scalarset]
-        named = [part.members[-1] + 1 for part in self.components if part.scalarset == scalarset]
-        return known[0] if known else 0 if self.scalarsets else max(named)
+        """Return the number of members of a scalarset, or 0 if the protocol has none of that name."""
+        if self.scalarsets:
+            return next((each.count for each in self.scalarsets if each.name == scalarset), 0)
+        return max(part.members[-1] + 1 for part in self.components if part.scalarset == scalarset)
 
 
 def swap(scalarset: str, count: int, one: int, other: int) -> Permutation:
-    """Two members change places."""
+    """Return the permutation in which two members change places."""
     image = list(range(count))
-    image[one], image[other] = other, one
+    image[one] = other
+    image[other] = one
     return Permutation(scalarset, tuple(image))
 
 
 def rotation(scalarset: str, count: int) -> Permutation:
-    """Every member takes the name of the next, the last that of the first."""
+    """Return the permutation that maps each member to the next, and the last to the first."""
     return Permutation(scalarset, (*range(1, count), 0))
 
 
 def components(scalarset: Scalarset, proved: Iterable[Permutation]) -> Iterator[Component]:
-    """The sets of members within which the proved permutations reach every arrangement.
+    """Yield the sets of members within which the proved permutations reach every arrangement.
 
     A swap together with the rotation of all generates everything. Otherwise only swaps count: a connected component of
     the graph that has the proved swaps as edges can be permuted arbitrarily.
     """
     images = {permutation.image for permutation in proved if permutation.scalarset == scalarset.name}
-    name, count = scalarset.name, scalarset.count
+    name = scalarset.name
+    count = scalarset.count
     if count > 1 and {swap(name, count, 0, 1).image, rotation(name, count).image} <= images:
         yield Component(name, tuple(range(count)))
         return
-    tied = [pair for pair in combinations(range(count), 2) if swap(name, count, *pair).image in images]
-    yield from (Component(name, members) for members in connected(count, tied) if len(members) > 1)
+    edges = [pair for pair in combinations(range(count), 2) if swap(name, count, *pair).image in images]
+    yield from (Component(name, members) for members in connected(count, edges) if len(members) > 1)
 
 
 def connected(count: int, edges: Iterable[tuple[int, int]]) -> tuple[tuple[int, ...], ...]:
-    """The connected components of a graph on 0..count-1, each ascending, in the order of their first members."""
-    label = list(range(count))
+    """Return the connected components of a graph on 0..count-1, each ascending, ordered by their first members."""
+    label = list(range(count))  # for each node, the least node of its component so far
     for one, other in edges:
         kept, dropped = sorted((label[one], label[other]))
         label = [kept if each == dropped else each for each in label]

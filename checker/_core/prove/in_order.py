@@ -20,9 +20,12 @@ from tidegauge.model.language.protocol import State
 
 
 class InOrderEncoding(TypeCorrect):
-    """The same states in the order encoding. Raises `TooWide`."""
+    """`TypeCorrect`, with the order encoding in place of bit-vectors. Raises `TooWide`."""
 
-    _context = cached_property(lambda _: z3.Context())  # making one takes as long as a small proof
+    @cached_property
+    def _context(self) -> Any:
+        """One for all solvers, since making a context takes as long as a small proof."""
+        return z3.Context()
 
     def _arbitrary(self, _further: Iterable[Expr], /) -> Any:
         return OrderTerms(self.protocol).arbitrary()
@@ -32,11 +35,16 @@ class InOrderEncoding(TypeCorrect):
 
 
 class _ClauseSolver(Solver):
-    """The same for literals of a circuit, by z3's SAT core. Each question is passed as one DIMACS text, which costs
-    far less than building terms through z3's Python API."""
+    """A `Solver` for the literals of a circuit, which uses z3's SAT core.
+
+    Each question is passed as one DIMACS text, which costs far less than building terms through z3's Python API.
+    """
 
     def __init__(self, state: Symbolic, assuming: Literal, budget: int, context: Any) -> None:
-        self._symbolic, self._assuming, self._left, self._context = state, assuming, budget, context
+        self._symbolic = state
+        self._assuming = assuming
+        self._left = budget
+        self._context = context
 
     def prove(self, claim: Literal) -> Answer:
         self._left -= 1  # no question is free, not even one that structural hashing has settled
@@ -47,6 +55,7 @@ class _ClauseSolver(Solver):
         self._clauses = Clauses(self._symbolic.circuit)
         lines = []
         for fact in (-claim, self._assuming):
+            # The clauses that define the fact, and then the unit clause that asserts it.
             lines += [("%d " * len(clause) + "0\n") % clause for clause in self._clauses.below(fact)]
             lines.append(f"{self._clauses.names[fact]} 0\n")
         self._solver = z3.SolverFor("QF_FD", ctx=self._context)
@@ -54,7 +63,7 @@ class _ClauseSolver(Solver):
         return self._answer(self._check())
 
     def _read(self, model: Any) -> State:
-        """z3 names each variable of a DIMACS text by its number."""
+        """Read the state from a model. z3 names each variable of a DIMACS text by its number."""
         symbols = (z3.Z3_get_decl_name(self._context.ref(), each.ast) for each in model if z3.is_true(model[each]))
         true = {z3.Z3_get_symbol_int(self._context.ref(), symbol) for symbol in symbols}
         return self._clauses.state(self._symbolic.values, true)

@@ -47,7 +47,9 @@ class Reason(enum.Enum):
 @dataclass(frozen=True, slots=True)
 class Dropped:
     """A candidate that is false in the initial `state`, or after the `step` from `state`, which may be unreachable.
-    `assumed` is the induction hypothesis at that moment, which `state` satisfies."""
+
+    `assumed` is the induction hypothesis at that moment, which `state` satisfies.
+    """
 
     name: str
     reason: Reason
@@ -58,9 +60,12 @@ class Dropped:
 
 @dataclass(frozen=True)
 class InductionCertificate:
-    """The candidates that hold in every reachable state of the protocol with this content hash. `invariant` is their
-    conjunction, with the normal form of sequences if that is proved too. `dropped` is in the order of dropping.
-    `out_of_domain` is a step that is not proved to stay within the domains. Only this module makes certificates."""
+    """The candidates that hold in every reachable state of the protocol with this content hash.
+
+    `invariant` is their conjunction, with the normal form of sequences if that is proved too. `dropped` is in the order
+    of dropping. `out_of_domain` is a step that is not proved to stay within the domains. Only this module makes
+    certificates.
+    """
 
     model_hash: str
     proved: tuple[Predicate, ...]
@@ -83,6 +88,7 @@ class InductionCertificate:
 
     @property
     def in_domains(self) -> bool:
+        """Whether it is proved that no reachable step assigns a value outside its domain."""
         return self.out_of_domain is None
 
     @property
@@ -107,35 +113,43 @@ def prove_inductive(
     cache: Cache = NO_CACHE,
     _on_drop: Callable[[], None] | None = None,
 ) -> InductionCertificate:
-    """The largest inductive subset, together with what is `given`. `budget` is in conflicts for each question. With
-    `symmetry`, one step stands for all that are proved to differ from it in names only. The result does not depend on
-    the number of `workers`, or on the steps that the `cache` holds. Raises `TooWide`."""
+    """Prove the largest subset of the candidates that is inductive together with what is `given`.
+
+    `budget` is in conflicts for each question. With `symmetry`, one step stands for all that are proved to differ from
+    it in names only. The result does not depend on the number of `workers`, or on the steps that the `cache` holds.
+    Raises `TooWide`.
+    """
     if given is not None:
         given.require_for(protocol)
     known = _claim("what is already proved", given.invariant if given else TRUE)
-    normal = _claim(NORMAL_FORM, normal_form(protocol.cells))
+    normal = _claim(
+        NORMAL_FORM, normal_form(protocol.cells)
+    )  # a candidate like any other: it is never assumed unproved
     candidates = tuple(candidates)
     claims, dropped = _true_initially(protocol, (normal, *candidates))
-    steps, group = protocol.steps, Group()
+
+    # The hypothesis is lowered first, so that its gates have the same numbers here as in a worker.
     now = arbitrary(protocol.cells)
     for each in (known, *claims):
         now.holds(each.expr)
+    steps = protocol.steps
+    group = Group()
     if symmetry:
-        everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
-        if given and given.group.order == prod(factorial(each.count) for each in protocol.scalarsets):
-            everything = replace(everything, steps=(), invariants=tuple(claims))  # the rest is proved symmetric
         with now.scratch():
-            group = symmetry_by_sat(everything, budget, now).group
-        steps = _one_of_each_orbit(protocol, group)
+            group = symmetry_by_sat(_to_prove_symmetric(protocol, given, known, claims), budget, now).group
+        steps = one_of_each_orbit(protocol, group)
+
     problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
     with StepPool(problem, workers, now=now) as pool:
         asked = StepCache(cache, problem, pool) if cache.directory else pool
         kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer, _on_drop)
+
+    proved = tuple(each for each in kept if each is not normal)
     lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
     named = {each.name: each for each in candidates}
     return InductionCertificate(
         protocol.content_hash,
-        proved=(*(given.proved if given else ()), *(each for each in kept if each is not normal)),
+        proved=(*given.proved, *proved) if given else proved,
         dropped=tuple(_at_its_step(protocol, each, named[each.name]) for each in lost),
         invariant=conjunction(each.expr for each in (known, *kept)),
         normal_form=normal in kept,
@@ -155,7 +169,10 @@ def with_consequences(
     *,
     _now: Symbolic | None = None,
 ) -> InductionCertificate:
-    """The certificate with those candidates that its invariant implies: one question instead of one for each step."""
+    """Add to the certificate those candidates that its invariant implies.
+
+    That takes one question for a candidate, where induction takes one for each step.
+    """
     given.require_for(protocol)
     now = _now or arbitrary(protocol.cells)  # not the certificate's own, which other threads may be using
     with now.scratch(), SatSolver(now, budget) as solver:
@@ -168,8 +185,24 @@ def _claim(name: str, expr: Expr) -> Predicate:
     return Predicate(name, Formula(Shape.ATOM, expr), None, "")
 
 
+def _to_prove_symmetric(
+    protocol: Protocol, given: InductionCertificate | None, known: Predicate, claims: Sequence[Predicate]
+) -> Protocol:
+    """Return the protocol whose symmetries let one step stand for its orbit: the steps, with the hypothesis.
+
+    Each claim must be symmetric by itself, so that any subset of them is too.
+    """
+    everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
+    if given and given.group.order == prod(factorial(each.count) for each in protocol.scalarsets):
+        # The given proof has shown that every permutation preserves the steps and what is known.
+        return replace(everything, steps=(), invariants=tuple(claims))
+    return everything
+
+
 def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[list[Predicate], list[Dropped]]:
-    kept, dropped = list(claims), []
+    """Split the claims into those that hold in every initial state, and those that are dropped."""
+    kept = list(claims)
+    dropped = []
     for state in protocol.initial:
         memo: Memo = {}
         dropped += [Dropped(each.name, Reason.INITIAL, state) for each in kept if not evaluate(each.expr, state, memo)]
@@ -177,8 +210,11 @@ def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[li
     return kept, dropped
 
 
-def _one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
-    """Leaves out each step that a swap of the group turns into an earlier one."""
+def one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
+    """Return the steps, without those that a swap of the group turns into an earlier one.
+
+    The first step of an orbit is never left out, so every orbit keeps at least one.
+    """
     swaps = group.transpositions()
 
     def is_first(step: Step) -> bool:
@@ -197,16 +233,23 @@ def _fixed_point(
     observer: Observer,
     on_drop: Callable[[], None] | None,
 ) -> tuple[list[Predicate], list[Dropped], Dropped | None]:
-    """The claims that every step preserves, those dropped on the way, and a step that may leave a domain."""
-    order, kept = _spread(steps), tuple(range(len(claims)))
+    """Drop claims until every step preserves all that are left.
+
+    Return those claims, the dropped ones, and the first step that may leave a domain.
+    """
+    order = _spread(steps)
+    kept = tuple(range(len(claims)))
     dropped: list[Dropped] = []
-    escape, done, rounds = None, 0, 1
+    escape = None
+    done = 0  # this many steps of `order` preserve the claims that are kept now
+    rounds = 1
     while done < len(order):
         observer.done(done, len(order), f"steps of round {rounds}")
         if observer.interrupted():
             raise KeyboardInterrupt
         failures = pool.check(order[done:], kept)
-        step, assumed = protocol.steps[order[done]], [known, *(claims[index].expr for index in kept)]
+        step = protocol.steps[order[done]]
+        assumed = [known, *(claims[index].expr for index in kept)]
         if DOMAINS in failures:
             escape = escape or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
         if broken := [index for index in kept if index in failures]:
@@ -214,8 +257,10 @@ def _fixed_point(
                 on_drop()
             dropped += [_confirmed(protocol, step, assumed, claims[index], failures[index]) for index in broken]
             kept = tuple(index for index in kept if index not in failures)
-            # Every step must be checked again. This one is likely to break more, and those just checked are not.
-            order, done = [*order[done:], *order[:done]], 0
+            # The hypothesis is weaker now, so every step must be checked again. This one is likely to break more, so it
+            # comes first, and those just checked come last.
+            order = [*order[done:], *order[:done]]
+            done = 0
             rounds += 1
         else:
             done += 1
@@ -223,7 +268,7 @@ def _fixed_point(
 
 
 def _spread(steps: Sequence[Step]) -> list[int]:
-    """The steps' numbers with the actions interleaved, so that an action that breaks something comes up soon."""
+    """Return the steps' numbers with the actions interleaved, so that an action that breaks a claim comes up soon."""
     by_action: dict[str, list[int]] = {}
     for step in steps:
         by_action.setdefault(step.action, []).append(step.number)
@@ -233,6 +278,10 @@ def _spread(steps: Sequence[Step]) -> list[int]:
 def _confirmed(
     protocol: Protocol, step: Step, assumed: Sequence[Expr], claim: Predicate | None, state: State | None
 ) -> Dropped:
+    """Describe a failure, once the evaluator agrees with the solver's `state`.
+
+    Without a `claim`, the step leaves a domain. Without a `state`, the solver gave up.
+    """
     name = claim.name if claim else IN_DOMAINS
     if state is None:
         return Dropped(name, Reason.UNKNOWN, None, step.number)
@@ -243,10 +292,16 @@ def _confirmed(
 
 
 def _at_its_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
-    """A step invariant is dropped on reaching a state from which a step violates it. That step is the one to show."""
+    """Make the failure of a step invariant point to the step that violates it.
+
+    The solver sees it as "no step from this state violates it", so it drops it one step earlier, on reaching such a
+    state. Other failures are returned as they are.
+    """
     if not isinstance(claim, StepInvariant) or dropped.state is None:
         return dropped
-    state = dropped.state if dropped.step is None else apply(protocol, protocol.steps[dropped.step], dropped.state)
+    state = dropped.state
+    if dropped.step is not None:
+        state = apply(protocol, protocol.steps[dropped.step], state)
     step = next(each for each in protocol.steps if evaluate(claim.violation(each), state))
     assumed = tuple(each for each in dropped.assumed if evaluate(each, state))
     return Dropped(claim.name, Reason.NOT_INDUCTIVE, state, step.number, assumed)

@@ -1,4 +1,4 @@
-"""Which claims one step can break: asked in this process, or ahead of time in several others.
+"""Asks which claims one step can break, in this process or ahead of time in several others.
 
 Each question starts from the same circuit and a new solver, so its answer is the same wherever it is asked.
 """
@@ -21,9 +21,9 @@ from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.language.expr import Expr, walk
 from tidegauge.model.language.protocol import Cell, Predicate, State, Step
 
-#: By the index of a claim, a state from which the step breaks it; none if the solver gave up.
+#: For the index of each claim that fails, a state from which the step breaks it, or None if the solver gave up.
 Failures: TypeAlias = dict[int, State | None]
-#: By step, the claims that are not yet known to be preserved; none if nothing is known.
+#: For each step, the claims that it is not yet known to preserve. It is None if nothing is known.
 Left: TypeAlias = Mapping[int, Sequence[int]] | None
 #: The index of the claim that the step assigns nothing outside a domain.
 DOMAINS: Final = -1
@@ -36,7 +36,10 @@ _Question: TypeAlias = tuple[int, tuple[int, ...]]  # a step's number, and the c
 
 @dataclass(frozen=True)
 class Problem:
-    """The part of a protocol that the questions need. Unlike a protocol, it can be sent to another process."""
+    """The part of a protocol that the questions need. Unlike a protocol, it can be sent to another process.
+
+    `steps` has the guard and the updates of each step, by its number. `known` is proved already, and is assumed.
+    """
 
     cells: tuple[Cell, ...]
     steps: Mapping[int, tuple[Expr, Mapping[int, Expr]]]
@@ -48,7 +51,9 @@ class Problem:
     def of(
         cls, cells: tuple[Cell, ...], steps: Sequence[Step], known: Expr, claims: Sequence[Predicate], budget: int
     ) -> Problem:
-        plain = {step.number: (step.enabled, {each.cell: each.value for each in step.updates}) for step in steps}
+        plain = {}
+        for step in steps:
+            plain[step.number] = step.enabled, {each.cell: each.value for each in step.updates}
         return cls(cells, plain, known, tuple(each.expr for each in claims), budget)
 
     def expressions(self) -> list[Expr]:
@@ -57,58 +62,80 @@ class Problem:
 
     @cached_property
     def pickled(self) -> bytes:
-        """Every node comes after its arguments, so that pickling does not recurse through deep expressions."""
+        """The problem as it is sent to a worker.
+
+        All nodes are listed first, each after its arguments, so that pickling does not recurse through deep
+        expressions.
+        """
         return pickle.dumps((list(walk(self.expressions())), self))
 
 
 class _Checker:
+    """Checks one step at a time. The claims with the indices `kept` are both assumed before it and asked after it."""
+
     def __init__(self, problem: Problem, now: Symbolic | None = None) -> None:
-        self.problem, self.now = problem, now or arbitrary(problem.cells)
+        self.problem = problem
+        self.now = now or arbitrary(problem.cells)
         self._known = self.now.holds(problem.known)
         self._claims = [self.now.holds(claim) for claim in problem.claims]
         self._hypotheses: dict[tuple[int, ...], Hypothesis] = {}
 
     def check(self, step: int, kept: tuple[int, ...], left: Left) -> Failures:
-        """Failures come from the whole question, so that their states do not depend on what was `left`."""
-        return (
-            {} if self._confirms(step, kept, left[step] if left else (DOMAINS, *kept)) else self._failures(step, kept)
-        )
+        """Return what the step breaks.
+
+        The quick check asks only what is `left`. If it fails, everything is asked, so that the states in the failures
+        do not depend on the cache.
+        """
+        goals = left[step] if left else (DOMAINS, *kept)
+        if self._confirms(step, kept, goals):
+            return {}
+        return self._failures(step, kept)
 
     def _assumed(self, kept: tuple[int, ...]) -> list[Literal]:
         return [self._known, *(self._claims[index] for index in kept)]
 
     def _confirms(self, step: int, kept: tuple[int, ...], goals: Sequence[int]) -> bool:
-        now, (guard, updates) = self.now, self.problem.steps[step]
-        if kept not in self._hypotheses:
+        """Whether MiniSat quickly shows that the goals hold after the step."""
+        now = self.now
+        guard, updates = self.problem.steps[step]
+        if kept not in self._hypotheses:  # only the latest is worth keeping, since claims are never added
             self._hypotheses = {kept: Hypothesis(now.circuit, self._assumed(kept))}
         with now.scratch():
-            after, claims = now.after(updates), self.problem.claims
+            after = now.after(updates)
+            claims = self.problem.claims
             wanted = (after.in_domains() if index == DOMAINS else after.holds(claims[index]) for index in goals)
             return self._hypotheses[kept].confirms(now.holds(guard), wanted, self.problem.budget)
 
     def _failures(self, step: int, kept: tuple[int, ...]) -> Failures:
-        now, (guard, updates) = self.now, self.problem.steps[step]
+        """Ask CaDiCaL about the domains and each claim, and return those that are not proved."""
+        now = self.now
+        guard, updates = self.problem.steps[step]
         with now.scratch(), SatSolver(now, self.problem.budget) as solver:
             solver.assume(now.holds(guard), *self._assumed(kept))
             after = now.after(updates)
             answers = {DOMAINS: solver.prove_each(after.in_domains())}
-            solver.assume(after.in_domains())
+            solver.assume(after.in_domains())  # a step that leaves a domain has no successor
             for index in kept:
                 answers[index] = solver.prove_each(after.holds(self.problem.claims[index]))
-        failed = ((index, answer) for index, answer in answers.items() if answer != Proved())
-        return {index: answer.state if isinstance(answer, Refuted) else None for index, answer in failed}
+        return {
+            index: answer.state if isinstance(answer, Refuted) else None
+            for index, answer in answers.items()
+            if answer != Proved()
+        }
 
 
 class StepPool:
-    """Answers questions about one problem with up to `workers` processes, which end with the `with` block. `now`, if
-    given, is an arbitrary state whose circuit has what is known and then the claims, as in the other processes."""
+    """Answers questions about one problem with up to `workers` processes, which end with the `with` block.
+
+    `now`, if given, is an arbitrary state. Its circuit must have what is known and then the claims, as a worker's has.
+    """
 
     def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
         self._local = _Checker(problem, now)
         self._workers = processes_for(len(problem.steps), workers)
         self._team = Team(_check_in_worker, float("inf"))
-        self._asked: dict[_Question, int] = {}
-        self._answers: dict[int, Failures] = {}
+        self._asked: dict[_Question, int] = {}  # the number under which each question went to a worker
+        self._answers: dict[int, Failures] = {}  # by that number
 
     def __enter__(self) -> Self:
         return self
@@ -117,16 +144,19 @@ class StepPool:
         self._team.kill()
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...], left: Left = None) -> Failures:
-        """What the first of the steps breaks. Idle workers start on the others, in case it breaks nothing."""
-        is_large = len(self._local.now.circuit.gates) * len(steps) >= WORTH_SHARING
-        while self._workers > 1 and (self._asked or (is_large and len(steps) > 1)):
-            if (number := self._asked.get((steps[0], kept), -1)) in self._answers:
+        """Return what the first of the steps breaks. Idle workers start on the others, in case it breaks nothing."""
+        work = len(self._local.now.circuit.gates) * len(steps)
+        is_worth_sharing = work >= WORTH_SHARING and len(steps) > 1
+        while self._workers > 1 and (self._asked or is_worth_sharing):  # workers that have started stay in use
+            number = self._asked.get((steps[0], kept), -1)
+            if number in self._answers:
                 return self._answers[number]
             self._hand_out(steps, kept, left)
             self._collect()
         return self._local.check(steps[0], kept, left)
 
     def _hand_out(self, steps: Sequence[int], kept: tuple[int, ...], left: Left) -> None:
+        """Give each idle worker the next question that has not been asked, and an equal share of the free memory."""
         limit = Lookout.current.most_memory if Lookout.current else None
         share = None if limit is None else (limit - resident_memory()) // self._workers
         for step in steps:
@@ -137,7 +167,7 @@ class StepPool:
                 self._team.begin(number, (self._local.problem.pickled, step, kept, left, share))
 
     def _collect(self) -> None:
-        """If a worker dies, fails or exceeds its share of memory, this process carries on alone."""
+        """Take the workers' answers. If one dies, fails or exceeds its memory, this process carries on alone."""
         for number, result in list(self._team.finished()):
             if result.value is None:
                 self._workers = 1
@@ -148,6 +178,7 @@ class StepPool:
 
 @lru_cache(maxsize=1)
 def _checker_for(pickled: bytes) -> _Checker:
+    """Unpickle the problem, once for all the questions that a worker gets."""
     return _Checker(pickle.loads(pickled)[1])
 
 

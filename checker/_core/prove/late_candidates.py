@@ -1,4 +1,4 @@
-"""`@late` declarations for an action that has none: the conditions of the other actions, with its parameters."""
+"""Guesses `@late` declarations for an action that has none, by giving it the conditions of other actions."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from itertools import permutations
 from typing import Any
 
+from tidegauge.checker._core.prove.places import is_ours
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.protocol import Action, Protocol
 from tidegauge.model.language.reductions import Late, late
@@ -27,14 +28,16 @@ class Candidate:
 
 
 def is_shipped(mark: Late) -> bool:
-    place = definition(mark.function)
-    return place is not None and place.is_ours
+    """Whether the declaration is part of tidegauge, and not of the user's code."""
+    return is_ours(definition(mark.function))
 
 
 def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> list[Candidate]:
-    """Each distinct one once, in the order of the declarations."""
+    """Return the distinct declarations that the `marks` give for this action, in the order of the marks."""
     found: dict[str, Candidate] = {}
-    for mark in (each for each in marks if each.actions):
+    for mark in marks:
+        if not mark.actions:
+            continue
         with suppress(Exception):  # not every function can be copied: a method, or a default from an outer scope
             for function in _adapted(protocol, mark, action):
                 source = f'@late("{action.name}")\n{ast.unparse(function)}'
@@ -45,7 +48,10 @@ def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> lis
 
 
 def _visible_names(mark: Late) -> dict[str, Any]:
-    """A user's condition is pasted beside the original. A shipped one goes into another file, without its helpers."""
+    """Return the names that a copy of the condition could use once it is pasted.
+
+    A user's condition is pasted beside the original. A shipped one goes into another file, without its helpers.
+    """
     if is_shipped(mark):
         return {}
     used = inspect.getclosurevars(mark.function)
@@ -53,15 +59,16 @@ def _visible_names(mark: Late) -> dict[str, Any]:
 
 
 def _adapted(protocol: Protocol, mark: Late, action: Action) -> Iterator[ast.FunctionDef]:
-    """The function, once for each way to give its parameters those of the action that have the same domains."""
+    """Yield a copy of the function for each way to rename its parameters to the action's, with the same domains."""
     if (original := _syntax(mark)) is None:
         return
     domains = {each.name: each.domain for each in protocol.action_named[mark.actions[0]].parameters}
-    wanted = [each.arg for each in original.args.args[1:]]
+    wanted = [each.arg for each in original.args.args[1:]]  # the first is the state
     taken = {node.id for node in ast.walk(original) if isinstance(node, ast.Name)} - set(wanted)
     for chosen in permutations(action.parameters, len(wanted)):
         pairs = dict(zip(wanted, chosen, strict=True))
-        if all(domains[name] == new.domain and new.name not in taken for name, new in pairs.items()):
+        fits = all(domains[name] == new.domain and new.name not in taken for name, new in pairs.items())
+        if fits:
             function = deepcopy(original)
             function.name = f"{action.name}_is_late"
             for node in ast.walk(function):
@@ -73,14 +80,18 @@ def _adapted(protocol: Protocol, mark: Late, action: Action) -> Iterator[ast.Fun
 
 
 def _syntax(mark: Late) -> ast.FunctionDef | None:
-    """Without decorators, annotations and docstring; none for a lambda, or if the source cannot be read."""
+    """Parse the function, and remove its decorators, annotations and docstring.
+
+    Return None for a lambda, or if the source cannot be read.
+    """
     try:
         function = ast.parse(textwrap.dedent(inspect.getsource(mark.function))).body[0]
     except (OSError, SyntaxError, TypeError):
         return None
     if not isinstance(function, ast.FunctionDef) or function.name != mark.function.__name__:
         return None
-    function.decorator_list, function.returns = [], None
+    function.decorator_list = []
+    function.returns = None
     for parameter in (*function.args.args, *function.args.kwonlyargs):
         parameter.annotation = None
     if ast.get_docstring(function):

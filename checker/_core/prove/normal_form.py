@@ -12,7 +12,10 @@ from tidegauge.model.language.protocol import Cell, Protocol
 
 @dataclass(frozen=True, slots=True)
 class SequencePlace:
-    """A cell that belongs to place `index` of a sequence: in use if index < the value of the cell `length`."""
+    """A cell that belongs to place `index` of a sequence.
+
+    The place is in use if `index` is less than the value of the cell numbered `length`.
+    """
 
     cell: int
     length: int
@@ -20,7 +23,7 @@ class SequencePlace:
 
 
 def sequence_places(protocol: Protocol) -> Iterator[SequencePlace]:
-    """Each cell of each place of each sequence; a sequence within a sequence gives its cells twice."""
+    """Yield each cell of each place of each sequence. A sequence within a sequence yields its cells twice."""
     return _places(protocol.cells)
 
 
@@ -30,11 +33,12 @@ def _places(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
         parts = cell.path.parts
         for depth, part in enumerate(parts):
             if isinstance(part, Slot):
-                yield SequencePlace(cell.number, numbers[Path((*parts[:depth], Length()))], part.index)
+                length = Path((*parts[:depth], Length()))
+                yield SequencePlace(cell.number, numbers[length], part.index)
 
 
 def normal_form(cells: Sequence[Cell]) -> ex.Expr:
-    """The condition that every sequence among these cells is in normal form."""
+    """Return the condition that every sequence among these cells is in normal form."""
 
     def used_or_lowest(place: SequencePlace) -> ex.Expr:
         cell = cells[place.cell]

@@ -1,5 +1,8 @@
-"""The order encoding behind the interface of `smt.Terms` and `smt.SymbolicState`, so that a claim is written once for
-both encodings. A term is a literal or an integer of the circuit."""
+"""The order encoding of `circuit`, with the interface of `smt.Terms` and `smt.SymbolicState`.
+
+So a claim about symmetry is written once for both encodings. Here, a term is a literal or an integer of the circuit.
+The methods are documented in `smt`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ from tidegauge.model.language.protocol import Permutation, Protocol, Step
 
 
 class OrderTerms:
-    """Makes terms of one protocol. Any method that lowers a number may raise `TooWide`."""
+    """Makes the terms of one protocol. Any method that encodes a number may raise `TooWide`."""
 
     def __init__(self, protocol: Protocol, circuit: Circuit | None = None) -> None:
         self.protocol = protocol
@@ -26,7 +29,7 @@ class OrderTerms:
         return OrderState(self, arbitrary(self.protocol.cells, self.circuit))
 
     def renamed(self, permutation: Permutation, domain: Scalar, value: Integer) -> Integer:
-        """What a value of `domain` becomes. Values outside the domain stay as they are."""
+        """Return what a value of `domain` becomes under the permutation. Values outside the domain stay as they are."""
         if domain.sort != permutation.scalarset:
             return value
         image = {code: permutation.code(domain, code) if code in domain.codes() else code for code in value.values}
@@ -66,20 +69,27 @@ class OrderState:
         return OrderState(self.terms, self.symbolic.with_values(changed))
 
     def permuted(self, permutation: Permutation) -> OrderState:
-        protocol, renamed = self.terms.protocol, self.terms.renamed
+        protocol = self.terms.protocol
         moves = zip(protocol.cells, self.cells, protocol.moved_cells(permutation), strict=True)
-        return self.with_cells({target: renamed(permutation, cell.domain, value) for cell, value, target in moves})
+        return self.with_cells(
+            {target: self.terms.renamed(permutation, cell.domain, value) for cell, value, target in moves}
+        )
 
     def in_domains(self, changed: Collection[int] | None = None) -> Literal:
-        cells, circuit = self.terms.protocol.cells, self.terms.circuit
-        concerned = cells if changed is None else [cells[number] for number in changed]
-        return circuit.all_of(circuit.within(self.cells[c.number], c.domain.low, c.domain.high) for c in concerned)
+        cells = self.terms.protocol.cells
+        if changed is not None:
+            cells = tuple(cells[number] for number in changed)
+        circuit = self.terms.circuit
+        return circuit.all_of(
+            circuit.within(self.cells[cell.number], cell.domain.low, cell.domain.high) for cell in cells
+        )
 
     def in_normal_form(self, changed: Collection[int] | None = None) -> Literal:
-        cells, circuit = self.terms.protocol.cells, self.terms.circuit
+        cells = self.terms.protocol.cells
+        circuit = self.terms.circuit
         return circuit.all_of(
             circuit.implies(
-                -self.cells[place.length].at_least(place.index + 1),
+                -self.cells[place.length].at_least(place.index + 1),  # the place is unused
                 circuit.equal(self.cells[place.cell], constant(cells[place.cell].domain.low)),
             )
             for place in self.terms.places

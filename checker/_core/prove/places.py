@@ -1,4 +1,4 @@
-"""Where a user's code takes part in an action."""
+"""Finds the line at which a user's code takes part in an action."""
 
 from __future__ import annotations
 
@@ -8,13 +8,22 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol
 
 
+def is_ours(place: SourceLocation | None) -> bool:
+    """Whether the place is known, and is in tidegauge's own code."""
+    return place is not None and place.is_ours
+
+
 def custom_place(protocol: Protocol, action: str) -> str:
-    """Where the user defines an action, or else the first line of theirs that it is known to run; otherwise empty."""
+    """Return where the user defines an action, or else the first line of theirs that it is known to run.
+
+    The result is empty if there is no such line.
+    """
     places = dict.fromkeys(_places(protocol, action))
     return next((each.portable for each in places if each is not None and not each.is_ours), "")
 
 
 def _places(protocol: Protocol, action: str) -> Iterator[SourceLocation | None]:
+    """Yield the source locations of an action: its definition first, then the parts of each of its steps."""
     if action not in protocol.action_named:
         return
     yield protocol.action_named[action].place

@@ -1,6 +1,6 @@
-"""Which permutations of a scalarset's members are symmetries of a protocol: proved by z3, never assumed.
+"""Proves with z3 which permutations of a scalarset's members are symmetries of a protocol. None is ever assumed.
 
-A permutation is harmless if renaming the members of any state by it changes nothing but names:
+A permutation is a symmetry if renaming the members of any state by it changes nothing but names:
 
 - the initial states, as a set, become themselves;
 - a step is enabled in a type-correct state exactly if the same action for the renamed members is enabled in the renamed
@@ -51,7 +51,7 @@ Progress: TypeAlias = Callable[[str], None]
 
 @dataclass(frozen=True, slots=True)
 class SymmetryReport:
-    """The certificate and, in words, what prevents a larger group."""
+    """The certificate, and the reasons why its group is not larger."""
 
     certificate: SymmetryCertificate
     refutations: tuple[Refutation, ...]
@@ -62,11 +62,11 @@ class SymmetryReport:
 def prove_symmetry(
     protocol: Protocol, budget: int = BUDGET, cache: Cache = NO_CACHE, progress: Progress | None = None
 ) -> SymmetryReport:
-    """The largest group that can be proved, and why it is not larger.
+    """Return the largest group that can be proved, and why it is not larger.
 
-    `budget` (at least 1) is in z3's resource units, for each permutation tried; what does not fit into it counts as not
-    proved. Raises `InternalError` if z3 refutes something and the evaluator does not agree, `KeyboardInterrupt` on
-    Ctrl-C; nothing is stored then.
+    `budget` (at least 1) is in z3's resource units, for each permutation tried. What does not fit into it counts as not
+    proved. Raises `InternalError` if z3 refutes something and the evaluator does not agree, and `KeyboardInterrupt` on
+    Ctrl-C. Nothing is stored in either case.
     """
     key = _key(protocol, budget)
     stored = _loaded(protocol, cache.load("symmetry", key))
@@ -77,36 +77,40 @@ def prove_symmetry(
 
 
 def symmetry_by_sat(protocol: Protocol, budget: int, now: Symbolic | None = None) -> SymmetryCertificate:
-    """The same obligations by CaDiCaL, without the normal form of sequences. `budget` is in conflicts for each
-    question. `now` is an `arbitrary` state whose circuit is to be used. Raises `TooWide`."""
+    """Prove the same obligations with CaDiCaL, without assuming the normal form of sequences.
+
+    `budget` is in conflicts for each question. `now` is an `arbitrary` state whose circuit is to be used. Raises
+    `TooWide`.
+    """
     from tidegauge.checker._core.prove.sat_equivariance import SatEquivariance
 
-    attempt = SatEquivariance(protocol, budget, now).attempt
-    attempts = tuple(made for scalarset in protocol.scalarsets for made in _attempts(scalarset, attempt))
+    attempts = _attempts(protocol, SatEquivariance(protocol, budget, now).attempt)
     return _issued(protocol, normal_form=False, attempts=attempts)
 
 
 def unproved(protocol: Protocol, why: str) -> SymmetryReport:
-    """The result when there was no time for a proof: nothing may be permuted."""
+    """Return the report for when there was no time for a proof: nothing may be permuted."""
     return SymmetryReport(_issued(protocol, normal_form=False, attempts=()), (), (why,))
 
 
 def _report(protocol: Protocol, certificate: SymmetryCertificate, from_cache: bool) -> SymmetryReport:
-    missing = (each for each in certificate.attempts if each.permutation not in certificate.group)
-    parts = [(attempt.permutation, part) for attempt in missing for part in attempt.obligations]
-    refuted = (
-        refutation_of(protocol, permutation, part) for permutation, part in parts if part.finding is Finding.REFUTED
-    )
-    unknown = (
-        f"{Renaming(protocol, permutation).doing}: not known for {part.kind.value} {part.name}, {part.reason}"
-        for permutation, part in parts
-        if part.finding is Finding.UNKNOWN
-    )
+    """Explain each permutation that was tried and is not in the group."""
+    refuted = []
+    unknown = []
+    for attempt in certificate.attempts:
+        if attempt.permutation in certificate.group:
+            continue
+        for part in attempt.obligations:
+            if part.finding is Finding.REFUTED:
+                refuted.append(refutation_of(protocol, attempt.permutation, part))
+            elif part.finding is Finding.UNKNOWN:
+                doing = Renaming(protocol, attempt.permutation).doing
+                unknown.append(f"{doing}: not known for {part.kind.value} {part.name}, {part.reason}")
     return SymmetryReport(certificate, tuple(refuted), tuple(unknown), from_cache)
 
 
 def _proved(protocol: Protocol, budget: int, progress: Progress | None) -> SymmetryCertificate:
-    """Loads z3 only if there is something to permute."""
+    """Run the proof. z3 is loaded only if there is something to permute."""
     if all(scalarset.count < 2 for scalarset in protocol.scalarsets):
         return _issued(protocol, normal_form=False, attempts=())
     from tidegauge.checker._core.prove.equivariance import Equivariance
@@ -118,34 +122,46 @@ def _proved(protocol: Protocol, budget: int, progress: Progress | None) -> Symme
             progress(Renaming(protocol, permutation).doing)
         return equivariance.attempt(permutation)
 
-    attempts = tuple(made for scalarset in protocol.scalarsets for made in _attempts(scalarset, attempt))
+    attempts = _attempts(protocol, attempt)
     return _issued(protocol, equivariance.states.normal_form, attempts)
 
 
-def _attempts(scalarset: Scalarset, attempt: Callable[[Permutation], Attempt]) -> Iterator[Attempt]:
-    """The generators until one is not proved; then the swaps that do not follow from those proved so far."""
-    tried: dict[Permutation, Finding] = {}
-    for permutation in _plan(scalarset, tried):
-        made = attempt(permutation)
-        tried[permutation] = made.finding
-        yield made
+def _attempts(protocol: Protocol, attempt: Callable[[Permutation], Attempt]) -> tuple[Attempt, ...]:
+    """Attempt the permutations that `_plan` chooses for each scalarset."""
+    attempts = []
+    for scalarset in protocol.scalarsets:
+        tried: dict[Permutation, Finding] = {}
+        for permutation in _plan(scalarset, tried):
+            made = attempt(permutation)
+            tried[permutation] = made.finding
+            attempts.append(made)
+    return tuple(attempts)
 
 
 def _plan(scalarset: Scalarset, tried: dict[Permutation, Finding]) -> Iterator[Permutation]:
-    """What to try next, given what came out of what was tried before."""
-    name, count = scalarset.name, scalarset.count
-    generators = [swap(name, count, 0, 1), rotation(name, count)] if count > 2 else [swap(name, 2, 0, 1)][: count - 1]
+    """Yield the generators until one is not proved, and then the swaps that do not follow from those proved so far.
+
+    The caller enters the result of each permutation in `tried` before it asks for the next.
+    """
+    name = scalarset.name
+    count = scalarset.count
+    generators = []
+    if count > 1:
+        generators.append(swap(name, count, 0, 1))
+    if count > 2:  # the rotation of two members is their swap
+        generators.append(rotation(name, count))
     for generator in generators:
         yield generator
         if tried[generator] is not Finding.PROVED:
             break
     for pair in combinations(range(count), 2):
-        if swap(name, count, *pair) not in tried and not _tied(scalarset, tried, pair):
-            yield swap(name, count, *pair)
+        candidate = swap(name, count, *pair)
+        if candidate not in tried and not _follows(scalarset, tried, pair):
+            yield candidate
 
 
-def _tied(scalarset: Scalarset, tried: dict[Permutation, Finding], pair: tuple[int, int]) -> bool:
-    """Whether swapping the two already follows."""
+def _follows(scalarset: Scalarset, tried: dict[Permutation, Finding], pair: tuple[int, int]) -> bool:
+    """Whether the proved permutations already generate the swap of these two members."""
     proved = [permutation for permutation, finding in tried.items() if finding is Finding.PROVED]
     return any(set(pair) <= set(part.members) for part in components(scalarset, proved))
 
@@ -154,11 +170,11 @@ def _issued(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]
     return SymmetryCertificate(protocol.content_hash, protocol.scalarsets, normal_form, attempts, SYMMETRY_SEAL)
 
 
-# Certificates kept between runs. Anything odd about a stored one, and it is proved afresh.
+# Certificates kept between runs. A stored one that fails any check is ignored, and the proof runs again.
 
 
 def _key(protocol: Protocol, budget: int) -> str:
-    """Depends on the protocol, on what its actions' parameters range over, on this tool's sources and on z3."""
+    """Return the cache key: the protocol, its parameters' domains, the prover's code, z3's version and the budget."""
     domains = [str((action.name, action.parameters)) for action in protocol.actions]
     return key_of(
         protocol.content_hash,
@@ -176,6 +192,7 @@ def _stored_form(certificate: SymmetryCertificate) -> bytes:
 
 
 def _loaded(protocol: Protocol, content: bytes | None) -> SymmetryCertificate | None:
+    """Read a stored certificate. Return None if it is missing or damaged, or does not fit the protocol."""
     if content is None:
         return None
     try:
@@ -187,23 +204,25 @@ def _loaded(protocol: Protocol, content: bytes | None) -> SymmetryCertificate | 
 
 
 def _fits(protocol: Protocol, attempts: tuple[Attempt, ...]) -> bool:
-    """Whether the attempts are those that would be made, cover the whole protocol, and refute what they say."""
+    """Whether the stored attempts are those that a proof would make, and each one covers the protocol."""
     stored = {attempt.permutation: attempt for attempt in attempts}
-    planned = [made for scalarset in protocol.scalarsets for made in _attempts(scalarset, stored.__getitem__)]
-    return planned == list(attempts) and all(_covers(protocol, attempt) for attempt in attempts)
+    planned = _attempts(protocol, stored.__getitem__)  # raises KeyError if one is missing
+    return planned == attempts and all(_covers(protocol, attempt) for attempt in attempts)
 
 
 def _covers(protocol: Protocol, attempt: Attempt) -> bool:
+    """Whether the attempt has an obligation for each part, and the evaluator confirms its refutations."""
     covered = [(part.kind, part.name, part.count) for part in attempt.obligations]
     refuted = [part for part in attempt.obligations if part.finding is Finding.REFUTED]
     renaming = Renaming(protocol, attempt.permutation)
-    parts = list(_parts(protocol))
-    wanted = parts[:1] if attempt.obligations[:1] == tuple(refuted) else parts  # the initial states were enough
+    wanted = list(_parts(protocol))
+    if attempt.obligations[:1] == tuple(refuted):  # the initial states refuted it, so nothing else was tried
+        wanted = wanted[:1]
     return covered == wanted and all(is_harm(renaming, part) for part in refuted)
 
 
 def _parts(protocol: Protocol) -> Iterator[tuple[Kind, str, int]]:
-    """Everything that must not notice a permutation."""
+    """Yield the kind, name and count of each part of the protocol that a symmetry must preserve."""
     yield Kind.INITIAL, "", len(protocol.initial)
     for action in protocol.actions:
         yield Kind.ACTION, action.name, sum(step.action == action.name for step in protocol.steps)

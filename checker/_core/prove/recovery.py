@@ -1,8 +1,11 @@
-"""The trusted check of a proof of recovery.
+"""Checks a proof of recovery. This code is trusted.
 
-A state is on *rung* n if it satisfies the first n milestones and not the next. A *plan* is a list of benign steps, each
-skipped where it is disabled. If every state of an inductive invariant has a plan that takes it to a higher rung, each
-reaches the goal. The proof is about a *roomy* protocol, which has spare epochs, and must contain the spec's own.
+The goal is a list of *milestones*. A state is on *rung* n if it satisfies the first n milestones and not the next. A
+*plan* is a list of benign steps, each skipped where it is disabled. If every state of an inductive invariant has a plan
+that takes it to a higher rung, then each reaches the goal.
+
+Recovery may need further epochs, so the proof is about a *roomy* protocol: the spec's own with spare bounds. It must
+contain every run of the spec's own protocol.
 """
 
 from __future__ import annotations
@@ -13,7 +16,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.checker._base.cache import NO_CACHE, Cache, code_hash, key_of, version_of
 from tidegauge.checker._core.prove.answers import Proved
-from tidegauge.checker._core.prove.circuit import TRUE, Integer, Literal, constant
+from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Integer, Literal, constant
 from tidegauge.checker._core.prove.induction import InductionCertificate
 from tidegauge.checker._core.prove.sat import BUDGET, Hypothesis, SatSolver
 from tidegauge.checker._core.prove.step_cache import Digests
@@ -23,17 +26,17 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.recovery import Clause, Recovery
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Protocol, Step
 
 Plan: TypeAlias = tuple[int, ...]
-#: By the numbers of the clause and the rung.
+#: The plans of each rung, by the numbers of the clause and the rung.
 Plans: TypeAlias = Mapping[tuple[int, int], Sequence[Plan]]
 _ISSUER: Final = object()
 _KIND: Final = "rungs"
 
 
 class Unproved(Exception):
-    """Its argument says why, in a clause."""
+    """Recovery is not proved. The argument says why, as part of a sentence."""
 
 
 @dataclass(frozen=True)
@@ -55,14 +58,20 @@ def recovery_of(protocol: Protocol) -> Recovery:
 
 
 def rung(recovery: Recovery, clause: Clause, number: int) -> tuple[Expr, Expr]:
-    """Its states, and where a plan must end: higher, and still covered by the proof unless that is the goal."""
-    covered, done = ex.conjunction((recovery.has_room, clause.qualifies)), [each.expr for each in clause.milestones]
+    """Return the condition for being on a rung, and the condition under which a plan from there has succeeded.
+
+    A plan must end on a higher rung. Unless that is the goal, the proof must cover its state, so that the next plan
+    applies.
+    """
+    covered = ex.conjunction((recovery.has_room, clause.qualifies))
+    done = [each.expr for each in clause.milestones]
     start = ex.conjunction((covered, *done[:number], ex.negate(done[number])))
-    return start, ex.conjunction((*done[: number + 1], ex.disjunction((covered, clause.goal))))
+    target = ex.conjunction((*done[: number + 1], ex.disjunction((covered, clause.goal))))
+    return start, target
 
 
 class Effects:
-    """The symbolic state after each plan of a clause."""
+    """Computes the symbolic state after each plan of a clause. Plans that begin alike share that work."""
 
     def __init__(self, now: Symbolic, clause: Clause) -> None:
         self._known: dict[Plan, Symbolic] = {(): now}
@@ -70,50 +79,67 @@ class Effects:
         self._benign = {step.number: (step, ex.conjunction((step.enabled, counts))) for step, counts in benign}
 
     def after(self, plan: Plan) -> Symbolic:
+        """Return the state after the plan. Raises `Unproved` if one of its steps is not benign."""
         if plan not in self._known:
             if plan[-1] not in self._benign:
                 raise Unproved("a plan has a step that is not benign")
-            now, (step, guard) = self.after(plan[:-1]), self._benign[plan[-1]]
-            circuit, conditions, new = now.circuit, [now.holds(guard)], {}
-            for update in step.updates:
-                value, codes = now.value(update.value), tuple(now.cells[update.cell].domain.codes())
-                conditions.append(circuit.within(value, codes[0], codes[-1]))
-                new[update.cell] = Integer(codes, (TRUE, *map(value.at_least, codes[1:])))
-            taken = circuit.all_of(conditions)
-            self._known[plan] = now.with_values({at: circuit.choose(taken, new[at], now.values[at]) for at in new})
+            self._known[plan] = _taken_if_possible(self.after(plan[:-1]), *self._benign[plan[-1]])
         return self._known[plan]
+
+
+def _taken_if_possible(now: Symbolic, step: Step, guard: Expr) -> Symbolic:
+    """Return the state after the step where its guard holds and it stays within the domains, and `now` elsewhere."""
+    circuit = now.circuit
+    conditions = [now.holds(guard)]
+    new = {}
+    for update in step.updates:
+        value = now.value(update.value)
+        codes = tuple(now.cells[update.cell].domain.codes())
+        conditions.append(circuit.within(value, codes[0], codes[-1]))
+        # Clamped to the domain, so that numbers do not widen along a plan. A step that is taken is not affected.
+        new[update.cell] = Integer(codes, (TRUE, *map(value.at_least, codes[1:])))
+    taken = circuit.all_of(conditions)
+    return now.with_values({cell: circuit.choose(taken, new[cell], now.values[cell]) for cell in new})
 
 
 def certify(
     protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate, plans: Plans, cache: Cache = NO_CACHE
 ) -> RecoveryCertificate:
-    """Checks the plans of each rung, unless the cache has that very obligation. Raises `Unproved` and `TooWide`."""
+    """Check the plans of each rung, unless the cache has that very obligation. Raises `Unproved` and `TooWide`.
+
+    `lemmas` and `plans` are those of the `roomy` protocol.
+    """
     if not lemmas.in_domains:
         raise Unproved("a step may assign a value outside its domain")
     if why := uncovered(protocol, roomy, lemmas):
         raise Unproved(why)
-    recovery, now, used = recovery_of(roomy), arbitrary(roomy.cells), set[str]()
-    invariant, digest = now.holds(lemmas.invariant), Digests(roomy.cells)
+    recovery = recovery_of(roomy)
+    now = arbitrary(roomy.cells)
+    invariant = now.holds(lemmas.invariant)
+    digest = Digests(roomy.cells)
     hypothesis = Hypothesis(now.circuit, [invariant])
+    used: set[str] = set()
     for at, clause in enumerate(recovery.clauses):
-        moves = {
-            step.number: digest.of_step(
-                ex.conjunction((step.enabled, counts)), {each.cell: each.value for each in step.updates}
-            )
-            for step, counts in clause.for_proofs.benign
-        }
+        step_digests = {}
+        for step, counts in clause.for_proofs.benign:
+            updates = {each.cell: each.value for each in step.updates}
+            step_digests[step.number] = digest.of_step(ex.conjunction((step.enabled, counts)), updates)
         for number, milestone in enumerate(clause.milestones):
-            (start, target), own = rung(recovery, clause, number), plans.get((at, number), ())
+            start, target = rung(recovery, clause, number)
+            own = plans.get((at, number), ())
             obligation = (
                 digest.of(lemmas.invariant),
                 digest.of(start),
                 digest.of(target),
-                [[*map(moves.get, plan)] for plan in own],
+                [[*map(step_digests.get, plan)] for plan in own],
             )
-            if not cache.load(_KIND, key := key_of(code_hash(__name__), version_of("python-sat"), repr(obligation))):
+            key = key_of(code_hash(__name__), version_of("python-sat"), repr(obligation))
+            if not cache.load(_KIND, key):
                 with now.scratch():
-                    effects, here = Effects(now, clause), now.holds(start)
+                    effects = Effects(now, clause)
+                    here = now.holds(start)
                     climbs = now.circuit.any_of([effects.after(plan).holds(target) for plan in own])
+                    # MiniSat answers easy questions sooner, and CaDiCaL gets the others.
                     if not (hypothesis.confirms(here, [climbs], BUDGET) or _follows(now, [invariant, here], climbs)):
                         raise Unproved(f"the plans do not rule out that {milestone.summary}")
                 cache.store(_KIND, key, b"climbs")
@@ -128,10 +154,14 @@ def _follows(now: Symbolic, premises: Sequence[Literal], claim: Literal) -> bool
 
 
 def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate) -> str:
-    """Says why not, unless each run of the protocol is one of the roomy protocol, whose further cells stay as they
-    began, and has room there. Custom code that reads a bound could break that."""
+    """Say why a proof about the roomy protocol may miss states of the protocol. The result is empty if it cannot.
+
+    Each run of the protocol must be a run of the roomy one, in which the further cells keep their initial values. Each
+    of its states must also have room to recover. Custom code that reads a bound could break that.
+    """
     lemmas.require_for(roomy)
     own = {str(cell.path): cell.number for cell in protocol.cells}
+    # For each roomy cell, its number in the protocol if it has one, and else the value at which it stays
     sources = [(own.get(str(cell.path)), roomy.initial[0][cell.number]) for cell in roomy.cells]
     starts = {tuple(idle if at is None else state[at] for at, idle in sources) for state in protocol.initial}
     if not starts <= set(roomy.initial):
@@ -141,18 +171,24 @@ def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate)
         values = (constant(idle) if at is None else state.values[at] for at, idle in sources)
         return Symbolic(state.circuit, roomy.cells, tuple(values))
 
-    small, twins = arbitrary(protocol.cells), {step_text(roomy, step): step for step in roomy.steps}
-    large, circuit = embedded(small), small.circuit
+    small = arbitrary(protocol.cells)
+    large = embedded(small)
+    circuit = small.circuit
+    twins = {step_text(roomy, step): step for step in roomy.steps}
     with SatSolver(small) as solver:
+        # By induction on the run, the embedded state is reachable in the roomy protocol, so the lemmas hold in it.
         solver.assume(large.holds(lemmas.invariant))
         if solver.prove(large.holds(recovery_of(roomy).has_room)) != Proved():
             return "some states have too few spare epochs to recover in"
         for step in protocol.steps:
-            same, after = -TRUE, small.after(step.updates)
+            after = small.after(step.updates)
+            same = FALSE
             if twin := twins.get(step_text(protocol, step)):
                 same = circuit.both(large.holds(twin.enabled), large.after(twin.updates).same_state(embedded(after)))
-            # Model errors are ruled out by the lemmas of a proof, which may have yet to be learned.
-            premises = [small.holds(step.enabled), TRUE if lemmas.in_domains else after.in_domains()]
+            premises = [small.holds(step.enabled)]
+            if not lemmas.in_domains:
+                # The lemmas that rule out model errors may have yet to be learned. `certify` demands them.
+                premises.append(after.in_domains())
             if solver.prove(circuit.both(same, after.in_domains()), premises) != Proved():
                 place = protocol.action_named[step.action].place
                 line = f" ({place.portable})" if place and not place.is_ours else ""

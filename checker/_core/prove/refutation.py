@@ -1,7 +1,7 @@
-"""A refuted symmetry: the evaluator's confirmation, the simplest state that shows it, and the message.
+"""Confirms a refuted symmetry with the evaluator, simplifies the state that shows it, and words the message.
 
-z3 proposes a state; here it is evaluated in plain Python before anyone believes it. Then everything that does not
-matter is set back to what it is initially, as long as the harm still shows.
+z3 proposes a state, which is evaluated in plain Python before it is believed. A state *harms* an obligation if the
+obligation is false in it. Each cell is then reset to its initial value, as long as the state still does harm.
 """
 
 from __future__ import annotations
@@ -24,13 +24,13 @@ Test: TypeAlias = Callable[[State], bool]
 #: Cells that do not change are shown beside those that do, up to this many in all.
 SHOWN_CELLS = 12
 
-#: Of an initial state that stays alone, this many cells that differ are shown: one is reason enough.
+#: If the image of an initial state is not initial, this many of the cells that differ are shown.
 TELLING_CELLS = 3
 
 
 @dataclass(frozen=True)
 class Renaming:
-    """A permutation of one protocol, and what does not commute with it according to the evaluator."""
+    """Applies a permutation to concrete states and steps, and tests with the evaluator what it fails to preserve."""
 
     protocol: Protocol
     permutation: Permutation
@@ -42,7 +42,7 @@ class Renaming:
 
     @cached_property
     def text(self) -> str:
-        """`A and B swapped`; `A renamed to B, B to C, C to A`; with the scalarset if there are several."""
+        """The permutation as a phrase: `A and B swapped`, or `A renamed to B, B to C, C to A`."""
         first, *others = self._pairs
         if self._is_swap:
             return f"{' and '.join(first)}{self._whose} swapped"
@@ -51,16 +51,18 @@ class Renaming:
 
     @cached_property
     def doing(self) -> str:
-        """`Swapping A and B`; `Renaming A to B, B to C, C to A`."""
+        """The permutation as the subject of a sentence: `Swapping A and B`, or `Renaming A to B, B to C, C to A`."""
         if self._is_swap:
             return f"Swapping {' and '.join(self._pairs[0])}{self._whose}"
-        return f"Renaming {', '.join(f'{one} to {other}' for one, other in self._pairs)}{self._whose}"
+        moves = ", ".join(f"{one} to {other}" for one, other in self._pairs)
+        return f"Renaming {moves}{self._whose}"
 
     @cached_property
     def _pairs(self) -> tuple[tuple[str, str], ...]:
+        """The old and the new name of each member that moves."""
         names = self._scalarset.members
-        moves = ((m, image) for m, image in enumerate(self.permutation.image) if m != image)
-        return tuple((names[member], names[image]) for member, image in moves)
+        moves = enumerate(self.permutation.image)
+        return tuple((names[member], names[image]) for member, image in moves if member != image)
 
     @property
     def _is_swap(self) -> bool:
@@ -68,6 +70,7 @@ class Renaming:
 
     @property
     def _whose(self) -> str:
+        """The words that name the scalarset, if the protocol has several."""
         return "" if len(self.protocol.scalarsets) == 1 else f" of {self._scalarset.name}"
 
     @cached_property
@@ -75,18 +78,19 @@ class Renaming:
         return next(each for each in self.protocol.scalarsets if each.name == self.permutation.scalarset)
 
     def state(self, state: State) -> State:
+        """Return the renamed state."""
         image = list(state)
         for cell, value in enumerate(state):
             image[self.moved[cell]] = self.value(cell, value)
         return tuple(image)
 
     def value(self, cell: int, value: int) -> int:
-        """What becomes of a value of that cell; what is no value of it stays."""
+        """Rename a value of that cell. A value outside the cell's domain stays as it is."""
         domain = self.protocol.cells[cell].domain
         return self.permutation.code(domain, value) if domain.low <= value <= domain.high else value
 
     def twin(self, step: Step) -> Step | None:
-        """The same action for the renamed members."""
+        """Return the step of the same action with renamed arguments, if there is one."""
         return self.protocol.permuted_step(step, self.permutation)
 
     def harms_initial(self, state: State) -> bool:
@@ -96,32 +100,38 @@ class Renaming:
         return evaluate(predicate.expr, state) != evaluate(predicate.expr, self.state(state))
 
     def harms_step(self, step: Step, state: State) -> bool:
-        """Whether the step here and its twin in the renamed state are not the same but for names."""
-        twin, can = self.twin(step), enabled(step, state)
-        twin_can = twin is not None and enabled(twin, self.state(state))
-        if twin is None or not (can and twin_can):
-            return can != twin_can
-        return bool(self.parted_cells(step, twin, state))
+        """Whether the step in this state and its twin in the renamed state differ, in their guards or their effects."""
+        twin = self.twin(step)
+        is_enabled = enabled(step, state)
+        if twin is None or not enabled(twin, self.state(state)):
+            return is_enabled
+        return not is_enabled or bool(self.parted_cells(step, twin, state))
 
     def parted_cells(self, step: Step, twin: Step, state: State) -> tuple[int, ...]:
-        """The cells, as numbered in the renamed state, on which its successor is not the renamed successor. Values
-        outside a domain, which would be a model error, are compared as they are."""
-        expected, actual = self.expected(step, state), _values_after(twin, self.state(state))
+        """Return the cells in which the twin's successor differs from the renamed successor of the step.
+
+        They are numbered as in the renamed state. Values outside a domain, which would be a model error, are compared
+        as they are.
+        """
+        expected = self.expected(step, state)
+        actual = _values_after(twin, self.state(state))
         return tuple(cell for cell in expected if expected[cell] != actual[cell])
 
     def expected(self, step: Step, state: State) -> dict[int, int]:
-        """The renamed successor."""
+        """Return the renamed successor, as a value for each cell."""
         after = _values_after(step, state)
         return {self.moved[cell]: self.value(cell, value) for cell, value in after.items()}
 
 
 def _values_after(step: Step, state: State) -> dict[int, int]:
+    """Return each cell's value after the step, without checking its guard or the domains."""
     return dict(enumerate(state)) | {update.cell: evaluate(update.value, state) for update in step.updates}
 
 
 def is_harm(renaming: Renaming, obligation: Obligation) -> bool:
     """Whether the evaluator confirms that an obligation is refuted."""
-    protocol, state = renaming.protocol, obligation.state
+    protocol = renaming.protocol
+    state = obligation.state
     if state is None:
         return False
     match obligation.kind:
@@ -136,7 +146,11 @@ def is_harm(renaming: Renaming, obligation: Obligation) -> bool:
 
 
 def plainest(harms: Test, trusted: Test, state: State, plain: State) -> State:
-    """A harmful state that is as much like `plain` as can be, given one. Raises `InternalError` if `state` is none."""
+    """Simplify a state that does harm, by giving as many cells as possible their value in `plain`.
+
+    Each state on the way must be `trusted`, that is, type-correct. Raises `InternalError` if `state` itself is not, or
+    does no harm.
+    """
     if not (trusted(state) and harms(state)):
         raise InternalError(f"z3 refutes with the state {state}, and the evaluator does not agree")
     simpler = state
@@ -144,7 +158,9 @@ def plainest(harms: Test, trusted: Test, state: State, plain: State) -> State:
         candidate = (*simpler[:cell], value, *simpler[cell + 1 :])
         if candidate != simpler and trusted(candidate) and harms(candidate):
             simpler = candidate
-    return state if simpler == state else plainest(harms, trusted, simpler, plain)
+    if simpler == state:
+        return state
+    return plainest(harms, trusted, simpler, plain)  # one change may have made another possible
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,7 +174,7 @@ class Shown:
 
 @dataclass(frozen=True, slots=True)
 class Refutation:
-    """Why a permutation is not harmless. `str()` gives the sentence, the cells that matter, and the line.
+    """Why a permutation is not a symmetry. `str()` gives the sentence, the cells that matter, and the line.
 
     The state fits the types; whether it can be reached is not known.
     """
@@ -180,15 +196,19 @@ class Refutation:
         return "\n".join(lines)
 
     def _table(self) -> Iterator[str]:
-        rows = [("", "this state", f"with {self.renaming}"), *((c.path, c.value, c.renamed_value) for c in self.cells)]
+        if not self.cells:
+            return
+        rows = [("", "this state", f"with {self.renaming}")]
+        rows += [(cell.path, cell.value, cell.renamed_value) for cell in self.cells]
         widths = [max(len(row[column]) for row in rows) for column in (0, 1)]
-        for path, value, renamed in rows if self.cells else ():
+        for path, value, renamed in rows:
             yield f"  {path:{widths[0]}}  {value:{widths[1]}}  {renamed}"
 
 
 def refutation_of(protocol: Protocol, permutation: Permutation, obligation: Obligation) -> Refutation:
-    """A refuted obligation in words."""
-    renaming, state = Renaming(protocol, permutation), obligation.state
+    """Put a refuted obligation into words."""
+    renaming = Renaming(protocol, permutation)
+    state = obligation.state
     assert state is not None
     match obligation.kind:
         case Kind.INITIAL:
@@ -207,8 +227,11 @@ def refutation_of(protocol: Protocol, permutation: Permutation, obligation: Obli
 
 @dataclass(frozen=True, slots=True)
 class _Finding:
-    """The second half of the sentence; the cells that matter, as numbered in the state, the most informative first; the
-    line."""
+    """What a message says about one refutation.
+
+    `text` is the second half of its sentence. `cells` are those that matter, the most informative first, numbered as in
+    the state before renaming. `place` is the line to quote.
+    """
 
     text: str
     cells: tuple[int, ...]
@@ -244,33 +267,40 @@ def _step_finding(renaming: Renaming, step: Step, state: State) -> _Finding:
 
 
 def _missing_finding(renaming: Renaming, step: Step) -> _Finding:
-    protocol, action = renaming.protocol, renaming.protocol.action_named[step.action]
+    """Describe a step that is enabled and has no twin."""
+    protocol = renaming.protocol
+    action = protocol.action_named[step.action]
     chosen = zip(action.parameters, step.arguments, strict=True)
     renamed = tuple(renaming.permutation.code(parameter.domain, code) for parameter, code in chosen)
     never = step_text(protocol, replace(step, arguments=renamed))
     text = f"in this state {step_text(protocol, step)} is enabled, but {never} is never possible"
-    return _Finding(text, _read(condition.expr for condition in step.guard), action.place)
+    return _Finding(text, _read(_guards(step)), action.place)
 
 
 def _guard_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> _Finding:
-    protocol, able = renaming.protocol, enabled(step, state)
+    """Describe a step and its twin of which only one is enabled."""
+    protocol = renaming.protocol
+    is_enabled = enabled(step, state)
     other = "it" if twin is step else step_text(protocol, twin)
-    here, there = ("is", "is not") if able else ("is not", "is")
+    here, there = ("is", "is not") if is_enabled else ("is not", "is")
     text = (
         f"in this state {step_text(protocol, step)} {here} enabled, "
         f"but in the same state with {renaming.text} {other} {there}"
     )
-    disabled, where = (twin, renaming.state(state)) if able else (step, state)
+    disabled, where = (twin, renaming.state(state)) if is_enabled else (step, state)
     failing = next(condition for condition in disabled.guard if not evaluate(condition.expr, where))
-    telling = (condition.expr for condition in (*step.guard, *twin.guard) if condition.place == failing.place)
-    rest = (condition.expr for condition in (*step.guard, *twin.guard))
-    return _Finding(text, _read(telling, rest), failing.place)
+    on_that_line = (condition.expr for condition in (*step.guard, *twin.guard) if condition.place == failing.place)
+    return _Finding(text, _read(on_that_line, _guards(step, twin)), failing.place)
 
 
 def _update_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> _Finding:
-    protocol, target = renaming.protocol, renaming.parted_cells(step, twin, state)[0]
-    source, domain = renaming.moved.index(target), protocol.cells[target].domain
-    here, there = _values_after(step, state)[source], _values_after(twin, renaming.state(state))[target]
+    """Describe the first cell in which a step and its twin have different effects."""
+    protocol = renaming.protocol
+    target = renaming.parted_cells(step, twin, state)[0]
+    source = renaming.moved.index(target)
+    domain = protocol.cells[target].domain
+    here = _values_after(step, state)[source]
+    there = _values_after(twin, renaming.state(state))[target]
     wanted = renaming.value(source, here)
     text = (
         f"from this state {step_text(protocol, step)} leads to "
@@ -278,9 +308,14 @@ def _update_finding(renaming: Renaming, step: Step, twin: Step, state: State) ->
         f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_show(domain, wanted)}, "
         f"but leads to {_show(domain, there)}"
     )
-    writers = [u for u in step.updates if u.cell == source] + [u for u in twin.updates if u.cell == target]
-    guards = (condition.expr for condition in (*step.guard, *twin.guard))
-    return _Finding(text, _read((update.value for update in writers), guards), writers[-1].place)
+    writers = [update for update in step.updates if update.cell == source]
+    writers += [update for update in twin.updates if update.cell == target]
+    cells = _read((update.value for update in writers), _guards(step, twin))
+    return _Finding(text, cells, writers[-1].place)
+
+
+def _guards(*steps: Step) -> list[Expr]:
+    return [condition.expr for step in steps for condition in step.guard]
 
 
 def _show(domain: Scalar, value: int) -> str:
@@ -288,18 +323,21 @@ def _show(domain: Scalar, value: int) -> str:
 
 
 def _read(*groups: Iterable[Expr]) -> tuple[int, ...]:
-    """The cells that expressions read, each once, those of earlier groups first."""
+    """Return the cells that the expressions read, each once, those of earlier groups first."""
     return tuple(dict.fromkeys(cell for exprs in groups for expr in exprs for cell in cells_read(expr)))
 
 
 def _shown(renaming: Renaming, state: State, cells: tuple[int, ...]) -> tuple[tuple[Shown, ...], int]:
-    """The cells worth showing, in the order of the state, and how many have been left out: all that differ between the
-    two states, and some of the others."""
-    protocol, image = renaming.protocol, renaming.state(state)
-    moving = [cell for cell in cells if state[cell] != image[cell]]
-    still = [cell for cell in cells if state[cell] == image[cell]]
-    kept = sorted(moving + still[: max(0, SHOWN_CELLS - len(moving))])
-    rows = (_row(protocol.cells[cell], state[cell], image[cell]) for cell in kept)
+    """Return the rows of the table, in the order of the state, and how many cells were left out.
+
+    All cells that differ between the two states are shown, and as many of the others as fit.
+    """
+    image = renaming.state(state)
+    differing = [cell for cell in cells if state[cell] != image[cell]]
+    same = [cell for cell in cells if state[cell] == image[cell]]
+    room = max(0, SHOWN_CELLS - len(differing))
+    kept = sorted(differing + same[:room])
+    rows = (_row(renaming.protocol.cells[cell], state[cell], image[cell]) for cell in kept)
     return tuple(rows), len(cells) - len(kept)
 
 

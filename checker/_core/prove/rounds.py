@@ -1,4 +1,4 @@
-"""The rounds of an inductive proof of some invariants."""
+"""Proves invariants by induction in rounds: the lemmas first, then what they do not imply, then learned lemmas."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from tidegauge.checker._base.observer import Clock, Observer
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.first_failure import first_failure
 from tidegauge.checker._core.prove.induction import InductionCertificate, prove_inductive, with_consequences
+from tidegauge.checker._core.prove.places import is_ours
 from tidegauge.checker._core.prove.sat import BUDGET, SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker.options import Options
@@ -26,9 +27,17 @@ def prove_as_asked(
     given: InductionCertificate | None = None,
     on_drop: Callable[[], None] | None = None,
 ) -> InductionCertificate:
-    """`prove_inductive` with the symmetry, workers and cache of the options."""
-    prove = partial(prove_inductive, symmetry=options.symmetry != "off", workers=options.workers, cache=options.kept())
-    return prove(protocol, candidates, given=given, observer=observer, _on_drop=on_drop)
+    """Call `prove_inductive` with the symmetry, workers and cache of the options."""
+    return prove_inductive(
+        protocol,
+        candidates,
+        given=given,
+        symmetry=options.symmetry != "off",
+        workers=options.workers,
+        observer=observer,
+        cache=options.kept(),
+        _on_drop=on_drop,
+    )
 
 
 class Setback(Exception):  # not an error: a bug has become likelier than a proof
@@ -42,8 +51,10 @@ def _give_up() -> None:
 def certificates(
     protocol: Protocol, goals: Sequence[Predicate], options: Options, clock: Clock, is_hasty: bool = False
 ) -> Iterator[InductionCertificate]:
-    """Ever stronger certificates. The lemmas come first, as they usually imply the goals; if they do not, whatever is
-    left is tried alone, and then together with all the protocol's invariants."""
+    """Yield a certificate for the lemmas and, if that leaves something unproved, a stronger one.
+
+    The lemmas usually imply the goals. A proof that `is_hasty` raises `Setback` as soon as a step breaks a claim.
+    """
     on_drop = _give_up if is_hasty else None
     prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, on_drop=on_drop)
     with clock.phase("proving lemmas"):
@@ -52,25 +63,36 @@ def certificates(
         lemmas = prove(protocol.lemmas)
         first = with_consequences(protocol, lemmas, goals, _now=lemmas._now)
     yield first
-    if not first.in_domains or any(goal.name not in first.names for goal in goals):
-        candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
-        with clock.phase("proving invariants"):
-            left = [each for name, each in candidates.items() if name not in first.names]
-            left += protocol._readings() if first.dropped else ()
-            # Few steps touch one goal, and each other invariant that is false costs a round.
-            few = [each for each in goals if each.name not in first.names] if not first.dropped else left
-            second = prove(few, given=first)
-            if len(few) < len(left) and (second.dropped or not second.in_domains):
+
+    unproved = [each for each in goals if each.name not in first.names]
+    if first.in_domains and not unproved:
+        return
+    candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
+    with clock.phase("proving invariants"):
+        left = [each for name, each in candidates.items() if name not in first.names]
+        if first.dropped:  # a variant of a dropped lemma may hold in its place
+            second = prove([*left, *protocol._readings()], given=first)
+        else:
+            # The goals go alone first: few steps touch them, and each other invariant that is false costs a round.
+            second = prove(unproved, given=first)
+            has_failed = second.dropped or not second.in_domains
+            if has_failed and len(unproved) < len(left):
                 second = prove(left, given=first)
-        yield second
+    yield second
 
 
 def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
-    """Shipped lemmas say little about a user's invariants. So one step of each action is tried before any lemma."""
-    own = [each for each in goals if not (each.place and each.place.is_ours)]
+    """Whether one step of some action breaks a goal that the user wrote, even with all lemmas assumed.
+
+    Shipped lemmas say little about a user's invariants, so this is worth asking before any lemma is proved.
+    """
+    own = [each for each in goals if not is_ours(each.place)]
     read = {cell for each in own for cell in cells_read(each.expr)}
+    # For each action, its last step that writes a cell which those goals read
     steps = {step.action: step for step in protocol.steps if any(each.cell in read for each in step.updates)}
-    return bool(steps and first_failure(protocol, own, [*steps.values()], assumed=(*protocol.lemmas, *goals)))
+    if not steps:
+        return False
+    return first_failure(protocol, own, [*steps.values()], assumed=(*protocol.lemmas, *goals)) is not None
 
 
 def confirmed(
@@ -81,17 +103,26 @@ def confirmed(
     options: Options,
     clock: Clock,
 ) -> InductionCertificate:
-    """The certificate with what induction proves of the goals and of some untrusted lemmas. Unless one is written,
-    it gets a name that no claim has, since callers look claims up by name."""
+    """Extend the certificate with what induction proves of the goals and of the `learned` lemmas, which are untrusted.
+
+    Callers look claims up by name. So a learned lemma gets a name that no claim has, unless it is a written lemma that
+    had been dropped.
+    """
     taken = {*certificate.names, *(each.name for each in (*goals, *protocol.lemmas, *protocol.properties))}
-    names = (name for number in count(1) if (name := f"learned lemma {number}") not in taken)
-    lost, lemmas = [each for each in protocol.lemmas if each.name not in certificate.names], []
-    for expr, guess in {each.expr: each for each in learned}.items():
-        lemmas += [each for each in lost if each.expr is expr] or [replace(guess, name=next(names))]
+    numbered = (f"learned lemma {number}" for number in count(1))
+    names = (name for name in numbered if name not in taken)
+    lost = [each for each in protocol.lemmas if each.name not in certificate.names]
+    distinct = {each.expr: each for each in learned}
+    lemmas = []
+    for expr, guess in distinct.items():
+        written = [each for each in lost if each.expr is expr]
+        lemmas += written or [replace(guess, name=next(names))]
+
     unproved = [each for each in goals if each.name not in certificate.names]
     with clock.phase("proving learned lemmas"):
         prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)
-        if unproved and _would_follow(protocol, [certificate.invariant, *(each.expr for each in lemmas)], unproved):
+        premises = [certificate.invariant, *(each.expr for each in lemmas)]
+        if unproved and _would_follow(protocol, premises, unproved):
             found = with_consequences(protocol, prove(lemmas), unproved)
             if all(each.name in found.names for each in unproved):
                 return found
@@ -99,7 +130,10 @@ def confirmed(
 
 
 def _would_follow(protocol: Protocol, premises: Sequence[Expr], goals: Sequence[Predicate]) -> bool:
-    """This proves nothing. It only says whether to try without the goals' own induction, which is half of the cost."""
+    """Whether the premises, which are not proved yet, imply the goals.
+
+    This proves nothing. It only says whether to try without the goals' own induction, which is half of the cost.
+    """
     now = arbitrary(protocol.cells)
     with SatSolver(now, BUDGET) as solver:
         solver.assume(*map(now.holds, premises))

@@ -27,28 +27,39 @@ _EASY: Final = 20_000
 
 
 class Hypothesis:
-    """Literals that many questions assume, translated to clauses once. It only confirms claims, by MiniSat, which
-    loads and answers easy questions sooner than CaDiCaL."""
+    """Literals that many questions assume, translated to clauses once.
+
+    It can only confirm claims, and never gives a counterexample. It uses MiniSat, which loads and answers easy
+    questions sooner than CaDiCaL.
+    """
 
     def __init__(self, circuit: Circuit, literals: Iterable[Literal]) -> None:
-        self._circuit, self._done = circuit, set[Literal]()
+        self._circuit = circuit
+        self._done: set[Literal] = set()  # the literals whose clauses are in `_translated`
         self._facts = dict.fromkeys(self._parts(literals))
-        self._translated = [*((each,) for each in self._facts), *implied(circuit, self._facts, self._done)]
+        units = [(each,) for each in self._facts]
+        self._translated = [*units, *implied(circuit, self._facts, self._done)]
 
     def _parts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
         return chain.from_iterable(map(self._circuit.conjuncts, literals))
 
     def confirms(self, condition: Literal, claims: Iterable[Literal], budget: int) -> bool:
-        """True if the claims hold wherever the hypothesis and the condition do. False may also mean undecided."""
-        done, facts, add = {*self._done}, {TRUE, *self._facts}, pysolvers.minisat22_add_cl
+        """Return True if the claims hold wherever the hypothesis and the condition do. False may mean undecided."""
+        done = {*self._done}
+        facts = {TRUE, *self._facts}
+        add = pysolvers.minisat22_add_cl
+        # Clauses wait until a goal needs the solver. Often all goals are among the facts.
         waiting = [(condition,), *self._translated, *implied(self._circuit, [condition], done)]
         with Minisat22() as solver:
             handle = solver.minisat
-            for goal in (each for each in self._parts(claims) if each not in facts):
+            for goal in self._parts(claims):
+                if goal in facts:
+                    continue
                 for clause in (*waiting, *implied(self._circuit, [-goal], done)):
                     add(handle, clause)
                 want_time()
                 solver.conf_budget(min(_EASY, budget))
+                # Only False means unsatisfiable. MiniSat returns None if it gives up.
                 if budget < 1 or pysolvers.minisat22_solve_lim(handle, [-goal], 0, 0) is not False:
                     return False
                 facts.add(goal)
@@ -57,8 +68,11 @@ class Hypothesis:
 
 
 class SatSolver:
-    """Proves literals for every value of `state`, which `symbolic.arbitrary` has made. Only the gates below what is
-    assumed or asked become clauses. Use it in a `with` block, which frees the solver's memory."""
+    """Proves literals for every value of `state`, which `symbolic.arbitrary` has made.
+
+    Only the gates below what is assumed or asked become clauses. Use it in a `with` block, which frees the solver's
+    memory.
+    """
 
     def __init__(self, state: Symbolic, budget: int = BUDGET) -> None:
         self._state = state
@@ -75,7 +89,7 @@ class SatSolver:
         self._solver.delete()
 
     def assume(self, *literals: Literal) -> None:
-        """Take these for granted from now on. This is faster than `assuming` them in each question."""
+        """Assume these literals from now on. This is faster than `assuming` them in each question."""
         for literal in literals:
             for part in self._circuit.conjuncts(literal):
                 if part not in self._known:
@@ -83,7 +97,7 @@ class SatSolver:
                     self._solver.add_clause([self._loaded(part)])
 
     def prove(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
-        """Whether the claim holds wherever the assumptions do. A proved claim is remembered for later questions."""
+        """Decide whether the claim holds wherever the assumptions do. A proof is remembered for later questions."""
         premises = [each for each in assuming if each not in self._known]
         if claim in self._known or claim in premises:
             return Proved()
@@ -93,51 +107,62 @@ class SatSolver:
             return Unknown(BUDGET_SPENT)
         if is_refuted:
             return Refuted(self._model())
-        self._solver.add_clause([-each for each in question])
+        self._solver.add_clause([-each for each in question])  # the premises imply the claim
         if not premises:
             self._known.add(claim)
         return Proved()
 
     def prove_each(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
-        """`prove`, one conjunct at a time, each with the whole budget: much faster for a large conjunction."""
+        """Prove one conjunct at a time, each with the whole budget. That is much faster for a large conjunction."""
         premises = tuple(assuming)
         for part in self._circuit.conjuncts(claim):
-            if not isinstance(answer := self.prove(part, premises), Proved):
+            answer = self.prove(part, premises)
+            if not isinstance(answer, Proved):
                 return answer
         return Proved()
 
     def _fewest(self, claim: Literal, candidates: list[Literal]) -> list[Literal] | None:
-        """A minimal set of the candidates that implies the claim, the earlier ones preferred; none if all do not."""
+        """Return a minimal set of the candidates that implies the claim, preferring earlier ones.
+
+        Return None if all of them together are not shown to imply it.
+        """
         named = {self._loaded(each): each for each in candidates}
-        needed, rest = [self._loaded(-claim)], list(named)
-        is_implied = self._satisfiable(needed + rest) is False
-        core = self._core(needed + rest) if is_implied else set()
+        needed = [self._loaded(-claim)]
+        rest = list(named)
+        if self._satisfiable(needed + rest) is not False:
+            return None
+        # Try to do without each candidate, from the last one on. Those outside an unsat core go without a question.
+        core = self._core(needed + rest)
         while rest := [each for each in rest if each in core]:
             last = rest.pop()
             if self._satisfiable(needed + rest) is False:
                 core = self._core(needed + rest)
             else:
                 needed.append(last)
-        return [named[each] for each in needed[1:]] if is_implied else None
+        return [named[each] for each in needed[1:]]
 
     def _core(self, question: list[int]) -> set[int]:
+        """Return the unsat core of the question that was just found unsatisfiable."""
         return set(pysolvers.cadical195_core(self._solver.cadical, question) or ())
 
     def _satisfiable(self, question: list[int]) -> bool | None:
+        """Whether these literals of the solver can all be true. Return None if the budget runs out."""
         for spent in range(0, self._budget, _SLICE):
             want_time()
             self._solver.conf_budget(min(_SLICE, self._budget - spent))
             # Not solve_limited: that takes over SIGINT, and jumps out of the solver's C++ code on Ctrl-C.
             if status := pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0):
-                return bool(status > 0)
+                return bool(status > 0)  # it is negative if unsatisfiable, and 0 if undecided
         return None
 
     def _model(self) -> State:
-        return self._clauses.state(self._state.values, set(pysolvers.cadical195_model(self._solver.cadical) or ()))
+        true = set(pysolvers.cadical195_model(self._solver.cadical) or ())
+        return self._clauses.state(self._state.values, true)
 
     def _loaded(self, root: Literal) -> int:
-        """The solver's name for a literal, once it has the clauses of all gates below."""
-        add, solver = pysolvers.cadical195_add_cl, self._solver.cadical
+        """Give the solver the clauses of all gates below a literal, and return the solver's name for it."""
+        add = pysolvers.cadical195_add_cl
+        solver = self._solver.cadical
         for clause in self._clauses.below(root):
             add(solver, clause)
         return self._clauses.names[root]

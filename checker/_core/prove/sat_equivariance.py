@@ -1,4 +1,7 @@
-"""Equivariance by CaDiCaL, for inductive proofs: they load that solver anyway, and count their budget in conflicts."""
+"""Checks permutations with CaDiCaL.
+
+Inductive proofs use this in place of z3: they load CaDiCaL anyway, and count their budget in conflicts.
+"""
 
 from __future__ import annotations
 
@@ -19,10 +22,13 @@ class SatEquivariance:
     def __init__(self, protocol: Protocol, budget: int, now: Symbolic | None = None) -> None:
         self._protocol = protocol
         self._budget = budget
-        self._here = OrderState(OrderTerms(protocol, now.circuit), now) if now else OrderTerms(protocol).arbitrary()
+        if now:
+            self._here = OrderState(OrderTerms(protocol, now.circuit), now)
+        else:
+            self._here = OrderTerms(protocol).arbitrary()
 
     def attempt(self, permutation: Permutation) -> Attempt:
-        """The obligations up to the first that is not proved."""
+        """Check the obligations of a permutation, up to the first that is not proved."""
         found = []
         for obligation in Trial(Renaming(self._protocol, permutation), self._here, self._prove).obligations():
             found.append(obligation)
@@ -31,7 +37,7 @@ class SatEquivariance:
         return Attempt(permutation, tuple(found))
 
     def _prove(self, claim: Literal, *premises: Literal) -> Answer:
-        if claim in premises:
+        if claim in premises:  # structural hashing has settled it, so no solver is needed
             return Proved()
         with SatSolver(self._here.symbolic, self._budget) as solver:
             solver.assume(*premises)

@@ -1,4 +1,7 @@
-"""The keys to making certificates. Only each certificate and its prover import one, and a test sees to that."""
+"""The tokens without which a certificate cannot be made.
+
+Only each certificate and its prover import one, and a test checks that.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Expressions as z3 formulas, and a solver that returns states.
+"""Encodes expressions as z3 formulas over bit-vectors, and proves claims about them.
 
 Every cell is one z3 variable: a Bool, or a signed bit-vector. All bit-vectors of a protocol have one width, wide enough
 for the range of every expression in it, so that nothing wraps. Domains become side conditions.
@@ -54,7 +54,8 @@ class Terms:
         # A context of its own: what was asked before, elsewhere in the process, has no influence on the search.
         self.context = z3.Context()
         self.width = bit_width(protocol, further)
-        self.true, self.false = z3.BoolVal(True, self.context), z3.BoolVal(False, self.context)
+        self.true = z3.BoolVal(True, self.context)
+        self.false = z3.BoolVal(False, self.context)
 
     def constant(self, value: int, sort: str) -> Term:
         if sort == BOOL:
@@ -64,27 +65,29 @@ class Terms:
     def variable(self, name: str, domain: Scalar) -> Term:
         if domain.low == domain.high:
             return self.constant(domain.low, domain.sort)
-        return z3.Bool(name, self.context) if domain.sort == BOOL else z3.BitVec(name, self.width, self.context)
+        if domain.sort == BOOL:
+            return z3.Bool(name, self.context)
+        return z3.BitVec(name, self.width, self.context)
 
     def arbitrary(self) -> SymbolicState:
-        """A state of which nothing is known yet."""
+        """Return a state whose cells are unconstrained variables."""
         cells = self.protocol.cells
         return SymbolicState(self, tuple(self.variable(f"{cell.number}:{cell.path}", cell.domain) for cell in cells))
 
     def concrete(self, state: State) -> SymbolicState:
-        """A state of which everything is known."""
+        """Return a state whose cells are these constants."""
         cells = zip(self.protocol.cells, state, strict=True)
         return SymbolicState(self, tuple(self.constant(value, cell.domain.sort) for cell, value in cells))
 
     def within(self, domain: Scalar, value: Term) -> Term:
-        """Whether a value lies in a domain."""
+        """Return the claim that a value lies in a domain."""
         if domain.sort == BOOL:
             return self.true
         return self.all_of((self.constant(domain.low, INT) <= value, value <= self.constant(domain.high, INT)))
 
     def renamed(self, permutation: Permutation, domain: Scalar, value: Term) -> Term:
-        """What a value of `domain` becomes. Values outside the domain stay as they are."""
-        if domain.sort != permutation.scalarset:  # which may have very many
+        """Return what a value of `domain` becomes under the permutation. Values outside the domain stay as they are."""
+        if domain.sort != permutation.scalarset:  # no code changes, and a range may have too many to go through
             return value
         result = value
         for code in domain.codes():
@@ -102,10 +105,12 @@ class Terms:
 
     def _junction(self, make: Any, terms: Iterable[Term], neutral: Term) -> Term:
         parts = [term for term in terms if not _identical(term, neutral)]
-        return self._connected(make, parts) if len(parts) > 1 else parts[0] if parts else neutral
+        if len(parts) > 1:
+            return self._connected(make, parts)
+        return parts[0] if parts else neutral
 
     def _connected(self, make: Any, parts: Sequence[Term]) -> Term:
-        """What `z3.And` and `z3.Or` do, but for looking whether a part needs to be converted: none does."""
+        """Do what `z3.And` or `z3.Or` does, without their slow check whether a part needs converting."""
         asts = (z3.Ast * len(parts))(*(part.as_ast() for part in parts))
         return z3.BoolRef(make(self.context.ref(), len(parts), asts), self.context)
 
@@ -119,7 +124,7 @@ class Terms:
         return self.true if _identical(conclusion, self.true) else z3.Implies(premise, conclusion)
 
     def lowered(self, expr: Expr, cells: tuple[Term, ...], memo: dict[Expr, Term]) -> Term:
-        """The value of `expr` where the cells have the given values."""
+        """Return the term for `expr` in a state whose cells have the given values."""
         known = memo.get(expr)
         if known is None:
             known = memo[expr] = self._operation(expr, cells, memo)
@@ -156,6 +161,7 @@ class Terms:
                 assert_never(expr.op)
 
     def _fits(self, expr: Expr) -> bool:
+        """Whether every value of the expression fits the signed bit-vectors, so that nothing wraps."""
         half = 1 << (self.width - 1)
         return -half <= expr.low and expr.high < half
 
@@ -183,34 +189,41 @@ class SymbolicState:
         return self.terms.all_of(self.value(condition.expr) for condition in step.guard)
 
     def updates(self, step: Step) -> dict[int, Term]:
-        """The new values of the cells that an enabled step writes; the others keep theirs."""
+        """Return the new values of the cells that the step writes, if it is enabled."""
         return {update.cell: self.value(update.value) for update in step.updates}
 
     def with_cells(self, changed: Mapping[int, Term]) -> SymbolicState:
-        """The state in which some cells have new values."""
+        """Return the state in which some cells have new values."""
         return SymbolicState(self.terms, tuple(changed.get(number, old) for number, old in enumerate(self.cells)))
 
     def permuted(self, permutation: Permutation) -> SymbolicState:
-        """The same state after members of a scalarset have changed names; the twin of `Protocol.permuted`."""
-        protocol, image = self.terms.protocol, list(self.cells)
+        """Return the state with the members of a scalarset renamed, as `Protocol.permuted` does for concrete states."""
+        protocol = self.terms.protocol
+        image = list(self.cells)
         for cell, target in zip(protocol.cells, protocol.moved_cells(permutation), strict=True):
             image[target] = self.terms.renamed(permutation, cell.domain, self.cells[cell.number])
         return SymbolicState(self.terms, tuple(image))
 
     def in_domains(self, changed: Collection[int] | None = None) -> Term:
-        """Every cell within its domain; with `changed`, only these cells are looked at."""
+        """Return the claim that every cell is within its domain, or only every cell among the `changed`."""
         cells = zip(self.terms.protocol.cells, self.cells, strict=True)
         concerned = ((cell.domain, value) for cell, value in cells if changed is None or cell.number in changed)
         return self.terms.all_of(self.terms.within(domain, value) for domain, value in concerned)
 
     def in_normal_form(self, changed: Collection[int] | None = None) -> Term:
-        """Every place of a sequence beyond its length holds the lowest value; with `changed`, only the places are
-        looked at that these cells have to do with."""
-        concerned = (p for p in self.terms.places if changed is None or p.cell in changed or p.length in changed)
-        return self.terms.all_of(self._in_use_or_lowest(place) for place in concerned)
+        """Return the claim that every place of a sequence beyond its length holds the lowest value.
+
+        With `changed`, it is only about the places whose value or whose sequence's length is among those cells.
+        """
+        return self.terms.all_of(
+            self._in_use_or_lowest(place)
+            for place in self.terms.places
+            if changed is None or place.cell in changed or place.length in changed
+        )
 
     def _in_use_or_lowest(self, place: SequencePlace) -> Term:
-        terms, domain = self.terms, self.terms.protocol.cells[place.cell].domain
+        terms = self.terms
+        domain = terms.protocol.cells[place.cell].domain
         in_use = terms.constant(place.index, INT) < self.cells[place.length]
         return terms.any_of((in_use, terms.same(self.cells[place.cell], terms.constant(domain.low, domain.sort))))
 
@@ -270,7 +283,9 @@ class Solver:
 
 
 def bit_width(protocol: Protocol, further: Iterable[Expr] = ()) -> int:
-    """Bits of a signed number that holds every value of every cell and expression."""
+    """Return how many bits a signed number needs to hold every value of every cell and expression."""
     ranges = [(cell.domain.low, cell.domain.high) for cell in protocol.cells]
     ranges += [(node.low, node.high) for node in walk((*protocol.expressions(), *further))]
-    return max(max((~low if low < 0 else low), (~high if high < 0 else high)).bit_length() for low, high in ranges) + 1
+    # In two's complement, a negative number needs as many bits as its complement. One more is for the sign.
+    largest = max(~limit if limit < 0 else limit for limits in ranges for limit in limits)
+    return largest.bit_length() + 1

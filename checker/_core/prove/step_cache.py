@@ -26,32 +26,45 @@ class Digests:
     """Names expressions by their content, in a way that survives edits to the rest of a protocol."""
 
     def __init__(self, cells: Sequence[Cell]) -> None:
-        self._cells, self._known = list(_names(cells)), dict[Expr, str]()
+        self._cells = list(_names(cells))
+        self._known: dict[Expr, str] = {}
 
     def of(self, root: Expr) -> str:
-        for node in walk([root], _known=self._known) if root not in self._known else ():
+        """Return the digest of an expression."""
+        if root in self._known:
+            return self._known[root]
+        for node in walk([root], _known=self._known):
             value = self._cells[node.value] if node.op is Op.READ else node.value
             parts = (node.op.value, node.sort, value, [self._known[arg] for arg in node.args])
             self._known[node] = sha256(repr(parts).encode()).hexdigest()[:32]
         return self._known[root]
 
     def of_step(self, guard: Expr, updates: Mapping[int, Expr]) -> list[str]:
-        return [self.of(guard), *sorted(repr((self._cells[cell], self.of(value))) for cell, value in updates.items())]
+        """Return a text for the guard, and one for each update. Their order does not depend on the cells' numbers."""
+        assignments = (repr((self._cells[cell], self.of(value))) for cell, value in updates.items())
+        return [self.of(guard), *sorted(assignments)]
 
 
 class StepCache:
-    """Asks the pool only what no entry says. Each step has a file, and each entry a line of its claims' digests."""
+    """Stands in for a `StepPool`, and asks it only what no stored entry answers.
+
+    Each step has a file. Each line of it is one entry: the digests of its claims.
+    """
 
     def __init__(self, cache: Cache, problem: Problem, pool: StepPool) -> None:
-        prover, digest = (code_hash(__name__), version_of("python-sat"), str(problem.budget)), Digests(problem.cells)
-        self._cache, self._pool, known = cache, pool, digest.of(problem.known)
+        self._cache = cache
+        self._pool = pool
+        prover = code_hash(__name__), version_of("python-sat"), str(problem.budget)
+        digest = Digests(problem.cells)
+        known = digest.of(problem.known)
         self._keys = {step: key_of(*prover, known, *digest.of_step(*each)) for step, each in problem.steps.items()}
-        self._claims = {DOMAINS: "domains"} | {index: digest.of(each) for index, each in enumerate(problem.claims)}
+        self._claims = {index: digest.of(each) for index, each in enumerate(problem.claims)}
+        self._claims[DOMAINS] = "domains"
         self._entries = {step: self._loaded(step) for step in problem.steps}
-        self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}
+        self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}  # only for the latest `kept`
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
-        """As `StepPool.check`."""
+        """Return what the first of the steps breaks, as `StepPool.check` does. Store it if that is nothing."""
         goals = (DOMAINS, *kept)
         if kept not in self._left:
             self._left = {kept: {step: self._unproved(step, goals) for step in self._entries}}
@@ -68,19 +81,26 @@ class StepCache:
         return [line.split() for line in stored.decode(errors="replace").splitlines()]
 
     def _unproved(self, step: int, goals: Sequence[int]) -> list[int]:
-        """An entry counts only if all that it assumes is assumed now."""
+        """Return the goals that no entry shows the step to preserve.
+
+        An entry counts only if all that it assumes is assumed now.
+        """
         assumed = {self._claims[index] for index in goals}
         preserved = {each for entry in self._entries[step] if assumed.issuperset(entry) for each in entry}
         return [index for index in goals if self._claims[index] not in preserved]
 
     def _keep(self, step: int, goals: Sequence[int]) -> None:
+        """Store that the step preserves these goals, if all of them are assumed."""
         entry = [self._claims[index] for index in goals]
         self._entries[step] = [entry, *self._entries[step]][:_MOST_ENTRIES]
         self._cache.store(_KIND, self._keys[step], "\n".join(map(" ".join, self._entries[step])).encode())
 
 
 def _names(cells: Sequence[Cell]) -> Iterator[tuple[str, int, int, int]]:
-    """Unlike numbers, paths survive a new variable. Those that print alike are counted, so no two names are equal."""
+    """Yield a name for each cell: its path, a count, and the limits of its domain.
+
+    Unlike a cell's number, its path survives a new variable. The count tells apart paths that print alike.
+    """
     seen: Counter[str] = Counter()
     for cell in cells:
         path = str(cell.path)

@@ -1,4 +1,4 @@
-"""What to try when a proof fails, and which lines of the user's own code took part."""
+"""What to try when a proof fails."""
 
 from __future__ import annotations
 
@@ -7,8 +7,11 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True, slots=True)
 class Suggestion:
-    """`text` explains, and says where the `declaration` goes: Python source, or nothing if none was found. It is
-    `verified` if that very source was staged and the proof then succeeded, at the same bounds."""
+    """Advice for the user, with a declaration to paste.
+
+    `declaration` is Python source, or empty if none was found. `text` explains it, and says where it goes. It is
+    `verified` if that very source was staged and the proof then succeeded, at the same bounds.
+    """
 
     text: str
     declaration: str = ""

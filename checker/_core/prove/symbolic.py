@@ -1,4 +1,7 @@
-"""The SAT lowering: states whose cells are integers of a circuit, and expressions evaluated in them."""
+"""Symbolic states for SAT, whose cells are integers of a circuit.
+
+To *lower* an expression is to make its literal or integer in such a state.
+"""
 
 from __future__ import annotations
 
@@ -17,24 +20,33 @@ from tidegauge.model.language.protocol import Cell, Update
 
 
 def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic:
-    """Any state in which each cell is within its domain. Raises `TooWide`."""
+    """Return a state that stands for any in which each cell is within its domain. Raises `TooWide`."""
     circuit = circuit or Circuit()
     values = tuple(circuit.integer(cell.domain.low, cell.domain.high, str(cell.path)) for cell in cells)
     return Symbolic(circuit, cells, values)
 
 
 def _summands(total: Expr) -> list[Expr]:
-    """Added in sorted order, a count of replicas is the same gates under any renaming. Long sums stay as written."""
-    parts, rest = list[Expr](), total
+    """Return the terms of a sum. A long sum is split only into its two arguments.
+
+    The caller adds them in sorted order, so that a count of replicas has the same gates under any renaming.
+    """
+    parts: list[Expr] = []
+    rest = total
     while rest.op is Op.ADD and len(parts) < 8:
         rest, last = rest.args
         parts.append(last)
-    return list(total.args) if rest.op is Op.ADD else [rest, *parts]
+    if rest.op is Op.ADD:
+        return list(total.args)
+    return [rest, *parts]
 
 
 class Symbolic:
-    """A state with one integer of the `circuit` for each cell. An expression that reads no cell in which the state
-    differs from its `parent` is lowered there, once for all the states derived from it."""
+    """A state with one integer of the `circuit` for each cell.
+
+    An expression that reads no cell in which the state differs from its `parent` is lowered in the parent, once for all
+    the states derived from it.
+    """
 
     def __init__(
         self, circuit: Circuit, cells: Sequence[Cell], values: tuple[Integer, ...], parent: Symbolic | None = None
@@ -43,14 +55,18 @@ class Symbolic:
         self.cells = cells
         self.values = values
         self._parent = parent
+        # Sets of cells are bit masks: those that differ from the parent's, and those that each expression reads.
         self._changed = sum(1 << number for number in self.differing(parent)) if parent else 0
-        self._reads: dict[Expr, int] = parent._reads if parent else {}  # of each node, one bit a cell
+        self._reads: dict[Expr, int] = parent._reads if parent else {}
         self._memo: dict[Expr, Any] = {}  # a literal for a condition, an integer for anything else
 
     @contextmanager
     def scratch(self) -> Iterator[None]:
-        """Of an `arbitrary` state: forget afterwards what is lowered inside, which frees its memory. No other state,
-        and no literal or solver, that is made or used inside may be used later."""
+        """Forget afterwards what is lowered inside, which frees its memory.
+
+        This is only for an `arbitrary` state. No other state, and no literal or solver, that is made or used inside may
+        be used later.
+        """
         memo = dict(self._memo)
         try:
             with self.circuit.scratch():
@@ -59,26 +75,29 @@ class Symbolic:
             self._memo = memo
 
     def holds(self, condition: Expr) -> Literal:
-        """The literal of a condition. Raises `TooWide`."""
+        """Return the literal of a condition. Raises `TooWide`."""
         literal: Literal = self._lowered(condition)
         return literal
 
     def value(self, expr: Expr) -> Integer:
-        """The value of any expression; a condition is 0 or 1. Raises `TooWide`."""
+        """Return the value of any expression. That of a condition is 0 or 1. Raises `TooWide`."""
         lowered = self._lowered(expr)
         return zero_or_one(lowered) if expr.sort == BOOL else lowered
 
     def after(self, updates: Iterable[Update] | Mapping[int, Expr]) -> Symbolic:
-        """The state after simultaneous updates. Its values may be outside their domains: see `in_domains`."""
+        """Return the state after simultaneous updates. Its values may be outside their domains: see `in_domains`."""
         pairs = updates.items() if isinstance(updates, Mapping) else ((each.cell, each.value) for each in updates)
         return self.with_values({cell: self.value(expr) for cell, expr in pairs})
 
     def with_values(self, changed: Mapping[int, Integer]) -> Symbolic:
-        values = tuple(map(changed.get, count(), self.values))
-        return self if values == self.values else Symbolic(self.circuit, self.cells, values, self)
+        """Return the state in which some cells, given by their numbers, have new values."""
+        values = tuple(map(changed.get, count(), self.values))  # the old value is the default
+        if values == self.values:
+            return self
+        return Symbolic(self.circuit, self.cells, values, parent=self)
 
     def differing(self, other: Symbolic) -> list[int]:
-        """The cells that are not equal by construction."""
+        """Return the numbers of the cells that are not equal by construction."""
         return [*compress(count(), map(ne, self.values, other.values))]
 
     def same_cell(self, other: Symbolic, cell: int) -> Literal:
@@ -88,20 +107,37 @@ class Symbolic:
         return self.circuit.all_of(self.same_cell(other, cell) for cell in self.differing(other))
 
     def in_domains(self) -> Literal:
-        pairs = zip(self.cells, self.values, strict=True)
-        return self.circuit.all_of(self.circuit.within(value, c.domain.low, c.domain.high) for c, value in pairs)
+        """Return the literal that says that every cell is within its domain."""
+        return self.circuit.all_of(
+            self.circuit.within(value, cell.domain.low, cell.domain.high)
+            for cell, value in zip(self.cells, self.values, strict=True)
+        )
 
     def in_normal_form(self) -> Literal:
-        """Unused places of sequences hold the lowest value. Assume it only if an induction certificate says so."""
+        """Return the literal that says that unused places of sequences hold the lowest value.
+
+        Assume it only if an induction certificate says so.
+        """
         return self.holds(normal_form(self.cells))
 
     def _lowered(self, root: Expr) -> Any:
-        """A loop, because reading from a long sequence nests deeper than Python's stack."""
-        memo, parent, reads = self._memo, self._parent, self._reads
+        """Return the literal or integer of an expression, lowering its arguments first.
+
+        It keeps its own stack, because a read from a long sequence nests deeper than Python's allows.
+        """
+        memo = self._memo
         if root in memo:
             return memo[root]
-        for node in walk([root], _known=reads) if parent and root not in reads else ():
-            reads[node] = 1 << node.value if node.op is Op.READ else reduce(or_, map(reads.__getitem__, node.args), 0)
+        parent = self._parent
+        reads = self._reads
+        if parent and root not in reads:
+            for node in walk([root], _known=reads):
+                if node.op is Op.READ:
+                    reads[node] = 1 << node.value
+                else:
+                    reads[node] = reduce(or_, map(reads.__getitem__, node.args), 0)
+
+        # Each entry is a node, and its arguments that are yet to be visited. The first only leads to the root.
         stack = [(root, iter([root]))]
         while root not in memo:
             for arg in stack[-1][1]:
@@ -109,19 +145,22 @@ class Symbolic:
                     if not parent or reads[arg] & self._changed:
                         stack.append((arg, iter(arg.args)))
                         break
+                    # It reads nothing that changed here, so an ancestor's result is valid.
                     memo[arg] = parent._memo.get(arg) or parent._last_to_change(reads[arg])._lowered(arg)
-            else:
+            else:  # all arguments are lowered
                 if (node := stack.pop()[0]) not in memo:
                     memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
         return memo[root]
 
     def _last_to_change(self, cells: int) -> Symbolic:
+        """Return this state or its nearest ancestor that changed one of the `cells`, or else the first ancestor."""
         state = self
         while state._parent and not state._changed & cells:
             state = state._parent
         return state
 
     def _operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
+        """Lower one node, whose arguments are lowered already."""
         circuit = self.circuit
         match expr.op:
             case Op.NOT:
@@ -135,13 +174,16 @@ class Symbolic:
             case Op.LESS:
                 return -circuit.at_most(args[1], args[0])
             case Op.IF if expr.args[0].op is Op.LESS and {*expr.args[0].args} == {*expr.args[1:]}:
+                # A choice between the two numbers that it compares is their maximum or their minimum.
                 if expr.args[0].args[1] is expr.args[1]:
                     return circuit.maximum(args[1], args[2])
                 return circuit.maximum(args[1].negated(), args[2].negated()).negated()
             case Op.IF:
                 return circuit.where(*args) if expr.sort == BOOL else circuit.choose(*args)
             case Op.CONSTANT:
-                return (TRUE if expr.value else FALSE) if expr.sort == BOOL else constant(expr.value)
+                if expr.sort == BOOL:
+                    return TRUE if expr.value else FALSE
+                return constant(expr.value)
             case Op.READ:
                 return self.values[expr.value].at_least(1) if expr.sort == BOOL else self.values[expr.value]
             case Op.ADD:

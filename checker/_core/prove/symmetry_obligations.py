@@ -1,6 +1,9 @@
-"""What it takes for a permutation to be a symmetry, whatever the encoding and the solver.
+"""The proof obligations that make a permutation a symmetry, for any encoding and solver.
 
-Each action, invariant and witness is one question. The evaluator confirms each refutation.
+Each action, invariant and witness is one question to the solver. The evaluator confirms each refutation.
+
+In this file, `here` is an arbitrary state and `there` is its image under the permutation. The *twin* of a step is the
+same action with permuted arguments.
 """
 
 from __future__ import annotations
@@ -20,7 +23,7 @@ Encoded: TypeAlias = Any
 
 
 class Trial:
-    """One permutation, in every state that `here` stands for.
+    """Checks one permutation, in every state that `here` stands for.
 
     `prove` takes a claim, then any premises. `simplified` turns a state that passes a test into the one to report.
     """
@@ -45,7 +48,10 @@ class Trial:
         return self._here.permuted(self._renaming.permutation)
 
     def obligations(self) -> Iterator[Obligation]:
-        """All of them, unless an initial state refutes the permutation already: that costs nothing to see."""
+        """Yield the result of each obligation.
+
+        The initial states need no solver, so they come first. If they refute the permutation, nothing else is tried.
+        """
         initial = self._initial()
         yield initial
         if initial.finding is Finding.REFUTED:
@@ -58,7 +64,10 @@ class Trial:
                 yield self._predicate(kind, predicate)
 
     def _initial(self) -> Obligation:
-        """Concrete, as there are few. A permutation is one to one: if no state leaves the set, none is missing."""
+        """Check that the permutation maps the set of initial states to itself, by enumeration.
+
+        A permutation is one to one, so if no state leaves this finite set, none is missing from its image.
+        """
         initial = self._protocol.initial
         members = set(initial)
         leaving = next((each for each in initial if self._renaming.state(each) not in members), None)
@@ -66,18 +75,23 @@ class Trial:
         return Obligation(Kind.INITIAL, "", len(initial), finding, leaving)
 
     def _action(self, name: str, steps: tuple[Step, ...]) -> Obligation:
+        """Check that each step of an action behaves as its twin does."""
         match self._prove(self._terms.all_of(map(self._same_step, steps))):
             case Proved():
                 return Obligation(Kind.ACTION, name, len(steps), Finding.PROVED)
             case Unknown(reason):
                 return Obligation(Kind.ACTION, name, len(steps), Finding.UNKNOWN, reason=reason)
             case Refuted(state):
+                # If no step confirms it, the first one makes `_confirmed` raise.
                 step = next((step for step in steps if self._renaming.harms_step(step, state)), steps[0])
                 shown = self._confirmed(name, partial(self._renaming.harms_step, step), state)
                 return Obligation(Kind.ACTION, name, len(steps), Finding.REFUTED, shown, step.number)
 
     def _predicate(self, kind: Kind, predicate: Predicate) -> Obligation:
-        """One direction is enough, because some power of a permutation is its inverse."""
+        """Check that the predicate holds there if it holds here.
+
+        The converse follows, because some power of a permutation is its inverse.
+        """
         match self._prove(self._there.holds(predicate.expr), self._here.holds(predicate.expr)):
             case Proved():
                 return Obligation(kind, predicate.name, 1, Finding.PROVED)
@@ -88,22 +102,25 @@ class Trial:
                 return Obligation(kind, predicate.name, 1, Finding.REFUTED, shown)
 
     def _confirmed(self, name: str, harms: Test, state: State) -> State:
+        """Return the state to report, once the evaluator agrees with the solver that it breaks the symmetry."""
         if not harms(state):
             raise InternalError(f"the solver refutes {name} with the state {state}, and the evaluator does not agree")
         return self._simplified(harms, state)
 
     def _same_step(self, step: Step) -> Encoded:
-        """That the step here and its twin there are enabled together and lead to the same state but for names."""
-        twin, enabled = self._renaming.twin(step), self._here.enabled(step)
-        if twin is None:
+        """Return the claim that the step here and its twin there are enabled together, and have the same effect."""
+        twin = self._renaming.twin(step)
+        enabled = self._here.enabled(step)
+        if twin is None:  # staging found that it is never enabled
             return self._terms.negated(enabled)
         claims = [self._terms.same(enabled, self._there.enabled(twin))]
         claims += [self._terms.implies(enabled, same) for same in self._same_cells(step, twin)]
         return self._terms.all_of(claims)
 
     def _same_cells(self, step: Step, twin: Step) -> Iterator[Encoded]:
-        """Only cells that one of the two writes are compared: of all others, both states hold the same but for names.
+        """Yield, cell by cell, the claim that the renamed successor of the step is the successor of its twin.
 
+        Only cells that one of the two writes are compared, since `there` has the renamed value of every other cell.
         Values outside a domain are compared too, so that a model error is an error in every renamed state.
         """
         expected = {self._renaming.moved[cell]: value for cell, value in self._here.updates(step).items()}
@@ -113,5 +130,6 @@ class Trial:
             yield self._terms.same(value, actual.get(cell, self._there.cells[cell]))
 
     def _renamed(self, target: int, value: Encoded) -> Encoded:
+        """Rename a value that the permutation moves to the cell `target`."""
         domain = self._protocol.cells[self._source[target]].domain
         return self._terms.renamed(self._renaming.permutation, domain, value)

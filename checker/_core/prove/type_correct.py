@@ -36,7 +36,7 @@ class TypeCorrect:
         return Solver(self.state, assuming, budget)
 
     def solver(self, budget: int) -> Solver:
-        """A solver whose claims are about all type-correct states."""
+        """Return a solver whose claims are about all type-correct states."""
         return self._solver(self._assumed, budget)
 
     def admits(self, state: State) -> bool:
@@ -52,11 +52,13 @@ class TypeCorrect:
             return False
         if not self.terms.places:
             return True
+        # The inductive step: from a state in normal form, every step leads to another.
         claim = self.terms.all_of(map(self._kept_by, self.protocol.steps))
         return isinstance(self._solver(self._normal, self._budget).prove(claim), Proved)
 
     @cached_property
     def _assumed(self) -> Term:
+        """What the solver may assume of `state`. That includes the normal form only if it is proved."""
         return self._normal if self.normal_form else self.state.in_domains()
 
     @cached_property
@@ -64,13 +66,14 @@ class TypeCorrect:
         return self.terms.all_of((self.state.in_domains(), self.state.in_normal_form()))
 
     def _kept_by(self, step: Step) -> Term:
-        """That the step, taken without a model error, leads from normal form to normal form."""
+        """Return the claim that the step, if taken without a model error, keeps the normal form."""
         updates = self.state.updates(step)
         after = self.state.with_cells(updates)
         taken = self.terms.all_of((self.state.enabled(step), after.in_domains(updates)))
         return self.terms.implies(taken, after.in_normal_form(updates))
 
     def _is_normal(self, state: State) -> bool:
+        """Whether a concrete state has the lowest value in each unused place."""
         cells = self.protocol.cells
         return all(
             place.index < state[place.length] or state[place.cell] == cells[place.cell].domain.low
