@@ -22,8 +22,11 @@ LATE_STEPS: Final = "late_steps"
 
 @dataclass(frozen=True, slots=True)
 class ReductionResult:
-    """One declaration and what came of its proof. `about` names the action or property whose obligation failed,
-    and `place` a line of the user's own code in that action."""
+    """One declaration, and the result of its proof.
+
+    `about` names the action or property whose obligation failed, and `place` is a line of the user's own code in that
+    action.
+    """
 
     name: str
     kind: Kind
@@ -44,8 +47,14 @@ class ReductionResult:
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> ReductionResult:
-        found = data["name"], data["kind"], Finding(data["finding"]), data["about"]
-        return cls(*found, data.get("place", ""), Suggestion(**data["suggestion"]) if "suggestion" in data else None)
+        return cls(
+            name=data["name"],
+            kind=data["kind"],
+            finding=Finding(data["finding"]),
+            about=data["about"],
+            place=data.get("place", ""),
+            suggestion=Suggestion(**data["suggestion"]) if "suggestion" in data else None,
+        )
 
 
 @dataclass(frozen=True)
@@ -68,8 +77,11 @@ class ReductionCertificate:
 
 
 def timely_steps(protocol: Protocol, declared: Declared) -> tuple[Step, ...]:
-    """The steps, each disabled where it is late."""
-    return tuple(
-        step if late is ex.FALSE else replace(step, guard=(*step.guard, Condition(ex.negate(late), None)))
-        for step, late in ((step, declared.is_late(step)) for step in protocol.steps)
-    )
+    """Return the steps, each disabled where it is late."""
+    steps = []
+    for step in protocol.steps:
+        late = declared.is_late(step)
+        if late is not ex.FALSE:
+            step = replace(step, guard=(*step.guard, Condition(ex.negate(late), None)))
+        steps.append(step)
+    return tuple(steps)

@@ -1,7 +1,9 @@
 """The proof that late steps can be skipped.
 
+A step is *timely* where it is enabled and not late. A *target* is the violation of an invariant, or a witness.
+
 Take a shortest run to a target, and its first late step. No step is late in an initial state, so a timely step comes
-before it. The two can be swapped, and the timely one stays timely. Repeating this moves the late step forward until it
+before it. The two can be swapped, and the timely one stays timely. Repeating this moves the late step earlier until it
 is no longer late, and finally leaves a run of the same length without late steps.
 
 The swap may change the resulting state by a renaming. A renaming commutes with every later step, so the rest of the run
@@ -32,63 +34,82 @@ class _Renaming:
 
 
 class LateSteps:
-    """The obligations, for the states that satisfy `invariant`. `renamings` has those tried, with any failure."""
+    """Proves the obligations in the states that satisfy `invariant`.
+
+    Afterwards, `renamings` has each renaming that was tried, with its failure if it had one.
+    """
 
     def __init__(self, prover: Prover, declared: Declared, invariant: ex.Expr) -> None:
-        self._prover, self._declared, self._invariant = prover, declared, invariant
+        self._prover = prover
+        self._declared = declared
+        self._invariant = invariant
         self._late = [declared.is_late(step) for step in prover.protocol.steps]
         self._taken_late = [ex.conjunction(pair) for pair in zip(prover.enabled, self._late, strict=True)]
         self.renamings: dict[str, NotProved | None] = {}
 
     def prove(self) -> None:
-        """Raises `NotProved`."""
-        prover, any_late = self._prover, ex.disjunction(self._taken_late)
+        """Prove that skipping late steps loses no target. Raises `NotProved`."""
+        prover = self._prover
+        any_late = ex.disjunction(self._taken_late)
         for start in prover.protocol.initial:
             if evaluate(any_late, start):
                 raise NotProved("the initial states", start)
         self._prove_symmetric()
         with prover.assuming(self._invariant) as claims:
-            seconds = [s for s in prover.protocol.steps if not claims.holds(-self._is_late(prover.state, s))]
+            may_be_late = [
+                step for step in prover.protocol.steps if not claims.holds(-self._is_late(prover.state, step))
+            ]
+            # By symmetry, one step of each orbit is enough for the first of a pair, but then not for the second.
             for first in prover.representatives:
-                for second in seconds:
+                for second in may_be_late:
                     self._prove_swap(claims, first, second)
 
     def _is_late(self, state: Symbolic, step: Step) -> Literal:
         return state.holds(self._taken_late[step.number])
 
     def _is_timely(self, state: Symbolic, step: Step) -> Literal:
-        return state.circuit.both(state.holds(self._prover.enabled[step.number]), -state.holds(self._late[step.number]))
+        is_enabled = state.holds(self._prover.enabled[step.number])
+        return state.circuit.both(is_enabled, -state.holds(self._late[step.number]))
 
     def _prove_symmetric(self) -> None:
-        prover, state = self._prover, self._prover.state
+        """Prove that a step is late exactly if the permuted step is late in the permuted state."""
+        prover = self._prover
         with prover.assuming(prover.normal_form) as claims:
             for swap, updates in prover.swaps.items():
-                permuted = state.after(updates)
+                permuted = prover.state.after(updates)
                 for step in prover.protocol.steps:
                     if (twin := prover.protocol.permuted_step(step, swap)) is not None:
-                        here, there = state.holds(self._late[step.number]), permuted.holds(self._late[twin.number])
+                        here = prover.state.holds(self._late[step.number])
+                        there = permuted.holds(self._late[twin.number])
                         claims.require("symmetry", prover.circuit.iff(here, there))
 
     def _prove_swap(self, claims: Claims, first: Step, second: Step) -> None:
-        prover, state = self._prover, self._prover.state
-        given = [self._is_timely(state, first), self._is_late(prover.after(first), second)]
+        """Prove that a timely step and a late step that follows it can be taken in the other order."""
+        prover = self._prover
+        given = [self._is_timely(prover.state, first), self._is_late(prover.after(first), second)]
         if FALSE in given:
             return
         about = f"{second.action} after {first.action}"
-        claims.require(about, state.holds(prover.enabled[second.number]), given)
+        claims.require(about, prover.state.holds(prover.enabled[second.number]), given)
         claims.require(about, self._is_timely(prover.after(second), first), given)
-        result, swapped = prover.after(first).after(second.updates), prover.after(second).after(first.updates)
+        result = prover.after(first).after(second.updates)
+        swapped = prover.after(second).after(first.updates)
         same = result.same_state(swapped)
-        if not claims.holds(same, given):
+        if not claims.holds(same, given):  # renamings are proved only if some pair needs them
             claims.require(about, prover.circuit.any_of((same, *self._renamed(result, swapped))), given)
 
     def _renamed(self, result: Symbolic, swapped: Symbolic) -> Iterator[Literal]:
+        """Yield, for each renaming, the claim that it turns `result` into `swapped` and loses no target.
+
+        A target that notices the renaming might be lost later in the run, so `swapped` must meet it already.
+        """
         for each in self._renamings:
             same = result.after(each.step.updates).same_state(swapped)
             yield result.circuit.all_of((result.holds(each.step.enabled), same, swapped.holds(each.noticed_by)))
 
     @cached_property
     def _renamings(self) -> list[_Renaming]:
+        """The passes of the renamings that are proved."""
         proved = []
         for renaming in self._declared.renamings:
             try:
@@ -99,15 +120,21 @@ class LateSteps:
         return proved
 
     def _prove_renaming(self, renaming: Step) -> _Renaming:
-        prover, state, applies = self._prover, self._prover.state, renaming.enabled
+        """Prove that no step can tell a state from its renamed copy, and find the targets that can."""
+        prover = self._prover
+        state = prover.state
+        applies = renaming.enabled
         renamed = state.after(renaming.updates)
         with prover.assuming(self._invariant, applies) as claims:
             claims.require("the domains", prover.well_typed(renamed))
             for step in prover.protocol.steps:
-                enabled, after = prover.enabled[step.number], prover.after(step)
+                enabled = prover.enabled[step.number]
+                after = prover.after(step)
                 claims.require(step.action, prover.agree(state, renamed, enabled))
                 commutes = after.after(renaming.updates).same_state(renamed.after(step.updates))
-                for claim in (prover.agree(state, renamed, self._late[step.number]), after.holds(applies), commutes):
+                is_as_late = prover.agree(state, renamed, self._late[step.number])
+                still_applies = after.holds(applies)
+                for claim in (is_as_late, still_applies, commutes):
                     claims.require(step.action, claim, [state.holds(enabled)])
             noticing = [
                 each for each in prover.targets.values() if not claims.holds(prover.agree(state, renamed, each))

@@ -3,6 +3,7 @@
 Let N apply them all, and let s be any state that satisfies the lemmas. The same steps are enabled in s and in N(s), and
 N(step(s)) = N(step(N(s))). So the reduced search finds exactly the images of the reachable states, each at its least
 depth. A target that N(s) meets is met by s, and N does not hide a target in the first state of a run that meets it.
+(A *target* is what the search looks for: the violation of an invariant, or a witness.)
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
-from tidegauge.checker._core.prove.circuit import TRUE, Literal, constant
+from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
 from tidegauge.checker._core.prove.reductions.obligations import Claims, NotProved, Prover, prove_well_formed, rewritten
 from tidegauge.checker._core.prove.symbolic import Symbolic
 from tidegauge.model.language import expr as ex
@@ -21,28 +22,42 @@ from tidegauge.model.language.reductions import Rewrite
 def sound_normalisers(
     prover: Prover, candidates: Sequence[Rewrite], guards: Sequence[ex.Expr], invariant: ex.Expr
 ) -> tuple[list[Rewrite], dict[str, NotProved]]:
-    """The candidates whose composition is proved, and why the others were dropped. `guards` are those of the steps."""
-    kept, dropped = [], {}
+    """Return the candidates whose composition is proved, and why the others were dropped.
+
+    `guards` has the guard of each step, as the search will use it.
+    """
+    kept = []
+    dropped = {}
     for each in candidates:
         try:
             prove_well_formed(prover, each.passes)
             kept.append(each)
         except NotProved as failure:
             dropped[each.name] = failure
+    # The obligations are about all normalisers together, so they are proved again after each one that is dropped.
     while kept and (found := _Composition(prover, kept, guards).first_failure(invariant)):
-        culprit, dropped[found[0].name] = found
+        culprit, reason = found
+        dropped[culprit.name] = reason
         kept.remove(culprit)
     return kept, dropped
 
 
 class _View:
-    """A state with its image under `forget`, and its successors with theirs. `finish` normalises the successors."""
+    """A state and its successors, each with its image under the passes `forget`.
+
+    `finish` has the passes of all normalisers, under which successors are compared. In a proof, the two are the same.
+    `forget` is shorter only while the normaliser at fault is sought.
+    """
 
     def __init__(self, state: Symbolic, forget: Sequence[Step], finish: Sequence[Step]) -> None:
-        self.state, self.normal, self.forget, self.finish = state, rewritten(state, forget), forget, finish
+        self.state = state
+        self.normal = rewritten(state, forget)
+        self.forget = forget
+        self.finish = finish
         self._successors: dict[int, tuple[Symbolic, Symbolic]] = {}
 
     def successor(self, step: Step) -> tuple[Symbolic, Symbolic]:
+        """Return the state after the step, and its image."""
         if step.number not in self._successors:
             after = self.state.after(step.updates)
             image = rewritten(after, self.forget)
@@ -52,14 +67,21 @@ class _View:
 
 
 class _Composition:
-    """The obligations of one list of normalisers. Each is a function of a view, so that a refuted one can be evaluated
-    again with fewer normalisers to find the one at fault."""
+    """The obligations of one list of normalisers.
+
+    Each is a function of a view, so that a refuted one can be evaluated again with fewer normalisers, to find the one
+    at fault.
+    """
 
     def __init__(self, prover: Prover, kept: Sequence[Rewrite], guards: Sequence[ex.Expr]) -> None:
-        self._prover, self._circuit, self._kept, self._guards = prover, prover.circuit, kept, guards
+        self._prover = prover
+        self._circuit = prover.circuit
+        self._kept = kept
+        self._guards = guards
         self._passes = [step for each in kept for step in each.passes]
 
     def first_failure(self, invariant: ex.Expr) -> tuple[Rewrite, NotProved] | None:
+        """Prove each obligation. Return the normaliser to blame for the first that fails, with the failure."""
         view = _View(self._prover.state, self._passes, self._passes)
         with self._prover.assuming(invariant) as claims:
             for about, obligation in self._obligations(claims, view):
@@ -70,45 +92,62 @@ class _Composition:
         return None
 
     def _obligations(self, claims: Claims, view: _View) -> Iterator[tuple[str, Callable[[_View], Literal]]]:
-        steps = self._prover.representatives
-        yield from ((step.action, partial(self._same_guard, step)) for step in steps)
+        """Yield each obligation, with the name of the action or target that it is about."""
+        steps = self._prover.representatives  # enough, since `prove_well_formed` has shown that N is symmetric
+        for step in steps:
+            yield step.action, partial(self._same_guard, step)
         for name, target in self._prover.targets.items():
-            if not claims.holds(self._prover.agree(view.state, view.normal, target)):
-                yield name, partial(self._not_invented, target)
-                yield name, partial(self._seen_initially, target)
-                yield from ((name, partial(self._seen_first, target, step)) for step in steps)
-        yield from ((step.action, partial(self._same_successor, step)) for step in steps)
+            if claims.holds(self._prover.agree(view.state, view.normal, target)):
+                continue  # N never changes its truth, which implies the three obligations below
+            yield name, partial(self._not_invented, target)
+            yield name, partial(self._seen_initially, target)
+            for step in steps:
+                yield name, partial(self._seen_first, target, step)
+        for step in steps:
+            yield step.action, partial(self._same_successor, step)
 
     def _same_guard(self, step: Step, view: _View) -> Literal:
+        """The step is enabled in s exactly if it is in N(s)."""
         return self._prover.agree(view.state, view.normal, self._guards[step.number])
 
     def _same_successor(self, step: Step, view: _View) -> Literal:
+        """Where the step is enabled, step(N(s)) is well typed, and N(step(N(s))) = N(step(s))."""
         after, image = view.successor(step)
         expected = image if view.forget is view.finish else rewritten(after, view.finish)
         reached = view.normal.after(step.updates)
-        same = self._circuit.both(
-            self._prover.well_typed(reached), rewritten(reached, view.finish).same_state(expected)
-        )
-        return self._circuit.implies(view.state.holds(self._guards[step.number]), same)
+        is_well_typed = self._prover.well_typed(reached)
+        is_same = rewritten(reached, view.finish).same_state(expected)
+        conclusion = self._circuit.both(is_well_typed, is_same)
+        return self._circuit.implies(view.state.holds(self._guards[step.number]), conclusion)
 
     def _not_invented(self, target: ex.Expr, view: _View) -> Literal:
+        """If N(s) meets the target, so does s."""
         return self._circuit.implies(view.normal.holds(target), view.state.holds(target))
 
     def _seen_initially(self, target: ex.Expr, view: _View) -> Literal:
-        meeting = (start for start in map(self._fixed, self._prover.protocol.initial) if start.holds(target) == TRUE)
+        """If an initial state meets the target, so does its image."""
+        starts = map(self._fixed, self._prover.protocol.initial)
+        meeting = (start for start in starts if start.holds(target) == TRUE)
         return self._circuit.all_of(rewritten(start, view.forget).holds(target) for start in meeting)
 
     def _seen_first(self, target: ex.Expr, step: Step, view: _View) -> Literal:
+        """If the step makes the target true, the image of its successor meets it too."""
         after, image = view.successor(step)
-        premises = view.state.holds(self._guards[step.number]), -view.state.holds(target), after.holds(target)
-        is_first = self._circuit.all_of(premises)
-        return TRUE if is_first == -TRUE else self._circuit.implies(is_first, image.holds(target))
+        is_enabled = view.state.holds(self._guards[step.number])
+        is_first = self._circuit.all_of((is_enabled, -view.state.holds(target), after.holds(target)))
+        if is_first == FALSE:  # the target need not be lowered in the image
+            return TRUE
+        return self._circuit.implies(is_first, image.holds(target))
 
     def _fixed(self, state: State) -> Symbolic:
+        """Return a concrete state as a symbolic one, in which every literal is `TRUE` or `FALSE`."""
         return Symbolic(self._circuit, self._prover.protocol.cells, tuple(map(constant, state)))
 
     def _culprit(self, obligation: Callable[[_View], Literal], state: State | None) -> Rewrite:
-        """The first normaliser after which the obligation is false in the state. A wrong guess only costs states."""
+        """Return the first normaliser after which the obligation is false in the state, or else the last.
+
+        A wrong guess only costs states, because the remaining normalisers are proved again.
+        """
         passes: list[Step] = []
         for each in self._kept:
             passes += each.passes

@@ -1,4 +1,7 @@
-"""What the proofs of all reductions share: claims about an arbitrary state, and a solver that assumes the lemmas."""
+"""What the proofs of all reductions share: claims about an arbitrary state, and a solver that assumes the lemmas.
+
+A normaliser, renaming or refund is staged as *passes*: guarded updates, one for each choice of its parameters.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,9 @@ class Prover:
     """Proves claims about `state`, which is any state of the protocol within its domains."""
 
     def __init__(self, protocol: Protocol, group: Group, budget: int, state: Symbolic | None = None) -> None:
-        self.protocol, self.group, self.budget = protocol, group, budget
+        self.protocol = protocol
+        self.group = group
+        self.budget = budget
         self.state = state or arbitrary(protocol.cells)
         self.circuit = self.state.circuit
         self.normal_form = normal_form(protocol.cells)
@@ -40,6 +45,7 @@ class Prover:
         self._after: dict[int, Symbolic] = {}
 
     def after(self, step: Step) -> Symbolic:
+        """Return `state` after the step's updates, whether or not it is enabled."""
         if step.number not in self._after:
             self._after[step.number] = self.state.after(step.updates)
         return self._after[step.number]
@@ -48,13 +54,15 @@ class Prover:
     def representatives(self) -> tuple[Step, ...]:
         """One step of each orbit. They stand for all steps only in claims that are proved symmetric."""
         seen: set[int] = set()
-        chosen, swaps = [], self.group.transpositions()
+        chosen = []
+        swaps = self.group.transpositions()
         for step in self.protocol.steps:
             if step.number not in seen:
                 chosen.append(step)
             orbit: list[Step | None] = [step]
             while orbit:
-                if (each := orbit.pop()) is not None and each.number not in seen:
+                each = orbit.pop()
+                if each is not None and each.number not in seen:
                     seen.add(each.number)
                     orbit += [self.protocol.permuted_step(each, swap) for swap in swaps]
         return tuple(chosen)
@@ -65,21 +73,27 @@ class Prover:
         return {swap: dict(self._permuting(swap)) for swap in self.group.transpositions()}
 
     def _permuting(self, swap: Permutation) -> Iterator[tuple[int, ex.Expr]]:
+        """Yield, for each cell, the cell that the swap moves it to, and its renamed value."""
         for cell, target in zip(self.protocol.cells, self.protocol.moved_cells(swap), strict=True):
-            value = old = cell.read()
+            old = cell.read()
+            value = old
             for code in cell.domain.codes():
                 if (image := swap.code(cell.domain, code)) != code:
-                    value = ex.choose(ex.equal(old, ex.constant(code, old.sort)), ex.constant(image, old.sort), value)
+                    has_code = ex.equal(old, ex.constant(code, old.sort))
+                    value = ex.choose(has_code, ex.constant(image, old.sort), value)
             yield target, value
 
     def well_typed(self, state: Symbolic) -> Literal:
+        """Return the claim that the state is within its domains, and its sequences are in normal form."""
         return self.circuit.both(state.in_domains(), state.holds(self.normal_form))
 
     def agree(self, one: Symbolic, other: Symbolic, condition: ex.Expr) -> Literal:
+        """Return the claim that the condition has the same truth in both states."""
         return self.circuit.iff(one.holds(condition), other.holds(condition))
 
     @contextmanager
     def assuming(self, *premises: ex.Expr) -> Iterator[Claims]:
+        """Open a solver for the states that satisfy the premises."""
         with SatSolver(self.state, self.budget) as solver:
             solver.assume(*map(self.state.holds, premises))
             yield Claims(solver)
@@ -92,17 +106,20 @@ class Claims:
     solver: SatSolver
 
     def holds(self, claim: Literal, given: Sequence[Literal] = ()) -> bool:
+        """Whether the claim is proved wherever the `given` literals hold."""
         return FALSE in given or isinstance(self.solver.prove(claim, given), Proved)
 
     def require(self, about: str, claim: Literal, given: Sequence[Literal] = ()) -> None:
-        """Raises `NotProved`."""
-        answer = Proved() if FALSE in given else self.solver.prove(claim, given)
+        """Raise `NotProved` unless the claim is proved wherever the `given` literals hold."""
+        if FALSE in given:
+            return
+        answer = self.solver.prove(claim, given)
         if not isinstance(answer, Proved):
             raise NotProved(about, answer.state if isinstance(answer, Refuted) else None)
 
 
 def rewritten(state: Symbolic, passes: Iterable[Step]) -> Symbolic:
-    """The state after each guarded update in turn."""
+    """Return the state after each pass in turn. A pass changes nothing where its guard is false."""
     return reduce(_rewritten_once, passes, state)
 
 
@@ -110,18 +127,23 @@ def _rewritten_once(state: Symbolic, step: Step) -> Symbolic:
     applies = state.holds(step.enabled)
     if applies == FALSE:
         return state
-    choose = state.circuit.choose
-    return state.with_values(
-        {u.cell: choose(applies, state.value(u.value), state.values[u.cell]) for u in step.updates}
-    )
+    changed = {
+        update.cell: state.circuit.choose(applies, state.value(update.value), state.values[update.cell])
+        for update in step.updates
+    }
+    return state.with_values(changed)
 
 
 def prove_well_formed(prover: Prover, passes: Sequence[Step]) -> None:
-    """In every well-typed state, each pass keeps the types, and together they commute with the symmetry group."""
+    """Prove that each pass keeps a state well typed, and that together they commute with the symmetry group.
+
+    Raises `NotProved`.
+    """
     state = prover.state
     with prover.assuming(prover.normal_form) as claims:
         for step in passes:
             claims.require("the domains", prover.well_typed(state.after(step.updates)), [state.holds(step.enabled)])
         result = rewritten(state, passes)
         for swap in prover.swaps.values():
-            claims.require("symmetry", rewritten(state.after(swap), passes).same_state(result.after(swap)))
+            swapped_first = rewritten(state.after(swap), passes)
+            claims.require("symmetry", swapped_first.same_state(result.after(swap)))

@@ -23,7 +23,10 @@ from tidegauge.model.language.reductions import Declared
 def prove_reductions(
     protocol: Protocol, declared: Declared, group: Group, budget: int, cache: Cache = NO_CACHE
 ) -> tuple[ReductionResult, ...]:
-    """`group` must be proved for the protocol. `budget` is in solver conflicts for each obligation."""
+    """Try to prove each declaration, and return the results.
+
+    `group` must be proved for the protocol. `budget` is in solver conflicts for each obligation.
+    """
     try:
         return tuple(_results(protocol, declared, group, budget, cache))
     except TooWide:
@@ -33,9 +36,10 @@ def prove_reductions(
 def _results(
     protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
 ) -> Iterator[ReductionResult]:
+    """Yield the results in order. Each proof assumes only the lemmas and reductions that were proved before it."""
     # Refunds count as steps, or a lemma could rest on the very bound that they lift.
     refunds = [step for each in declared.budgets for step in each.passes]
-    symmetry = not (group.is_trivial or refunds)  # refunds belong to no action, so they have no twins
+    symmetry = not (group.is_trivial or refunds)  # a refund belongs to no action, so no permutation maps it to another
     lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache)
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
     for each in lemmas.dropped:
@@ -50,9 +54,11 @@ def _results(
     late = list(_late_steps(prover, declared, lemmas.invariant))
     yield from late
     skips = any(each.is_used for each in late)
+    # Where late steps are skipped, normalisers and refunds must also preserve what is late.
     timely = replace(protocol, steps=timely_steps(protocol, declared)) if skips else protocol
     guards = [step.enabled for step in timely.steps]
 
+    # A normaliser may be declared only for a search that takes late steps, or only for one that skips them.
     excluded = "taken" if skips else "skipped"
     candidates = [each for each in declared.normalisers if each.passes and each.late_steps != excluded]
     kept, dropped = sound_normalisers(prover, candidates, guards, lemmas.invariant)
@@ -72,6 +78,7 @@ def _results(
 
 
 def _late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Iterator[ReductionResult]:
+    """Yield the result for the late steps, which stand or fall together, and for each renaming that was tried."""
     if not declared.late:
         return
     proof = LateSteps(prover, declared, invariant)
@@ -84,7 +91,7 @@ def _late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Itera
 
 
 def _extended(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
-    """The protocol with rewrites as further steps."""
+    """Return the protocol with these passes as further steps."""
     more = [replace(step, number=number) for number, step in enumerate(passes, start=len(protocol.steps))]
     return replace(protocol, steps=(*protocol.steps, *more)) if more else protocol
 
@@ -92,10 +99,12 @@ def _extended(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
 def _result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
     if failure is None:
         return ReductionResult(name, kind)
-    return ReductionResult(name, kind, Finding.UNKNOWN if failure.state is None else Finding.REFUTED, failure.about)
+    finding = Finding.UNKNOWN if failure.state is None else Finding.REFUTED
+    return ReductionResult(name, kind, finding, failure.about)
 
 
 def _none_proved(declared: Declared, about: str) -> Iterator[ReductionResult]:
+    """Yield an unknown result for every reduction."""
     failure = NotProved(about, None)
     if declared.late:
         yield _result(LATE_STEPS, "late steps", failure)

@@ -1,4 +1,4 @@
-"""The stage between staging and compiling: a protocol in, a reduced protocol and its certificate out."""
+"""Turns a staged protocol into a reduced one with its certificate, before it is compiled."""
 
 from __future__ import annotations
 
@@ -46,8 +46,10 @@ def reduce_protocol(
     cache: Cache = NO_CACHE,
     budget: int = BUDGET,
 ) -> Reduced:
-    """Apply every declared reduction that is proved to preserve the invariants and witnesses not `settled`. The bounds
-    named in `unbounded` are lifted if all their refunds are proved. Liveness properties are left out."""
+    """Apply every declared reduction that is proved to preserve the invariants and witnesses not `settled`.
+
+    The bounds named in `unbounded` are lifted if all their refunds are proved. Liveness properties are left out.
+    """
     if symmetry is not None:
         symmetry.require_for(protocol)
     group = symmetry.group if symmetry else Group()
@@ -60,6 +62,7 @@ def reduce_protocol(
     )
     results = _results(protocol, declared, group, cache, budget)
     results = tuple(advised(protocol, declared, group, budget, results))
+
     used = {(each.kind, each.name) for each in results if each.is_used}
     if any(kind == "late steps" for kind, _ in used):
         protocol = replace(protocol, steps=timely_steps(protocol, declared))
@@ -69,18 +72,21 @@ def reduce_protocol(
         rewrites += [step for each in budgets for step in each.passes]
         window = _predicate(WINDOW, ex.conjunction(each.has(2) for each in budgets))
         protocol = replace(protocol, invariants=(*protocol.invariants, window))
-    else:
-        results, budgets = tuple(each for each in results if not (each.kind == "refund" and each.is_used)), ()
+    else:  # no bound is lifted, so no refund may be reported as used
+        results = tuple(each for each in results if not (each.kind == "refund" and each.is_used))
+        budgets = ()
     reduced = replace(protocol, rewrites=tuple(rewrites), reductions=None)
-    return Reduced(reduced, ReductionCertificate(reduced.content_hash, group, results, REDUCTION_SEAL), budgets)
+    certificate = ReductionCertificate(reduced.content_hash, group, results, REDUCTION_SEAL)
+    return Reduced(reduced, certificate, budgets)
 
 
 def declarations_key(protocol: Protocol) -> str:
-    """A digest of the declared reductions, which the protocol's content hash leaves out."""
+    """Return a digest of the declared reductions, which the protocol's content hash leaves out."""
     return key_of(*_content(protocol, _declared(protocol, ()))) if protocol.reductions else ""
 
 
 def _declared(protocol: Protocol, unbounded: Collection[str]) -> Declared:
+    """Stage the protocol's reductions, and keep only the refunds of the `unbounded` bounds."""
     declared = protocol.reductions() if protocol.reductions else Declared()
     budgets = tuple(each for each in declared.budgets if each.bound in unbounded)
     return replace(declared, lemmas=declared.lemmas or protocol.lemmas, budgets=budgets)
@@ -89,6 +95,7 @@ def _declared(protocol: Protocol, unbounded: Collection[str]) -> Declared:
 def _results(
     protocol: Protocol, declared: Declared, group: Group, cache: Cache, budget: int
 ) -> tuple[ReductionResult, ...]:
+    """Return the result of each declaration, from the cache or else by proving it."""
     key = key_of(code_hash(__name__), version_of("python-sat"), repr(group), str(budget), *_content(protocol, declared))
     if (stored := cache.load(_CACHE_KIND, key)) is not None:
         with suppress(KeyError, TypeError, ValueError):
@@ -101,7 +108,10 @@ def _results(
 
 
 def _content(protocol: Protocol, declared: Declared) -> Iterator[str]:
-    """Everything that the proofs depend on, hashed as one protocol."""
+    """Yield the parts of a cache key that cover everything on which the proofs depend.
+
+    The declarations are added to the protocol as witnesses and rewrites, so that its content hash covers them.
+    """
     passes = [each.passes for each in (*declared.normalisers, *declared.renamings)]
     passes += [each.passes for each in declared.budgets]
     conditions = [_predicate(f"late {key}", late) for key, late in declared.late.items()]
