@@ -13,6 +13,7 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, InductionCertificate
+from tidegauge.checker._core.prove.places import is_ours
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import arbitrary
@@ -27,8 +28,10 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class SizelessCertificate:
-    """What is `proved`, with no value outside its domain, whatever the `unknown` bounds are. The symbolic form was
-    audited against the protocol with this content hash. Only `Attempt` makes one."""
+    """The claims that are `proved` for all values of the `unknown` bounds, with no value outside its domain.
+
+    The symbolic form was audited against the protocol with this content hash. Only `Attempt` makes one.
+    """
 
     model_hash: str
     unknown: tuple[str, ...]
@@ -38,22 +41,36 @@ class SizelessCertificate:
 def _redundant(
     protocol: Protocol, first: InductionCertificate, last: InductionCertificate, goals: Sequence[Staged]
 ) -> set[str]:
-    """The readings of a lemma that another one implies, and the goals that the lemmas do. They would only cost time."""
-    now, found = arbitrary(protocol.cells), set[str]()
+    """Return the names of the claims that `last` adds to `first`, and that would only cost time in the hypothesis.
+
+    These are the goals that the lemmas imply, and each reading (variant) of a lemma that its other readings imply.
+    """
+    now = arbitrary(protocol.cells)
+    found: set[str] = set()
     later = [each for each in last.proved if each.name not in first.names]
     with SatSolver(now) as solver:
         solver.assume(now.holds(first.invariant))
         for claim in later:
-            lemma = claim.name.partition(" ")[0]
-            others = [e for e in later if e is not claim and e.name not in found and e not in goals]
-            premises = (now.holds(e.expr) for e in others if claim in goals or e.name.partition(" ")[0] == lemma)
+            others = [each for each in later if each is not claim and each.name not in found and each not in goals]
+            if claim not in goals:
+                others = [each for each in others if _lemma_of(each) == _lemma_of(claim)]
+            premises = (now.holds(each.expr) for each in others)
             if solver.prove_each(now.holds(claim.expr), premises) == Proved():
                 found.add(claim.name)
     return found
 
 
+def _lemma_of(reading: Staged) -> str:
+    """Return the name of the lemma that this is a reading of: the first word of its own."""
+    return reading.name.partition(" ")[0]
+
+
 class Attempt:
-    """`failures` says why a claim was given up, and `steps` how many of how many were checked."""
+    """One attempt to prove some goals for all sizes. Call `audit`, `at_small_bounds` and `failed_steps`, in that order.
+
+    `failures` says for each claim that was given up why it was. After a proof, `steps` has the number of steps that
+    were checked, and the number of all steps.
+    """
 
     #: The latest proof at small bounds, and the protocol without the claims that were given up.
     small: tuple[InductionCertificate, Protocol]
@@ -72,9 +89,15 @@ class Attempt:
         clock: Clock,
         context: Context,
     ) -> None:
-        self._unknown, self._options, self._clock, self._context = unknown, options, clock, context
+        self._unknown = unknown
+        self._options = options
+        self._clock = clock
+        self._context = context
+        self._finite = finite
+        self._system = finite.system
         self.protocol = protocol = finite.protocol
-        self._goals, self._system, self._finite = protocol.selecting(goals).invariants, finite.system, finite
+        self._goals = protocol.selecting(goals).invariants
+        # A goal without a symbolic form is an error. Any other claim without one is only given up.
         self._symbolic: dict[str, Predicate] = {each.name: self._staged(each) for each in self._goals}
         self.failures: dict[str, str] = {}
         self.steps = (0, 0)
@@ -89,17 +112,20 @@ class Attempt:
         return self._system
 
     def _has_form(self, claim: Staged) -> bool:
-        try:
-            self._symbolic[claim.name] = self._symbolic.get(claim.name) or self._staged(claim)
-        except ModelError as error:
-            self.failures[claim.name] = f"needs bounds{f' at {error.where.portable}' if error.where else ''}"
+        """Stage the claim with unknown bounds, or give it up if that fails. Return whether it can still be used."""
+        if claim.name not in self._symbolic:
+            try:
+                self._symbolic[claim.name] = self._staged(claim)
+            except ModelError as error:
+                place = f" at {error.where.portable}" if error.where else ""
+                self.failures[claim.name] = f"needs bounds{place}"
         return claim.name not in self.failures
 
     def _staged(self, ordinary: Staged) -> Predicate:
+        """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
         form = self._system.form
-        marked = next(
-            (each for each in form.functions if each.name == ordinary.name and each.role is not Role.WITNESS), None
-        )
+        claims = (each for each in form.functions if each.role is not Role.WITNESS)
+        marked = next((each for each in claims if each.name == ordinary.name), None)
         if marked is None and ordinary.name in (readings := form.readings()):
             marked, mechanisms = readings[ordinary.name]
             form = replace(form, mechanisms=mechanisms)
@@ -107,27 +133,33 @@ class Attempt:
             what = f"{ordinary.name} is about steps, and a proof for all sizes takes only invariants of one state"
             raise ModelError(what, where=ordinary.place, instead="Select others with --invariant")
         predicate = replace(form.predicate(marked), name=ordinary.name)
-        self._system.holds(predicate)
+        self._system.holds(predicate)  # raises now if it has no formula
         return predicate
 
     def audit(self, above: Audit, has_code: bool, with_lemmas: bool = True) -> None:
-        """A lemma that differs between the stagings is given up. Anything else that does is an error. The symbolic form
-        of a lemma serves the proof even if it is not audited, but the certificate then leaves that lemma out."""
+        """Check that the symbolic form agrees with ordinary staging, and for a user's code at larger bounds too.
+
+        A lemma that differs is given up. Anything else that does raises `ModelError`. A lemma that is not audited still
+        serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.
+        """
         if has_code:
             above.steps()
         self._finite.audit(without=above.unreached)
         for each in self._goals:
             self._audit(each)
-            if has_code and not (above.unreached and each.place and each.place.is_ours):
+            is_unedited = above.unreached and is_ours(each.place)
+            if has_code and not is_unedited:
                 above.claim(self._symbolic[each.name])
         if self._system.has_crowd:
-            above.clusters(
-                [self._symbolic[each.name] for each in self._goals if not (each.place and each.place.is_ours)]
-            )
-        for each in (each for each in self.protocol.lemmas if with_lemmas and each.name not in self.failures):
+            above.clusters([self._symbolic[each.name] for each in self._goals if not is_ours(each.place)])
+        if not with_lemmas:
+            return
+        for each in self.protocol.lemmas:
+            if each.name in self.failures:
+                continue
             try:
                 self._audit(each)
-                if not (each.place and each.place.is_ours):
+                if not is_ours(each.place):
                     above.claim(self._symbolic[each.name])
             except ModelError:
                 self.failures[each.name] = "differs between the stagings"
@@ -137,12 +169,14 @@ class Attempt:
         self._audited.add(claim.name)
 
     def _readings(self) -> list[Staged]:
+        """Return the readings of lemmas that have a symbolic form."""
         names = self._system.form.readings()
         return [each for each in self.protocol._readings() if each.name in names and self._has_form(each)]
 
     def at_small_bounds(self) -> None:
-        """What is proved there without the failures, and which of it is the induction hypothesis."""
-        protocol, failures = self.protocol, self.failures
+        """Prove at small bounds the claims that are not given up, and choose the induction hypothesis among them."""
+        protocol = self.protocol
+        failures = self.failures
         left = replace(
             protocol,
             lemma_sources=tuple(each for each in protocol.lemma_sources if each().name not in failures),
@@ -150,41 +184,61 @@ class Attempt:
             _readings=self._readings,
         )
         goals = [each for each in self._goals if each.name not in failures]
-        first, *more = certificates(left, goals, self._options, self._clock)
-        last, implied = [first, *more][-1], {each.name for each in goals if each.name in first.names}
+        rounds = list(certificates(left, goals, self._options, self._clock))
+        first = rounds[0]
+        last = rounds[-1]
+        # What other claims imply stays out of the hypothesis. `failed_steps` shows that such a goal follows from it.
+        implied = {each.name for each in goals if each.name in first.names}
         if first.dropped and self._system.form.readings():
             implied |= _redundant(left, first, last, goals)
-        self.small, self._hypothesis = (last, left), [name for name in last.names if name not in implied]
+        self.small = last, left
+        self._hypothesis = [name for name in last.names if name not in implied]
 
     def failed_steps(self) -> Iterator[str]:
-        """Gives up the first claim that a step is not shown to preserve, yields that step, and starts again with the
-        others. If that ends in a proof, there is a `certificate`."""
-        step, certificate, hypothesis = "", self.small[0], self._hypothesis
-        while certificate.in_domains and IN_DOMAINS not in self.failures:
+        """Run the proof for all sizes, and yield each step at which it fails.
+
+        The claim that the step is not shown to preserve is given up, and the proof starts again with the others. If
+        that ends in a proof, there is a `certificate`.
+        """
+        step = ""
+        small = self.small[0]
+        hypothesis = self._hypothesis
+        while small.in_domains and IN_DOMAINS not in self.failures:
             with self._clock.phase("proving for all sizes"):
                 claims = [self._symbolic[name] for name in hypothesis]
                 symmetry = self._options.symmetry != "off"
                 self.induction = induction = Induction(self._finite, self._context, claims, symmetry, self.advice)
-                goals = [each.name for each in self._goals if each.name in certificate.names]
-                for name in goals:
-                    if name not in hypothesis and not induction.implies(self._symbolic[name]):
-                        self.failures[name] = "not shown to follow from the lemmas"
-                    elif not induction.defines(self._symbolic[name]):
-                        self.failures[name] = "may read a missing key or offset"
-                if not (goals := [name for name in goals if name not in self.failures]):
-                    break
+                goals = self._covered_goals(small, hypothesis)
+                if not goals:
+                    return
                 failure = next(induction.failures(self._clock.observer, step, self._options.workers), None)
                 if failure is None:
                     self.steps = len(induction.steps), len(self._system.steps)
                     names = [name for name in (*hypothesis, *goals) if name not in self.failures]
-                    proved = tuple(e for e in certificate.proved if e.name in names and e.name in self._audited)
+                    proved = tuple(each for each in small.proved if each.name in names and each.name in self._audited)
                     self.certificate = SizelessCertificate(self.protocol.content_hash, self._unknown, proved)
                     return
-            self.failures[failure.name], step = f"not shown for all sizes after {failure.step}", failure.step
+            step = failure.step
+            self.failures[failure.name] = f"not shown for all sizes after {step}"
             self.failure = failure
             yield step
             if failure.name != IN_DOMAINS:
                 self.at_small_bounds()
-                certificate, hypothesis = self.small[0], self._hypothesis
-                for name in (name for name in goals if name not in certificate.names):
-                    self.failures.setdefault(name, f"needs {failure.name}")
+                small = self.small[0]
+                hypothesis = self._hypothesis
+                for name in goals:
+                    if name not in small.names:
+                        self.failures.setdefault(name, f"needs {failure.name}")
+
+    def _covered_goals(self, small: InductionCertificate, hypothesis: Sequence[str]) -> list[str]:
+        """Return the goals that hold for all sizes if the hypothesis is inductive.
+
+        Any other goal that is proved at small bounds is given up.
+        """
+        goals = [each.name for each in self._goals if each.name in small.names]
+        for name in goals:
+            if name not in hypothesis and not self.induction.implies(self._symbolic[name]):
+                self.failures[name] = "not shown to follow from the lemmas"
+            elif not self.induction.defines(self._symbolic[name]):
+                self.failures[name] = "may read a missing key or offset"
+        return [name for name in goals if name not in self.failures]

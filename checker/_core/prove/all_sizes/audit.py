@@ -1,5 +1,7 @@
-"""The audit at bounds above the constants of each function. Below them, a condition such as `length >= 4` never holds,
-and hides what it guards."""
+"""Repeats the audit of `finite` at bounds above the constants of each function.
+
+At smaller bounds, a condition such as `length >= 4` never holds, and hides what it guards.
+"""
 
 from __future__ import annotations
 
@@ -25,29 +27,40 @@ Stager: TypeAlias = Callable[[Mapping[str, int], Collection[str]], tuple[Protoco
 
 
 class Audit:
-    """`sizes` are the unknown bounds, other than the cluster's, with the values at which they have been audited. Raises
-    `ModelError` where the stagings differ, or a constant is too large, unless it `stops` before the actions that have
-    one. The actions that are `unreached` need no audit."""
+    """Compares the two stagings at larger bounds. Raises `ModelError` where they differ, or if a constant is too large.
 
+    `sizes` has the unknown bounds, other than the cluster's, with the values at which they have been audited already.
+    """
+
+    #: Whether an action with too large a constant is skipped, and is no error. The verdict must then say so.
     stops = False
+    #: The actions that no edit reaches, which need no audit.
     unreached: Collection[str] = ()
 
     def __init__(self, system: System, staged: Stager, sizes: Mapping[str, int]) -> None:
-        self._system, self._staged, self._sizes, self._done = system, staged, sizes, min(sizes.values())
+        self._system = system
+        self._staged = staged
+        self._sizes = sizes
+        self._done = min(sizes.values())
         self._at = cache(self._above)
 
     def _above(self, size: int, actions: tuple[str, ...] = ()) -> Finite:
-        return Finite(self._system, *self._staged({name: max(own, size) for name, own in self._sizes.items()}, actions))
+        """Stage these actions with every unknown bound raised to at least `size`."""
+        bounds = {name: max(own, size) for name, own in self._sizes.items()}
+        return Finite(self._system, *self._staged(bounds, actions))
 
     def steps(self, without: Collection[str] = ()) -> None:
-        beyond = (each.name for each in self._system.actions if self.stops and each.largest[0] > LARGEST_CONSTANT)
-        without = {*without, *self.unreached, *beyond}
-        sizes = {each.name: 0 if each.name in without else _size(each) for each in self._system.actions}
+        """Audit each action, other than those `without`, at the size that its constants call for."""
+        skipped = {*without, *self.unreached}
+        if self.stops:
+            skipped.update(each.name for each in self._system.actions if each.largest[0] > LARGEST_CONSTANT)
+        sizes = {each.name: 0 if each.name in skipped else _size(each) for each in self._system.actions}
         for size in sorted({each for each in sizes.values() if each > self._done}):
             actions = tuple(name for name in sizes if sizes[name] == size)
             self._at(size, actions).audit(without=sizes.keys() - actions)
 
     def claim(self, ours: Predicate) -> None:
+        """Audit an invariant or a lemma at the size that its constants call for."""
         if (size := _size(ours)) > self._done:
             self._claim(self._at(size), ours)
 
@@ -57,13 +70,18 @@ class Audit:
         finite.audit_claim(ours.name, ours.place, self._system.holds(ours), theirs.expr)
 
     def clusters(self, claims: Sequence[Predicate]) -> None:
-        """The smallest, and two above every number that meets a number of replicas."""
+        """Audit the actions and these claims with one replica, and in a large cluster with the least and the most min
+        ISR.
+
+        The large one has two replicas more than any number that the code compares with a number of replicas.
+        """
         actions = [each for each in self._system.actions if each.name not in self.unreached]
         parts: list[Action | Predicate] = [*actions, *claims]
         if not parts:
             return
         largest = max(parts, key=lambda each: each.most_members)
-        if (most := max(largest.most_members, 2) + 2) > MOST_REPLICAS:
+        most = max(largest.most_members, 2) + 2
+        if most > MOST_REPLICAS:
             what = f"{largest.name} compares a number of replicas with {largest.most_members}"
             raise ModelError(f"{what}, and the limit is {MOST_REPLICAS - 2}", where=largest.place)
         for replicas, quorum in ((1, 1), (most, 1), (most, most)):
@@ -75,6 +93,7 @@ class Audit:
 
 
 def _size(function: Action | Predicate) -> int:
+    """Return the bound at which to audit a function. Raises `ModelError` if its largest constant is too large."""
     number, place = function.largest
     if number > LARGEST_CONSTANT:
         raise ModelError(

@@ -1,4 +1,7 @@
-"""A crowd as circuits, for one number of replicas and every min ISR. It gives advice, and proves nothing."""
+"""Encodes formulas about a crowd as circuits, for one number of replicas and every min ISR.
+
+This only gives advice, and proves nothing.
+"""
 
 from __future__ import annotations
 
@@ -15,26 +18,35 @@ from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
 
 
 class Cluster(Circuits):
-    """Each name stands for the replica of its number. `limits` are those of `System`."""
+    """Circuits in which each name stands for the replica of its number, and min ISR (the `QUORUM`) is free.
+
+    There is no ordinary staging to take cells from, so they are made from the `limits` of a `System`.
+    """
 
     def __init__(self, limits: Mapping[Cell, tuple[Formula, Formula]], sizes: Mapping[str, int]) -> None:
         super().__init__({}, (), sizes)
         self._quorum = self._circuit.integer(1, sizes[CROWD])
         for cell, (low, high) in limits.items():
-            least, most = self(low).values[0], self(high).values[-1] - 1
+            least = self(low).values[0]
+            most = self(high).values[-1] - 1
             keys = (range(sizes.get(up_to, max(sizes.values()))) for up_to in cell.indexed_by)
             self._cells[cell] = {key: self._circuit.integer(least, most) for key in product(*keys)}
 
     def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
         if formula.kind is f.BOUND and formula.value.name == QUORUM:
             return self._quorum
-        return c.constant(formula.value.path[1]) if f.is_name(formula) else super()._plain(formula, given)
+        if f.is_name(formula):
+            return c.constant(formula.value.path[1])
+        return super()._plain(formula, given)
 
     def least_quorum(self, assumed: Iterable[Formula], goal: Formula) -> int | None:
-        """The least min.insync.replicas with which the goal does not follow, if there is one."""
+        """Return the least min.insync.replicas with which the goal does not follow, if there is one."""
         with self.solver(*assumed) as solver:
-            if isinstance(solver.prove_each(self(goal)), Refuted):
-                for quorum in self._quorum.values:
-                    if isinstance(solver.prove_each(self(goal), [-self._quorum.at_least(quorum + 1)]), Refuted):
-                        return quorum
+            claim = self(goal)
+            if not isinstance(solver.prove_each(claim), Refuted):
+                return None
+            for quorum in self._quorum.values:
+                at_most = -self._quorum.at_least(quorum + 1)
+                if isinstance(solver.prove_each(claim, [at_most]), Refuted):
+                    return quorum
         return None

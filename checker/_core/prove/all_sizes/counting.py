@@ -1,4 +1,4 @@
-"""All that the prover knows of the sizes of sets of replicas. This code is trusted."""
+"""The one rule by which the prover compares the sizes of sets of replicas. This code is trusted."""
 
 from __future__ import annotations
 
@@ -11,7 +11,10 @@ from tidegauge.model.language._symbolic.terms import CROWD
 
 
 class Counted(NamedTuple):
-    """A subset of `low <= i < high`: what a `COUNT` counts, the empty set, or the complement of either."""
+    """A subset of `low <= i < high`: what the `COUNT` formula `tally` counts, or its complement.
+
+    Without a `tally`, it is the empty set or the whole range.
+    """
 
     low: Formula
     high: Formula
@@ -19,14 +22,14 @@ class Counted(NamedTuple):
     is_complement: bool = False
 
     def has(self, index: Formula) -> Formula:
-        """For an index within the limits."""
+        """Return the formula that the set has this index, which must be within the limits."""
         is_counted = f.body_at(self.tally, index) if self.tally else f.FALSE
         return f.negate(is_counted) if self.is_complement else is_counted
 
     def size_without(self, listed: Sequence[Formula]) -> Formula:
-        """The listed integers may repeat, or lie outside the limits."""
+        """Return the size of the set without the listed integers. These may repeat, or lie outside the limits."""
         size = self.tally or f.ZERO
-        if self.is_complement:
+        if self.is_complement:  # high - low - size
             size = f.add(self.high, f.negative(f.add(self.low, size)))
         for at, each in enumerate(listed):
             is_new = f.both(*(f.negate(f.equal(each, earlier)) for earlier in listed[:at]))
@@ -36,7 +39,10 @@ class Counted(NamedTuple):
 
 
 class Comparison(NamedTuple):
-    """If one set is part of the other except for the listed integers, then without those it is no larger."""
+    """The fact that a subset is no larger than its superset, with some exceptions.
+
+    If `one` is part of `other` except for the `listed` integers, then it is no larger once those are taken from both.
+    """
 
     one: Counted
     other: Counted
@@ -46,11 +52,13 @@ class Comparison(NamedTuple):
         return f.at_most(self.one.size_without(self.listed), self.other.size_without(self.listed))
 
     def fact(self) -> Formula:
+        """Return the whole implication. It is valid for any sets and integers, so the solver may always assume it."""
         one, other, listed = self
-        if (one.low, one.high) != (other.low, other.high):
+        if (one.low, one.high) != (other.low, other.high):  # the rule is only about subsets of one range
             return f.TRUE
 
         def is_shared(index: Formula) -> Formula:
-            return f.either(f.negate(one.has(index)), other.has(index), *(f.equal(index, each) for each in listed))
+            exceptions = (f.equal(index, each) for each in listed)
+            return f.either(f.negate(one.has(index)), other.has(index), *exceptions)
 
         return f.implies(f.for_all(CROWD, one.low, one.high, is_shared), self.conclusion())

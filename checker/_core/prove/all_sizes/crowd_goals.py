@@ -1,4 +1,8 @@
-"""The goals of one step for any number of replicas."""
+"""Proves the goals of one step for any number of replicas.
+
+Each claim is split into cases about named replicas (see `naming`). Goals that use the same number of names share their
+solvers.
+"""
 
 from __future__ import annotations
 
@@ -21,22 +25,29 @@ _MOST: Final = 4
 
 
 class CrowdGoals(Goals):
-    """`Goals` documents the methods."""
+    """`Goals` for a crowd. That class documents the methods that are overridden here."""
 
     def __init__(self, shared: Shared, claims: Mapping[str, Formula], situation: Situation) -> None:
         super().__init__(shared, claims, situation)
-        self._numbers: dict[Formula, Numbers] = {}
-        self._solvers, self._advisers = cache(self._solver_with), cache(self._adviser_with)
+        self._numbers: dict[Formula, Numbers] = {}  # the numbers of the names that each goal was made with
+        self._solvers = cache(self._solver_with)
+        self._advisers = cache(self._adviser_with)
 
     def _named(self, goal: Formula) -> int:
+        """Count the names that the step and the goal use together."""
         return max((self._situation.named, *(each + 1 for each in self._numbers[goal])))
 
     def _groups(self, claim: Formula, name: str, /) -> Iterator[list[Formula]]:
-        goals, named = self._shared.split.goals, self._situation.named
-        known = goals(self._claims.get(name, self._shared.in_domains if self._claims else f.TRUE), named)
+        cases_of = self._shared.split.goals
+        named = self._situation.named
+        # A case that is also a case of something assumed before the step needs no proof.
+        default = self._shared.in_domains if self._claims else f.TRUE
+        known = cases_of(self._claims.get(name, default), named)
         groups = defaultdict(list)
-        for part in (each for each in f.conjuncts(claim) if each not in self._known):
-            for goal, numbers in goals(part, named).items():
+        for part in f.conjuncts(claim):
+            if part in self._known:
+                continue
+            for goal, numbers in cases_of(part, named).items():
                 if goal not in known:
                     self._numbers[goal] = numbers
                     groups[self._named(goal)].append(goal)
@@ -59,6 +70,10 @@ class CrowdGoals(Goals):
         return CrowdSolver(self._shared.context, f.both(self._condition, *plain), self._shared.in_domains, named)
 
     def _cases(self, named: int) -> dict[Formula, tuple[Formula, ...]]:
+        """Return what the claims say in the cluster that gives advice.
+
+        Each case maps to the premises that z3 gets for it. A case that has only the first `named` names maps to itself.
+        """
         return self._shared.split.premises(self._given, named, _replicas_for(named))
 
     def _available(self, goal: Formula, /) -> Collection[Formula]:
@@ -66,34 +81,49 @@ class CrowdGoals(Goals):
         return dict.fromkeys((*f.conjuncts(self._given), *general, *self._proved))
 
     def _facts(self, goal: Formula, /) -> list[Formula]:
-        """Those about named replicas come first."""
-        cases = self._cases(named := self._named(goal))
-        facts = (each for each, general in cases.items() if each.height or general != (each,))
+        """Return the possible premises. Those that are only about named replicas come first."""
+        named = self._named(goal)
+        cases = self._cases(named)
+        facts = [each for each, general in cases.items() if not _is_plain(each, general)]
+        facts.sort(key=lambda each: (cases[each] != (each,), each.height))
         lemmas = (each for each in self._lemmas if self._named(each) <= named)
-        return [*sorted(facts, key=lambda each: (cases[each] != (each,), each.height)), *lemmas]
+        return [*facts, *lemmas]
 
     def _adviser_with(self, named: int) -> SatSolver:
-        plain = (each for each, general in self._cases(named).items() if not each.height and general == (each,))
+        plain = (each for each, general in self._cases(named).items() if _is_plain(each, general))
         cluster = self._shared.cluster(_replicas_for(named))
         return self.enter_context(cluster.solver(self._condition, self._shared.in_domains, *plain))
 
     def _fewest(self, goal: Formula, candidates: Sequence[Formula], usual: set[Formula]) -> list[Formula] | None:
-        cases = self._cases(named := self._named(goal))
-        near = self._shared.cluster(_replicas_for(named)).premises(self._advisers(named), candidates, goal)
+        named = self._named(goal)
+        cases = self._cases(named)
+        cluster = self._shared.cluster(_replicas_for(named))
+        near = cluster.premises(self._advisers(named), candidates, goal)
         if near is None:
             return None
         usual.update(near)
         return [premise for each in near for premise in cases.get(each, (each,))]
 
     def _premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
-        """z3 takes long to give up, so SAT is first asked in a cluster above the step's numbers."""
-        near, replicas = super()._premises(goal, usual), self._situation.most_members + 2
+        """Return the premises, or None if SAT refutes the goal.
+
+        z3 takes long to give up. So SAT is also asked in a cluster above the numbers that the step uses.
+        """
+        near = super()._premises(goal, usual)
+        replicas = self._situation.most_members + 2
         if near is not None and _replicas_for(self._named(goal)) < replicas:
             assumed = self._given, self._condition, self._shared.in_domains
-            near = None if self._shared.cluster(replicas, True).least_quorum(assumed, goal) else near
+            if self._shared.cluster(replicas, True).least_quorum(assumed, goal):
+                near = None
         self.is_refuted = near is None
         return near
 
 
+def _is_plain(case: Formula, general: tuple[Formula, ...]) -> bool:
+    """Whether a case has no binder and only the goal's names, so that z3 always assumes it."""
+    return not case.height and general == (case,)
+
+
 def _replicas_for(named: int) -> int:
+    """Return the size of the cluster in which to select premises for a goal with so many names."""
     return max(named, min(_MOST, max(_FEWEST, named + 1)))

@@ -1,4 +1,4 @@
-"""The choice of moves where the number of replicas is unknown. Any choice is sound."""
+"""Chooses instances and comparisons of sets where the number of replicas is unknown. Any choice is sound."""
 
 from __future__ import annotations
 
@@ -15,19 +15,26 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
 from tidegauge.checker._core.prove.all_sizes.trees import HOLE
 from tidegauge.model.language._symbolic.terms import CROWD
 
-#: A quantifier over one of these is first tried at the witnesses of its *twins*: those of the same sort and rank. Most
-#: often it is a lemma's before the step, and the twin is the same after it.
+#: A true quantifier over one of these is first tried at the witnesses of its *twins*: the false quantifiers of the same
+#: sort and rank. Most often, it is part of a lemma before the step, and its twin is the same part after the step.
 _TWINNED: Final = ("epochs", CROWD)
+#: Instances at twins are added in advance for this many levels of quantifiers.
 _NESTING: Final = 3
 
 
 class CrowdRound(Round):
-    """Only a deep one compares the complements of sets. The moves that have been `made` are not wanted again."""
+    """A `Round` that also tries twins, and compares the sizes of sets.
+
+    Only one that `is_deep` compares their complements. The moves that have been `made` are not wanted again.
+    """
 
     def __init__(self, *usual: Any, names: tuple[Formula, ...], made: Collection[Move], is_deep: bool) -> None:
         super().__init__(*usual)
-        self._names, self._made, self._is_deep = names, made, is_deep
-        self._tallies: list[Formula] = []
+        self._names = names
+        self._made = made
+        self._is_deep = is_deep
+        self._tallies: list[Formula] = []  # the counts that the model relies on
+        # For each sort and rank, the witnesses of false quantifiers, by their values
         self._twins: dict[tuple[str, int], dict[int, Formula]] = defaultdict(dict)
 
     def _has_exception(self, quantifier: Formula) -> bool:
@@ -47,6 +54,7 @@ class CrowdRound(Round):
         twins = self._twins[sort_of(quantifier), self._axioms.rank(quantifier)]
         for value, witness in twins.items():
             if value not in done:
+                # A twin of the first generation costs -1, and so comes before every other index.
                 yield 2 * max(0, self._axioms.generation(witness) - 1) - 1, witness
         yield from super()._priced(quantifier, {**done, **twins})
 
@@ -55,21 +63,32 @@ class CrowdRound(Round):
         return super()._breeds(quantifier, index) or (is_nested and self._axioms.generation(index) > 0)
 
     def wanted(self) -> list[Move]:
-        for move in self._made:
+        for move in self._made:  # each comparison has a quantifier of its own
             if isinstance(move, Comparison):
                 self.justify(self._axioms.counted(move), 1)
         return super().wanted()
 
     def _with_counts(self, instances: list[Move]) -> list[Move]:
-        """Each comparison brings in a further replica, so sets that read nothing in common come last."""
+        """Add the comparisons of sets that this model needs.
+
+        Each comparison brings in a further replica. So sets that read nothing in common are compared only as a last
+        resort.
+        """
         sets = [Counted(each.args[0], each.args[1], each) for each in self._tallies]
-        sets += [each._replace(is_complement=True) for each in sets] if self._is_deep else []
-        sets += [Counted(each.low, each.high, None, is_full) for each in sets[:1] for is_full in (False, True)]
+        if self._is_deep:
+            sets += [each._replace(is_complement=True) for each in sets]
+        if sets:
+            empty = Counted(sets[0].low, sets[0].high)
+            sets += [empty, empty._replace(is_complement=True)]
         pairs = [*permutations(sets, 2)]
         related = [each for each in pairs if self._is_deep or _are_related(*each)]
         return [*instances, *self._comparisons(related)] or [*self._comparisons(pairs)]
 
     def _comparisons(self, pairs: Iterable[tuple[Counted, Counted]]) -> Iterator[Move]:
+        """Yield for each pair a comparison that the model does not yet satisfy, if there is a new one.
+
+        Its exceptions are the named replicas, and if that does not help, also those found to be only in the second set.
+        """
         found = [index for _, index in self._indices[CROWD].values() if index not in self._names]
         for one, other in pairs:
             gained = [each for each in found if self._value(f.both(other.has(each), f.negate(one.has(each))))]
@@ -80,29 +99,41 @@ class CrowdRound(Round):
 
 
 def _are_related(one: Counted, other: Counted) -> bool:
+    """Whether membership in the two sets depends on a common cell. The empty and the full set are related to all."""
     if one.tally is None or other.tally is None:
         return True
-    ours, theirs = ({e for e in f.walk([each.has(HOLE)]) if e.kind is f.CELL and e.free} for each in (one, other))
-    return not ours.isdisjoint(theirs)
+    return not _reads(one).isdisjoint(_reads(other))
+
+
+def _reads(members: Counted) -> set[Formula]:
+    return {each for each in f.walk([members.has(HOLE)]) if each.kind is f.CELL and each.free}
 
 
 class CrowdSolver(Solver):
-    """For questions that mention the first `named` names."""
+    """A `Solver` for questions that mention the first `named` names."""
 
     def __init__(self, context: Context, given: Formula, in_domains: Formula, named: int) -> None:
         self._names = tuple(map(f.name, range(named)))
+        # z3 must be told that names differ. `f.equal` knows it already, and would simplify this away.
         differ = (f.negate(f.node(f.EQUAL, f.TRUE.sort, pair)) for pair in combinations(self._names, 2))
         super().__init__(context, f.both(given, *differ), in_domains)
 
     def _prepare(self, far: Formula, rounds: int) -> None:
-        """With the instances at twins, a claim that the step all but leaves alone needs only one round."""
+        """Assert `far`, and if there is only one round, also the instances at twins.
+
+        Those are enough for a claim that the step hardly affects.
+        """
         self._state(far)
-        rank, witness = self._axioms.rank, self._axioms.unknown_for
-        for _ in range(_NESTING if rounds == 1 else 0):
-            new = [each for each in islice(self._seen, self._sizes[0], None) if each[0].kind is ALL]
-            true, false = ([q for q, sign in new if sign is each and sort_of(q) in _TWINNED] for each in (True, False))
+        if rounds != 1:
+            return
+        rank = self._axioms.rank
+        for _ in range(_NESTING):
+            seen = islice(self._seen, self._sizes[0], None)  # what this question has brought in
+            new = [(each, sign) for each, sign in seen if each.kind is ALL and sort_of(each) in _TWINNED]
+            true = [each for each, sign in new if sign]
+            false = [each for each, sign in new if not sign]
             twins = (
-                Instance(one, witness(other))
+                Instance(one, self._axioms.unknown_for(other))
                 for one, other in product(true, false)
                 if one is not other and (sort_of(one), rank(one)) == (sort_of(other), rank(other))
             )
@@ -113,6 +144,7 @@ class CrowdSolver(Solver):
         return CrowdRound(*usual, names=self._names, made=self.moves, is_deep=is_deep)
 
     def _make(self, moves: Iterable[Move]) -> None:
+        """Assert the moves. An instance at a replica is followed by the instances of its body at the goal's indices."""
         for move in moves:
             super()._make([move])
             if isinstance(move, Instance) and sort_of(move.quantifier) == CROWD:

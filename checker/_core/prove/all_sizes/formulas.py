@@ -1,4 +1,8 @@
-"""Hash-consed formulas over integers and functions of integers, with four binders over `low <= i < high`."""
+"""Formulas over integers and functions of integers, with four binders over `low <= i < high`.
+
+They are hash-consed: equal formulas are one object, and are compared with `is`. The functions that build them simplify
+as they go.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from tidegauge.model.language.domains import BOOL, INT
 
 class Kind(enum.IntEnum):
     CONSTANT = enum.auto()
-    BOUND = enum.auto()
+    BOUND = enum.auto()  # one of the model's bounds, which is unknown but has a least value
     VARIABLE = enum.auto()
     CELL = enum.auto()  # an unknown, or an unknown function of its arguments
     NOT = enum.auto()
@@ -25,7 +29,7 @@ class Kind(enum.IntEnum):
     LESS = enum.auto()
     EQUAL = enum.auto()
     IF = enum.auto()
-    # Binders, of low, high and a body
+    # Binders, whose arguments are low, high and a body. They come last, so `kind >= ALL` tests for one.
     ALL = enum.auto()
     LEAST = enum.auto()  # the first i for which the body holds, or low - 1
     BEST = enum.auto()  # an i for which the body is largest
@@ -37,8 +41,11 @@ _NAME: Final = "a name"
 
 
 class Cell(NamedTuple):
-    """`indexed_by` and `up_to` name the bounds on its arguments and on its value. With `distance`, which says how far
-    an auxiliary unknown is from the goal, they only guide the choice of instances."""
+    """Identifies an unknown, or an unknown function, by its `path`.
+
+    The other fields only guide the choice of instances. `indexed_by` and `up_to` name the bounds on its arguments and
+    on its value. `distance` says how far an auxiliary unknown is from the goal.
+    """
 
     path: tuple[Any, ...]
     indexed_by: tuple[str, ...] = ()
@@ -47,8 +54,13 @@ class Cell(NamedTuple):
 
 
 class Formula:
-    """`height` counts nested binders, and `level` is the highest number of their variables. The `value` of a binder is
-    its variable, whose own is a number and the name of the bound that it ranges up to."""
+    """One node, which only `node` makes.
+
+    `free` has its free variables. `height` counts nested binders, and `level` is the highest number of their variables.
+
+    The `value` of a binder is its variable. The `value` of a variable is a pair: its number, and the name of the bound
+    that it ranges up to. Bound variables have positive numbers, and `fresh` ones negative numbers.
+    """
 
     __slots__ = ("__weakref__", "args", "free", "height", "kind", "level", "sort", "value")
 
@@ -61,12 +73,12 @@ class Formula:
     level: int
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """Another process must also have one object for equal formulas."""
+        """Unpickle through `node`, so that another process also has one object for equal formulas."""
         return node, (self.kind, self.sort, self.args, self.value)
 
 
 _nodes: WeakValueDictionary[object, Formula] = WeakValueDictionary()
-_results: dict[tuple[Formula, Formula, Formula], Formula] = {}
+_results: dict[tuple[Formula, Formula, Formula], Formula] = {}  # of `put`
 _numbers = count(1)
 _CLOSED: Final[frozenset[Formula]] = frozenset()
 
@@ -77,18 +89,25 @@ def forget() -> None:
 
 
 def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = None) -> Formula:
+    """Return the one formula with these parts, without simplifying it."""
     key = (kind, sort, args, value)
     if (made := _nodes.get(key)) is None:
         made = _nodes[key] = Formula()
         made.kind, made.sort, made.args, made.value = key
-        free, height, level = frozenset([made]) if kind is VARIABLE else _CLOSED, 0, 0
+        free = frozenset([made]) if kind is VARIABLE else _CLOSED
+        height = level = 0
         for arg in args:
-            free = free | arg.free if free else arg.free
+            free = free | arg.free if free else arg.free  # shares the argument's set where it can
             if arg.height:
-                height, level = max(height, arg.height), max(level, arg.level)
+                height = max(height, arg.height)
+                level = max(level, arg.level)
         if kind >= ALL:
-            free, height, level = free - {value}, height + 1, max(level, value.value[0])
-        made.free, made.height, made.level = free, height, level
+            free = free - {value}
+            height += 1
+            level = max(level, value.value[0])
+        made.free = free
+        made.height = height
+        made.level = level
     return made
 
 
@@ -96,16 +115,26 @@ def constant(value: int, sort: str = INT) -> Formula:
     return node(CONSTANT, sort, (), int(value))
 
 
-TRUE, FALSE, ZERO, ONE, MINUS_ONE = constant(1, BOOL), constant(0, BOOL), constant(0), constant(1), constant(-1)
+TRUE = constant(1, BOOL)
+FALSE = constant(0, BOOL)
+ZERO = constant(0)
+ONE = constant(1)
+MINUS_ONE = constant(-1)
 
 
 def fresh(up_to: str = "") -> Formula:
+    """Return a new variable, which ranges up to the bound of that name."""
     return node(VARIABLE, INT, (), (-next(_numbers), up_to))
 
 
+def unknown(cell: Cell) -> Formula:
+    """Return an unknown integer."""
+    return node(CELL, INT, (), cell)
+
+
 def name(number: int) -> Formula:
-    """An unknown integer that differs from every other name (see `naming`)."""
-    return node(CELL, INT, (), Cell((_NAME, number), (), CROWD, 0))
+    """Return a *name*: an unknown replica that differs from every other name (see `naming`)."""
+    return unknown(Cell((_NAME, number), up_to=CROWD, distance=0))
 
 
 def is_name(a: Formula) -> bool:
@@ -113,7 +142,7 @@ def is_name(a: Formula) -> bool:
 
 
 def sort_of(binder: Formula) -> str:
-    """The bound that its variable ranges up to."""
+    """Return the name of the bound that the binder's variable ranges up to."""
     up_to: str = binder.value.value[1]
     return up_to
 
@@ -125,15 +154,22 @@ def negate(a: Formula) -> Formula:
 
 
 def conjuncts(a: Formula) -> tuple[Formula, ...]:
-    return a.args if a.kind is AND else () if a is TRUE else (a,)
+    if a.kind is AND:
+        return a.args
+    if a is TRUE:
+        return ()
+    return (a,)
 
 
 def both(*args: Formula) -> Formula:
+    """Return the conjunction, flattened and without repeats. Its parts keep their order."""
     parts = dict.fromkeys([part for arg in args for part in conjuncts(arg)])
     for part in parts:
         if part is FALSE or (part.kind is NOT and part.args[0] in parts):
             return FALSE
-    return node(AND, BOOL, tuple(parts)) if len(parts) > 1 else next(iter(parts), TRUE)
+    if len(parts) > 1:
+        return node(AND, BOOL, tuple(parts))
+    return next(iter(parts), TRUE)
 
 
 def either(*args: Formula) -> Formula:
@@ -145,16 +181,28 @@ def implies(a: Formula, b: Formula) -> Formula:
 
 
 def split(a: Formula) -> tuple[Formula, int]:
-    """A formula and a constant whose sum is this number."""
+    """Split a number into a formula and a constant, whose sum it is."""
     if a.kind is ADD and a.args[1].kind is CONSTANT:
         return a.args[0], a.args[1].value
-    return (ZERO, a.value) if a.kind is CONSTANT else (a, 0)
+    if a.kind is CONSTANT:
+        return ZERO, a.value
+    return a, 0
 
 
 def add(a: Formula, b: Formula) -> Formula:
-    (a, i), (b, j) = split(a), split(b)
-    rest = b if a is ZERO else a if b is ZERO else node(ADD, INT, (a, b))
-    return constant(i + j) if rest is ZERO else node(ADD, INT, (rest, constant(i + j))) if i + j else rest
+    """Return the sum, with its constants gathered into one last argument, where `split` finds it."""
+    a, i = split(a)
+    b, j = split(b)
+    if a is ZERO:
+        rest = b
+    elif b is ZERO:
+        rest = a
+    else:
+        rest = node(ADD, INT, (a, b))
+    offset = i + j
+    if rest is ZERO:
+        return constant(offset)
+    return node(ADD, INT, (rest, constant(offset))) if offset else rest
 
 
 def negative(a: Formula) -> Formula:
@@ -162,10 +210,12 @@ def negative(a: Formula) -> Formula:
 
 
 def less(a: Formula, b: Formula) -> Formula:
-    (x, i), (y, j) = split(a), split(b)
+    """Return `a < b`. It is decided at once if the two differ by a constant, or by a bound's least value."""
+    x, i = split(a)
+    y, j = split(b)
     if x is y:
         return TRUE if i < j else FALSE
-    if x is ZERO and y.kind is BOUND and i < y.value.least + j:
+    if x is ZERO and y.kind is BOUND and i < y.value.least + j:  # below the bound, even where that is least
         return TRUE
     if y is ZERO and x.kind is BOUND and x.value.least + i >= j:
         return FALSE
@@ -177,38 +227,51 @@ def at_most(a: Formula, b: Formula) -> Formula:
 
 
 def within(a: Formula, low: Formula, high: Formula) -> Formula:
+    """Return `low <= a < high`."""
     return both(at_most(low, a), less(a, high))
 
 
 def equal(a: Formula, b: Formula) -> Formula:
-    if a is b or a.kind is b.kind is CONSTANT or (is_name(a) and is_name(b)):
-        return TRUE if a is b else FALSE
+    if a is b:
+        return TRUE
+    if a.kind is b.kind is CONSTANT or (is_name(a) and is_name(b)):  # two constants differ, and so do two names
+        return FALSE
     if a.sort == BOOL:
         return choose(a, b, negate(b))
-    return FALSE if a.sort == INT and TRUE in (less(a, b), less(b, a)) else node(EQUAL, BOOL, (a, b))
+    if a.sort == INT and TRUE in (less(a, b), less(b, a)):
+        return FALSE
+    return node(EQUAL, BOOL, (a, b))
 
 
 def choose(test: Formula, a: Formula, b: Formula) -> Formula:
+    """Return `a if test else b`. A choice between conditions needs no `IF`."""
     if test.kind is CONSTANT or a is b:
         return b if test is FALSE else a
-    return both(implies(test, a), either(test, b)) if a.sort == BOOL else node(IF, a.sort, (test, a, b))
+    if a.sort == BOOL:
+        return both(implies(test, a), either(test, b))
+    return node(IF, a.sort, (test, a, b))
 
 
 def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formula) -> Formula:
-    """The closed variable is numbered above every binder inside, so equal formulas are one object."""
-    if kind is ALL and body.kind is AND:
+    """Return the binder of this kind, in which the variable ranges over `low <= variable < high`."""
+    if kind is ALL and body.kind is AND:  # each conjunct gets its own quantifier, and so its own instances
         return both(*(bind(ALL, variable, low, high, part) for part in body.args))
-    if kind is ALL and variable not in body.free:
+    if kind is ALL and variable not in body.free:  # it is also true if the range is empty
         return implies(less(low, high), body)
     if kind is COUNT and variable not in body.free:
         return choose(body, add(high, negative(low)), ZERO)
+    # The variable gets the first number that is above every binder inside, and that no free variable has. So it
+    # captures nothing, and formulas that differ only in the names of bound variables are one object.
     taken = {each.value[0] for each in low.free | high.free | body.free if each is not variable}
-    level = next(each for each in count(max(low.level, high.level, body.level) + 1) if each not in taken)
+    level = max(low.level, high.level, body.level) + 1
+    while level in taken:
+        level += 1
     closed = node(VARIABLE, INT, (), (level, variable.value[1]))
     return node(kind, BOOL if kind is ALL else INT, (low, high, put(body, variable, closed)), closed)
 
 
 def for_all(up_to: str, low: Formula, high: Formula, body: Callable[[Formula], Formula]) -> Formula:
+    """Return the formula that `body(i)` holds for each `low <= i < high`."""
     variable = fresh(up_to)
     return bind(ALL, variable, low, high, body(variable))
 
@@ -225,18 +288,19 @@ _BUILD: Final[dict[Kind, Callable[..., Formula]]] = {
 
 
 def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
-    """Replace a free variable."""
+    """Substitute a value for a free variable, and simplify the result."""
     if variable not in formula.free:
         return formula
     if formula is variable:
         return value
     if (made := _results.get((formula, variable, value))) is None:
-        kind, args = formula.kind, [put(arg, variable, value) for arg in formula.args]
+        kind = formula.kind
+        args = [put(arg, variable, value) for arg in formula.args]
         if kind >= ALL and (formula.value in value.free or formula.value is variable):
             raise InternalError("a binder would capture a variable")
         if kind in _BUILD:
             made = _BUILD[kind](*args)
-        elif kind >= ALL and is_name(value):  # a name decides so much that inner binders may be gone
+        elif kind >= ALL and is_name(value):  # a name decides many equations, so inner binders may be gone
             made = bind(kind, formula.value, *args)
         else:
             made = node(kind, formula.sort, tuple(args), formula.value)
@@ -245,11 +309,14 @@ def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
 
 
 def body_at(binder: Formula, index: Formula) -> Formula:
+    """Return the binder's body with this index in place of its variable."""
     return put(binder.args[2], binder.value, index)
 
 
 def walk(roots: Iterable[Formula]) -> Iterator[Formula]:
-    seen, stack = set(), list(roots)
+    """Yield each formula below the roots once."""
+    seen = set()
+    stack = list(roots)
     while stack:
         if (formula := stack.pop()) not in seen:
             seen.add(formula)

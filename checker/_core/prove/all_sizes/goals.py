@@ -1,10 +1,15 @@
-"""Proves the goals of one step: by what was recorded if that still works, and else by a search for instances."""
+"""Proves the goals of one step: by what was recorded if that still works, and else by a search for instances.
+
+A *claim* is a lemma or an invariant, and a *goal* is one part of what a claim says after the step. SAT at small bounds
+advises which premises a goal needs, but only z3's `unsat` proves it.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from functools import cache, cached_property, partial
+from itertools import chain
 from typing import Final, NamedTuple
 
 from tidegauge.checker._core.prove.all_sizes import formulas as f
@@ -29,7 +34,10 @@ TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
 
 
 class Setting(NamedTuple):
-    """The hypothesis, and what `Circuits` needs. Workers get the audited formulas, and run no custom code."""
+    """What all steps of a proof have in common. Workers get these audited formulas, and run no custom code.
+
+    `claims` and `in_domains` are the induction hypothesis. `small` has the arguments of `Circuits`.
+    """
 
     claims: Mapping[str, Formula]
     in_domains: Formula
@@ -40,7 +48,11 @@ class Setting(NamedTuple):
 
 
 class Situation(NamedTuple):
-    """What is known beside the claims, and advice. The condition mentions so many names as are `named`."""
+    """What is known about one step beside the claims, and advice for its proof.
+
+    `condition` is the step's guard, which mentions the first `named` names. `most_members` is the largest number that
+    its action compares with a number of replicas.
+    """
 
     condition: Formula = f.TRUE
     hints: Sequence[Formula] = ()
@@ -53,106 +65,149 @@ class Shared:
     """What consecutive questions share. `premises` are those that each claim has needed."""
 
     def __init__(self, setting: Setting, context: Context) -> None:
-        self.setting, self.claims, self.in_domains, self.context = setting, setting.claims, setting.in_domains, context
+        self.setting = setting
+        self.claims = setting.claims
+        self.in_domains = setting.in_domains
+        self.context = context
         self.symmetry = Symmetry(setting.scalarsets, [self.in_domains, *self.claims.values()])
         self.premises: dict[str, set[Formula]] = {}
-        self.names, self.split, self.cluster = Names(), Split(), cache(self._cluster)
+        self.names = Names()
+        self.split = Split()
+        self.cluster = cache(self._cluster)
 
     @cached_property
     def finite(self) -> Circuits:
-        return Circuits(*self.setting.small)  # the audit's would depend on what the cache had
+        """The circuits that give advice. The audit's are not reused, since their gates depend on what the cache had."""
+        return Circuits(*self.setting.small)
 
     def _cluster(self, replicas: int, is_tiny: bool = False) -> Cluster:
-        sizes = {**self.setting.small[2], **(TINY if is_tiny else {}), CROWD: replicas}
+        sizes = {**self.setting.small[2]}
+        if is_tiny:
+            sizes |= TINY
+        sizes[CROWD] = replicas
         return Cluster(self.setting.limits or {}, sizes)
 
 
 class Goals(ExitStack):
-    """Proves consequences of some claims and a condition. The hints are tried once a goal needs a costly premise."""
+    """Proves consequences of some claims and a condition. Use it in a `with` block, which frees its SAT solvers.
+
+    A premise is *costly* if each of its instances calls for another. The hints are tried once a goal needs such a
+    premise.
+    """
 
     #: Whether SAT has shown that the latest goal does not follow, so that no other attempt could prove it.
     is_refuted = False
 
     def __init__(self, shared: Shared, claims: Mapping[str, Formula], situation: Situation) -> None:
         super().__init__()
-        self._shared, self._claims, self._situation = shared, claims, situation
-        self._condition, self._hints, self._records = situation.condition, situation.hints, situation.records
-        self._given, self._is_costly = f.both(*claims.values()), shared.context.axioms.is_costly
+        self._shared = shared
+        self._claims = claims
+        self._situation = situation
+        self._condition = situation.condition
+        self._hints = situation.hints
+        self._records = situation.records
+        self._given = f.both(*claims.values())
+        self._is_costly = shared.context.axioms.is_costly
+        # Goals that need no proof. Without claims, as for an initial step, there are none.
         self._known = {*f.conjuncts(self._given), *f.conjuncts(shared.in_domains)} if claims else set()
         self._proved: list[Formula] = []
         self._lemmas: list[Formula] = []  # those of them that may spare later goals a costly premise
 
     def follow(self, claim: Formula, name: str = "") -> bool:
+        """Whether every goal of the claim is proved. A hint has no `name`."""
         for goals in self._groups(claim, name):
-            if not self._recalled(goals, name):
-                for goal in goals:
-                    if not ((len(goals) > 1 and self._recalled([goal], name)) or self._follows(goal, name)):
-                        return False
-                    self._proved.append(goal)
+            if self._recalled(goals, name):
+                continue
+            for goal in goals:
+                is_recalled = len(goals) > 1 and self._recalled([goal], name)  # the record may still fit some
+                if not (is_recalled or self._follows(goal, name)):
+                    return False
+                self._proved.append(goal)
         return True
 
     def recall_hints(self) -> None:
-        for hint in self._hints if self._records else ():
-            for goal in (goal for goals in self._groups(hint, "") for goal in goals):
-                if (name := self._shared.names.name(goal)) in (self._records or ()) and self._recalled([goal], name):
+        """Prove the parts of the hints that have records, since other records may name them as premises."""
+        if not self._records:
+            return
+        for hint in self._hints:
+            for goal in chain.from_iterable(self._groups(hint, "")):
+                name = self._shared.names.name(goal)
+                if name in self._records and self._recalled([goal], name):
                     self._lemmas.append(goal)
 
     def _recalled(self, goals: Sequence[Formula], name: str) -> bool:
-        """Asks z3 once. A claim without a record has needed nothing but its own instances at the goals."""
+        """Whether z3 proves the goals in one question, with the premises and instances that were recorded.
+
+        A claim without a record has needed nothing but its own instances at the goals.
+        """
         if self._records is None or not name:
             return False
-        record, names, own = self._records.get(name, Record()), self._shared.names, self._before(goals, name)
-        available = self._available(goals[0]) if record.premises else ()
-        premises = [each for each in available if names.name(each) in record.premises]
+        record = self._records.get(name, Record())
+        names = self._shared.names
+        own = self._before(goals, name)
+        premises = []
+        if record.premises:
+            premises = [each for each in self._available(goals[0]) if names.name(each) in record.premises]
         question = f.both(self._condition, f.negate(opened(f.both(*goals))), *own, *premises)
         if is_proved := self._solver(goals[0]).refutes_by(question, own, partial(names.moves, record)):
             self._proved += goals
         return is_proved
 
     def _follows(self, goal: Formula, name: str) -> bool:
+        """Search for a proof of one goal, by refuting its negation."""
         self.is_refuted = False
-        solver, question = self._solver(goal), f.both(self._condition, f.negate(opened(goal)))
+        solver = self._solver(goal)
+        question = f.both(self._condition, f.negate(opened(goal)))
+        # Most goals follow at once from what the same claim says before the step.
         before = self._before([goal], name)
         if name and solver.refutes(f.both(question, *before), before, f.TRUE, rounds=1):
             return True
+
         own = self._own(goal, name)
         usual = self._shared.premises.setdefault(name, set())
         usual.update(f.conjuncts(own))
         if (near := self._premises(goal, usual)) is None:
             return False
         question = f.both(question, *near)  # each follows from the claims, or was proved under this condition
-        attempts = (own, ROUNDS, False), (self._given, ROUNDS, True)
-        if not any(solver.refutes(question, near, *each) for each in attempts):
+        # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
+        is_proved = solver.refutes(question, near, own, ROUNDS)
+        if not (is_proved or solver.refutes(question, near, self._given, ROUNDS, unfolds=True)):
             return False
         if any(map(self._is_costly, near)):
             self._lemmas.append(goal)
         return True
 
     def _premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
-        """From the first group that is enough: those that the claim has needed so far, the cheap ones, or all."""
+        """Return premises that imply the goal at small bounds, or None if there are none.
+
+        They come from the first group that is enough: the `usual` ones of this claim, all cheap ones, or all.
+        """
         cheap = [each for each in self._facts(goal) if not self._is_costly(each)]
         for candidates in ([each for each in cheap if each in usual], cheap):
             if (near := self._fewest(goal, candidates, usual)) is not None:
                 return near
-        hints, self._hints = self._hints, ()
+        hints = self._hints
+        if not hints:
+            return self._fewest(goal, self._facts(goal), usual)
+        self._hints = ()  # they are tried only once, and their own proofs come through here
         for hint in hints:
             self.follow(hint)
-        return self._premises(goal, usual) if hints else self._fewest(goal, self._facts(goal), usual)
+        return self._premises(goal, usual)
 
-    # For a known number of replicas
+    # The methods below are for a known number of replicas. `CrowdGoals` overrides them.
 
     def _groups(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
-        """The goals that imply a claim. Those of one group can be asked together."""
+        """Yield goals that imply the claim, in groups that can be asked together."""
         goals = [goal for goal in f.conjuncts(claim) if goal not in self._known]
         if distinct := [*self._shared.symmetry.distinct(goals, self._condition)]:
             yield distinct
 
     def _own(self, _goal: Formula, name: str, /) -> Formula:
-        """What the claim of that name says before the step."""
+        """Return what the claim of that name says before the step."""
         return self._claims.get(name, f.TRUE)
 
     def _before(self, goals: Sequence[Formula], name: str) -> list[Formula]:
-        """The part of that which is most like these goals."""
+        """Return the parts of `_own` that are most like these goals."""
         return [self._own(goals[0], name)]
 
     def _solver(self, _goal: Formula, /) -> Solver:
@@ -163,20 +218,25 @@ class Goals(ExitStack):
         return Solver(self._shared.context, self._given, self._shared.in_domains)
 
     def _available(self, _goal: Formula, /) -> Collection[Formula]:
-        """What a record may name as a premise."""
+        """Return the formulas that a record may name as premises. Each is assumed or proved."""
         return self._proved
 
     def _facts(self, _goal: Formula, /) -> list[Formula]:
-        """What a search may take as a premise, the simplest first."""
-        return [*sorted((e for e in f.conjuncts(self._given) if e.height), key=lambda e: e.height), *self._lemmas]
+        """Return the formulas that a search may take as premises, the simplest first.
+
+        Those without a binder are left out, since the solver always has them.
+        """
+        quantified = (each for each in f.conjuncts(self._given) if each.height)
+        return [*sorted(quantified, key=lambda each: each.height), *self._lemmas]
 
     @cached_property
     def _adviser(self) -> SatSolver:
+        """The SAT solver that selects premises. It assumes what z3 has without any instance."""
         plain = (each for each in f.conjuncts(self._given) if not each.height)
         return self.enter_context(self._shared.finite.solver(self._condition, self._shared.in_domains, *plain))
 
     def _fewest(self, goal: Formula, candidates: Sequence[Formula], usual: set[Formula]) -> list[Formula] | None:
-        """The premises that are enough at small bounds. They become `usual`."""
+        """Return the fewest candidates that imply the goal at small bounds, and add them to the `usual` ones."""
         near = self._shared.finite.premises(self._adviser, candidates, goal)
         usual.update(near or ())
         return near

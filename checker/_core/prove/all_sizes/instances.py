@@ -1,9 +1,16 @@
-"""Which instances of the quantifiers to give the solver next. Any choice is sound; a good one ends in `unsat`."""
+"""Chooses which instances of the quantifiers to give the solver next.
+
+Any choice is sound, and a good one ends in `unsat`. Each `Round` looks at one model of the instances so far, and asks
+for those that the model violates, the nearest to the goal first.
+
+The *witness* of a quantifier is its Skolem constant: an index at which its body is false, if there is any. A *fold* is
+a `LEAST` or a `BEST`.
+"""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from functools import cache
 from typing import Any, Final, NamedTuple, TypeAlias
 
@@ -24,22 +31,27 @@ from tidegauge.checker._core.prove.all_sizes.formulas import (
 )
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
 from tidegauge.model.language._symbolic.terms import CROWD
-from tidegauge.model.language.domains import INT
 
 _FOLDS: Final = (f.LEAST, f.BEST)
 
 
 class Instance(NamedTuple):
+    """A universal quantifier, and an index at which to assert its body."""
+
     quantifier: Formula
     at: Formula
 
 
-#: What a proof is made of. Each is sound whatever its parts are.
+#: A fact that is given to the solver. Each is valid whatever its parts are, so no choice of moves is unsound.
 Move: TypeAlias = Instance | Comparison
 
 
 class Axioms:
-    """What is asserted of binders, which to it are constants. The first five are all that is trusted here."""
+    """The facts that the solver is told about binders, which it sees as constants. All results are cached.
+
+    The first five functions state the facts, and are all that is trusted here, with `unknown_for`, which must give each
+    quantifier its own witness. The others only rate formulas.
+    """
 
     def __init__(self) -> None:
         self.instance = cache(self._instance)
@@ -55,94 +67,120 @@ class Axioms:
         self.points = cache(_points)
 
     def _instance(self, quantifier: Formula, index: Formula) -> Formula:
-        """It holds if the quantifier does."""
+        """Return the instance at an index. It holds if the quantifier does."""
         return f.implies(f.within(index, *quantifier.args[:2]), f.body_at(quantifier, index))
 
     def _witness(self, quantifier: Formula) -> Formula:
-        """It holds of a new unknown if the quantifier is false."""
+        """Return the formula that the body is false at the witness. It may be assumed if the quantifier is false."""
         return f.negate(self.instance(quantifier, self.unknown_for(quantifier)))
 
     def _definition(self, choice: Formula) -> Formula:
-        """A finite range has a first index with a property if it has any, and one where a number is largest."""
+        """Return what is known about the value of a `COUNT`, `BEST` or `LEAST`.
+
+        Such a value always exists, because the range is finite. It has a first index with a property if it has any,
+        and an index at which a number is largest unless it is empty.
+        """
         low, high, _ = choice.args
-        if choice.kind is f.COUNT:
+        if choice.kind is f.COUNT:  # 0 <= count <= high - low
             return f.both(f.at_most(f.ZERO, choice), f.at_most(f.add(low, choice), high))
-        inside, there, sort = f.within(choice, low, high), f.body_at(choice, choice), sort_of(choice)
+        inside = f.within(choice, low, high)
+        there = f.body_at(choice, choice)
+        sort = sort_of(choice)
         if choice.kind is f.BEST:
             is_best = f.for_all(sort, low, high, lambda i: f.at_most(f.body_at(choice, i), there))
             return f.implies(f.less(low, high), f.both(inside, is_best))
         is_first = f.for_all(
             sort, low, high, lambda i: f.implies(f.body_at(choice, i), f.within(choice, low, f.add(i, f.ONE)))
         )
-        return f.both(f.either(f.equal(choice, f.add(low, f.MINUS_ONE)), f.both(inside, there)), is_first)
+        is_none = f.equal(choice, f.add(low, f.MINUS_ONE))
+        return f.both(f.either(is_none, f.both(inside, there)), is_first)
 
     def _nested_instance(self, holds: Formula, indices: tuple[Formula, ...]) -> Formula:
-        """An instance of quantifiers that stand directly inside each other."""
+        """Return an instance of quantifiers that stand directly inside each other, with an index for each."""
         if holds.kind is not ALL or not indices:
             return holds
         inner: Formula = self.nested_instance(f.body_at(holds, indices[0]), indices[1:])
         return f.implies(f.within(indices[0], *holds.args[:2]), inner)
 
     def _unknown_for(self, quantifier: Formula) -> Formula:
-        """Its own. The first replica that is found is as near to the goal as a named one."""
+        """Return the quantifier's witness. Its path has the quantifier, so no other shares it."""
         sort = sort_of(quantifier)
         if sort == CROWD:
-            role, distance = "found", 2 * self.generation(quantifier)
+            role = "found"
+            distance = 2 * self.generation(quantifier)  # the first one found is as near to the goal as a named replica
         else:
             role = "inner" if quantifier.height == 1 and sort == "epochs" else "outer"
             distance = self.depth(quantifier) + 1
-        return f.node(CELL, INT, (), Cell((role, quantifier), (), sort, distance))
+        return f.unknown(Cell((role, quantifier), up_to=sort, distance=distance))
 
     def _generation(self, formula: Formula) -> int:
-        """How many replicas had to be found, one after the other, to state it."""
+        """Count the replicas that had to be found as witnesses, one after the other, to state the formula."""
         if formula.kind is CELL and isinstance(origin := formula.value.path[-1], Formula):
             return self.generation(origin) + 1 if sort_of(origin) == CROWD else self.generation(origin)
         return max(map(self.generation, formula.args), default=0)
 
     def _rank(self, formula: Formula) -> int:
-        """How deeply its quantifiers depend on each other, which a step rarely changes."""
+        """Measure how deeply the formula's quantifiers depend on each other. A step rarely changes that."""
         inner = max((self.rank(each) for each in formula.args if each.free), default=0)
         return inner + 1 if formula.kind is ALL else inner
 
     def _depth(self, formula: Formula) -> int:
-        """How many lookups and witnesses lie between a formula and the goal."""
+        """Count the lookups and witnesses that lie between a formula and the goal."""
         below = max(map(self.depth, formula.args), default=0)
         if formula.kind is CELL:
+            if not formula.args:
+                return formula.value.distance or 0
             is_lookup = not formula.free and any(each != CROWD for each in formula.value.indexed_by)
-            return below + is_lookup if formula.args else formula.value.distance or 0
-        if formula.kind in _FOLDS and not formula.free:  # steps search the epochs; instances of a lemma scan the log
+            return below + 1 if is_lookup else below
+        if formula.kind in _FOLDS and not formula.free:
+            # A fold over epochs usually comes from the step itself, and one over the log from an instance of a lemma.
             return 0 if sort_of(formula) == "epochs" else below + 1
         return below
 
     def _is_costly(self, premise: Formula) -> bool:
-        """At every index it has a fold, or reads at a value that it has read, as the lemma about epoch caches does.
-        Each instance then calls for another."""
+        """Whether each instance of the premise calls for another, as those of the lemma about epoch caches do.
+
+        That is so if, at every index, it has a fold or uses a value that it has read as a further index.
+        """
         parts = [each for each in f.walk([premise]) if each.free]
+        if any(each.kind in _FOLDS for each in parts):
+            return True
         indices = f.walk(index for each in parts if each.kind is CELL for index in each.args)
-        return any(each.kind in _FOLDS for each in parts) or any(each.kind is CELL and each.free for each in indices)
+        return any(each.kind is CELL and each.free for each in indices)
 
 
 def _points(quantifier: Formula) -> list[Formula]:
-    """The indices that its body singles out, such as `end - 1` by `end == index + 1`."""
-    equations = (each.args for each in f.walk(quantifier.args[2:]) if each.kind is EQUAL and each.free)
-    sides = ((f.split(one), other) for a, b in equations for one, other in ((a, b), (b, a)) if not other.free)
-    return [f.add(other, f.constant(-shift)) for (rest, shift), other in sides if shift and rest is quantifier.value]
+    """Return the indices that the quantifier's body singles out, such as `end - 1` by `end == index + 1`."""
+    points = []
+    for each in f.walk(quantifier.args[2:]):
+        if each.kind is EQUAL and each.free:
+            for one, other in (each.args, each.args[::-1]):
+                rest, shift = f.split(one)
+                is_shifted_index = shift and rest is quantifier.value
+                if is_shifted_index and not other.free:
+                    points.append(f.add(other, f.constant(-shift)))
+    return points
 
 
 def opened(goal: Formula, level: int = 0) -> Formula:
-    """The goal at arbitrary indices. All goals share their names, and so the instances that they need."""
+    """Replace the goal's outer quantifiers by arbitrary indices. To prove the result is to prove the goal.
+
+    Nested quantifiers get different indices. All goals use the same ones, and so share the instances that they need.
+    """
+    if goal.kind is AND:
+        return f.both(*(opened(part, level) for part in goal.args))
     if goal.kind is not ALL:
-        return f.both(*(opened(part, level) for part in goal.args)) if goal.kind is AND else goal
+        return goal
     index = _arbitrary(goal, level)
     return f.implies(f.within(index, *goal.args[:2]), opened(f.body_at(goal, index), level + 1))
 
 
 def _arbitrary(quantifier: Formula, level: int) -> Formula:
-    return f.node(CELL, INT, (), Cell(("any", level), (), sort_of(quantifier), 0))
+    return f.unknown(Cell(("any", level), up_to=sort_of(quantifier), distance=0))
 
 
 def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[Instance]:
-    """The instances at the indices of the opened goal. Most goals need no others."""
+    """Yield the premise's instances at the indices of the opened goal. Most goals need no others."""
     for each in f.conjuncts(premise):
         if each.kind is ALL and (index := _arbitrary(each, level)) in unknowns:
             yield Instance(each, index)
@@ -150,7 +188,11 @@ def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> 
 
 
 class Round:
-    """One model of the instances so far, which are `used`. A value that it leaves open is None."""
+    """Chooses the next instances from one model. Call `justify` for each asserted formula, and then `wanted`.
+
+    `model` gives the value of each of the `unknowns`. `used` has the indices at which each quantifier is instantiated
+    already. The definitions of folds are looked into only if it `unfolds`.
+    """
 
     def __init__(
         self,
@@ -160,22 +202,31 @@ class Round:
         used: Mapping[Formula, Sequence[Formula]],
         unfolds: bool,
     ) -> None:
-        self._axioms, self._unknowns, self._model, self._used, self._unfolds = axioms, unknowns, model, used, unfolds
+        self._axioms = axioms
+        self._unknowns = unknowns
+        self._model = model
+        self._used = used
+        self._unfolds = unfolds
         self._values: dict[Formula, Any] = {}
+        # For each unknown function, the reads that the solver has seen, by the values of their arguments
         self._tables: dict[Cell, dict[tuple[int, ...], Formula]] = {}
         self._visited: set[Formula] = set()
+        # For each true quantifier that the model relies on, its distance from the goal and its used indices by value
         self._active: dict[Formula, tuple[int, dict[int, Formula]]] = {}
+        # For each bound and value, the cheapest formula that has this value, with its cost
         self._indices: dict[str, dict[int, tuple[int, Formula]]] = defaultdict(dict)
 
     def _value(self, formula: Formula) -> Any:
+        """Evaluate a formula in the model. Return None if the model leaves its value open."""
         values = self._values
         if formula in values:
             return values[formula]
-        kind, args = formula.kind, formula.args
+        kind = formula.kind
+        args = formula.args
         result: Any = None
         if formula in self._unknowns:
             result = self._model(formula)
-        elif kind is AND:
+        elif kind is AND:  # false if any part is, and otherwise open if any part is
             result = True
             for arg in args:
                 if (part := self._value(arg)) is False:
@@ -184,9 +235,9 @@ class Round:
                 result = result and part
         elif kind is CONSTANT:
             result = formula is f.TRUE if formula.sort == "bool" else formula.value
-        elif kind is ALL:
+        elif kind is ALL:  # one that the solver has not seen can only be found false
             result = False if self._has_exception(formula) else None
-        elif kind < ALL and args and (a := self._value(args[0])) is not None:
+        elif kind < ALL and args and (a := self._value(args[0])) is not None:  # the others need their first argument
             if kind is NOT:
                 result = not a
             elif kind is IF:
@@ -195,41 +246,58 @@ class Round:
                 result = self._applied(formula.value, tuple(map(self._value, args)))
             elif kind is f.NEGATIVE:
                 result = -a
-            elif (b := self._value(args[1])) is not None:
-                result = a < b if kind is LESS else a == b if kind is EQUAL else a + b
+            elif (b := self._value(args[1])) is None:
+                result = None
+            elif kind is LESS:
+                result = a < b
+            elif kind is EQUAL:
+                result = a == b
+            else:
+                result = a + b
         values[formula] = result
         return result
 
     def _has_exception(self, quantifier: Formula) -> bool:
+        """Whether the model makes the quantifier false at one of the indices that are on offer."""
         instances = (self._axioms.instance(quantifier, index) for _, index in self._candidates(quantifier))
         return any(self._value(each) is False for each in instances)
 
     def _applied(self, cell: Cell, index: tuple[int, ...]) -> Any:
+        """Return an unknown function's value at an index, if the solver has seen a read at an equal index."""
         if cell not in self._tables:
             reads = (each for each in self._unknowns if each.value == cell)
             self._tables[cell] = {tuple(map(self._value, each.args)): each for each in reads}
-        return self._value(self._tables[cell][index]) if index in self._tables[cell] else None
+        read = self._tables[cell].get(index)
+        return None if read is None else self._value(read)
 
     def _offer(self, sort: str, index: Formula, cost: int) -> None:
-        known, value = self._indices[sort], self._value(index)
-        if value is not None and (value not in known or cost < known[value][0]):
+        """Offer an index for quantifiers up to this bound, unless a cheaper one has the same value."""
+        known = self._indices[sort]
+        value = self._value(index)
+        if value is None:
+            return
+        if value not in known or cost < known[value][0]:
             known[value] = cost, index
 
     def justify(self, formula: Formula, distance: int) -> None:
-        """Collect the quantifiers and indices that the formula's value rests on."""
+        """Collect the quantifiers and indices that the formula's value rests on. It is `distance` from the goal."""
         if formula in self._visited:
             return
         self._visited.add(formula)
-        kind, axioms = formula.kind, self._axioms
+        kind = formula.kind
         parts: Sequence[Formula] = formula.args
-        if kind is AND and not self._value(formula):
-            parts = [min((arg for arg in parts if not self._value(arg)), key=lambda arg: arg.height)]
+        if kind is AND and not self._value(formula):  # one false part is reason enough, so take the simplest
+            false = (arg for arg in parts if not self._value(arg))
+            parts = [min(false, key=lambda arg: arg.height)]
         elif kind is IF:
-            parts = parts[0], parts[1 if self._value(parts[0]) else 2]
+            test, then, otherwise = parts
+            parts = test, (then if self._value(test) else otherwise)
         elif kind is ALL and self._value(formula):
+            # Reversed, so that of two indices with the same value the earlier one is kept.
             done = {self._value(index): index for index in reversed(self._used.get(formula, ()))}
-            self._active[formula], parts = (distance, done), [axioms.instance(formula, each) for each in done.values()]
-            for index in axioms.points(formula):
+            self._active[formula] = distance, done
+            parts = [self._axioms.instance(formula, each) for each in done.values()]
+            for index in self._axioms.points(formula):
                 self._offer(sort_of(formula), index, distance + 1)
         elif kind >= ALL:
             parts = self._behind(formula)
@@ -239,56 +307,76 @@ class Round:
             self.justify(part, distance)
 
     def _behind(self, binder: Formula) -> list[Formula]:
-        """For any but a true quantifier."""
+        """Return the axioms that explain the value of a binder, other than a true quantifier."""
         if binder.kind is ALL:
             return [self._axioms.witness(binder)]
-        return [self._axioms.definition(binder)] if self._unfolds else []
+        if self._unfolds:
+            return [self._axioms.definition(binder)]
+        return []
 
     def _offer_from(self, read: Formula, distance: int) -> None:
-        cell, depth = read.value, self._axioms.depth
+        """Offer as indices the arguments of a read, its own value, and for a length the last offset."""
+        cell = read.value
+        depth = self._axioms.depth
         for sort, index in zip(cell.indexed_by, read.args, strict=True):
-            self._offer(sort, index, depth(index) + distance)
-        if cell.up_to or cell.distance is not None:
-            self._offer(cell.up_to, read, distance + (max(1, depth(read)) if cell.distance is None else cell.distance))
+            self._offer(sort, index, distance + depth(index))
+        if cell.distance is not None:
+            self._offer(cell.up_to, read, distance + cell.distance)
+        elif cell.up_to:
+            self._offer(cell.up_to, read, distance + max(1, depth(read)))
         if cell.path[-1] == LENGTH:
             self._offer(cell.up_to, f.add(read, f.MINUS_ONE), distance + 2)
 
-    def _candidates(self, quantifier: Formula, done: Mapping[int, Formula] | None = None) -> list[tuple[int, Formula]]:
+    def _candidates(self, quantifier: Formula, done: Container[int] = ()) -> list[tuple[int, Formula]]:
+        """Return the offered indices in the quantifier's range, with their costs, except the values that are `done`."""
         low, high = map(self._value, quantifier.args[:2])
-        known = self._indices[sort_of(quantifier)].items() if None not in (low, high) else ()
-        return [each for value, each in known if low <= value < high and not (done and value in done)]
+        if low is None or high is None:
+            return []
+        offered = self._indices[sort_of(quantifier)]
+        return [each for value, each in offered.items() if low <= value < high and value not in done]
 
     def _priced(self, quantifier: Formula, done: Mapping[int, Formula]) -> Iterator[tuple[int, Formula]]:
+        """Yield the candidates, each with the cost of instantiating this quantifier at it."""
         for cost, index in self._candidates(quantifier, done):
-            yield max(cost + 2 if self._breeds(quantifier, index) else cost, self._least(quantifier)), index
+            if self._breeds(quantifier, index):
+                cost += 2
+            yield max(cost, self._least(quantifier)), index
 
     def _breeds(self, quantifier: Formula, index: Formula) -> bool:
+        """Whether the instance is likely to bring in a further witness like its own index, and so start a chain."""
         return quantifier.height > 1 and index.kind is CELL and index.value.path[0] == "inner"
 
     def _least(self, quantifier: Formula) -> int:
+        """Return the least cost of any instance of the quantifier."""
         return 0 if sort_of(quantifier) == CROWD else self._axioms.depth(quantifier)
 
     def wanted(self) -> list[Move]:
-        """The instances nearest to the goal that are false in this model, or open in it."""
+        """Return the instances nearest to the goal that are false in this model, or else those that are open in it."""
         by_cost = defaultdict(list)
         for quantifier, (distance, done) in self._active.items():
             for price, index in self._priced(quantifier, done):
                 by_cost[price + distance].append((quantifier, index))
         false: list[Move] = []
-        undecided: dict[int, list[Move]] = {}
+        undecided: dict[int, list[Move]] = {}  # by cost
         for cost, pairs in sorted(by_cost.items()):
-            if (false and cost > 1) or cost > min(undecided, default=cost) + 1:
+            has_enough = false and cost > 1
+            is_too_far = cost > min(undecided, default=cost) + 1
+            if has_enough or is_too_far:
                 break
             for quantifier, index in pairs:
-                if (value := self._value(self._axioms.instance(quantifier, index))) is False:
+                value = self._value(self._axioms.instance(quantifier, index))
+                if value is False:
                     false.append(Instance(quantifier, index))
                 elif value is None:
+                    # If the body is another quantifier, the instance only leads to more.
                     nests = quantifier.args[2].kind is ALL and sort_of(quantifier) != CROWD
-                    undecided.setdefault(max(0, cost + 2 if nests else cost), []).append(Instance(quantifier, index))
+                    price = cost + 2 if nests else cost
+                    undecided.setdefault(max(0, price), []).append(Instance(quantifier, index))
         if false:
             return false + undecided.get(0, [])
-        return self._with_counts(undecided.get(min(undecided, default=0), []))
+        cheapest = min(undecided, default=0)
+        return self._with_counts(undecided.get(cheapest, []))
 
     def _with_counts(self, instances: list[Move]) -> list[Move]:
-        """Adds the comparisons of sets that this model needs."""
+        """Add the comparisons of sets that this model needs. Only a crowd has any."""
         return instances

@@ -1,4 +1,7 @@
-"""From terms of the symbolic form to formulas, and to `trees` of them."""
+"""Translates terms of the symbolic form to formulas, and containers to `trees` of formulas.
+
+What it cannot translate exactly, it refuses with a `ModelError`.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +34,7 @@ def unsupported(what: str) -> ModelError:
 
 
 def number(limit: Any) -> Formula:
-    """A limit of a domain."""
+    """Return a limit of a domain as a formula. It is an integer, or a term over the bounds."""
     return f.constant(limit) if isinstance(limit, int) else _limit(term_of(limit))
 
 
@@ -42,43 +45,56 @@ def _limit(term: Term) -> Formula:
 
 
 def limits(domain: Scalar) -> tuple[Formula, Formula]:
+    """Return `low` and `high` such that the domain is `low <= value < high`."""
     return number(domain.low), f.add(number(domain.high), f.ONE)
 
 
 def sort_in(domain: Scalar) -> str:
+    """Return the sort of the domain's values in formulas, where the members of a crowd are integers."""
     return INT if domain._is_crowd else domain.sort
 
 
 def bound_on(limit: Any) -> str:
-    """The name of a bound that a limit depends on, if any."""
+    """Return the name of a bound that a limit depends on, or an empty string."""
     return next((each.value.name for each in f.walk([number(limit)]) if each.kind is f.BOUND), "")
 
 
 def keys_of(domain: Scalar) -> list[Any]:
-    return [HOLE] if bound_on(domain.high) or bound_on(domain.low) else [Key(domain.sort, n) for n in domain.codes()]
+    """Return the keys that the tree of a map from this domain has."""
+    if bound_on(domain.high) or bound_on(domain.low):
+        return [HOLE]
+    return [Key(domain.sort, code) for code in domain.codes()]
 
 
 def members_of(element: Scalar) -> list[Any]:
-    """A computed set may hold none, or any number, whatever its domain."""
+    """Return the keys that the tree of a set of these elements has.
+
+    Whatever its domain, a computed set may hold any number, or None, whose code is -1.
+    """
+    if sort_in(element) == INT:
+        return [HOLE]
     first = 0 if element.sort == BOOL else -1
-    return [HOLE] if sort_in(element) == INT else [Key(element.sort, code) for code in range(first, element.high + 1)]
+    return [Key(element.sort, code) for code in range(first, element.high + 1)]
 
 
 def set_of(element: Scalar, is_member: Formula) -> Tree:
-    """The numbers, or the members of a crowd, that make a formula true in the place of `HOLE`."""
+    """Return the set of the numbers, or members of a crowd, that make a formula true in the place of `HOLE`."""
     if not element._is_crowd:
         return {HOLE: is_member}
-    index, (low, high) = f.fresh(CROWD), limits(element)
+    index = f.fresh(CROWD)
+    low, high = limits(element)
     counted = _given_range(f.put(is_member, HOLE, index), index, low, high)
     return {HOLE: is_member, LENGTH: f.bind(f.COUNT, index, low, high, counted)}
 
 
 def _given_range(holds: Formula, index: Formula, low: Formula, high: Formula) -> Formula:
+    """Simplify a formula for an index that is known to be in this range."""
     known = f.conjuncts(f.within(index, low, high))
     return f.both(*(each for each in f.conjuncts(holds) if each not in known))
 
 
 def lowest(domain: Domain) -> Tree:
+    """Return the lowest value of a domain, which is also what a read of a missing key or offset gives."""
     match domain:
         case Record(fields=fields):
             return {name: lowest(part) for name, part in fields.items()}
@@ -90,45 +106,60 @@ def lowest(domain: Domain) -> Tree:
             return dict.fromkeys(members_of(element), f.FALSE)
         case Sequence(slot=slot):
             return {LENGTH: f.ZERO, HOLE: lowest(slot)}
-    return number(domain.low) if sort_in(domain) == INT else f.constant(domain.low, domain.sort)
+    if sort_in(domain) == INT:
+        return number(domain.low)
+    return f.constant(domain.low, domain.sort)
 
 
 def has(members: Tree, item: Formula) -> Formula:
+    """Return the formula that a set has the item."""
     if HOLE in members:
         return f.put(members[HOLE], HOLE, item)
     return f.either(*(f.both(f.equal(item, key.formula), flag) for key, flag in members.items()))
 
 
 def equal(domain: Domain, one: Tree, other: Tree) -> Formula:
+    """Return the formula that two values of a domain are equal."""
     if isinstance(domain, Scalar):
         return f.equal(one, other)
     if isinstance(domain, Record):
         return f.both(*(equal(part, one[name], other[name]) for name, part in domain.fields.items()))
-    if isinstance(domain, Set) and HOLE not in one:
-        return f.both(*(f.equal(one[key], other[key]) for key in one))
-    if isinstance(domain, Sequence):
-        same = each_key(one, bound_on(domain.capacity), f.ZERO, one[LENGTH], equal(domain.slot, one[HOLE], other[HOLE]))
-        return f.both(f.equal(one[LENGTH], other[LENGTH]), same)
+    if isinstance(domain, Sequence):  # slots beyond the length do not count
+        same_slot = equal(domain.slot, one[HOLE], other[HOLE])
+        same_slots = each_key(one, bound_on(domain.capacity), f.ZERO, one[LENGTH], same_slot)
+        return f.both(f.equal(one[LENGTH], other[LENGTH]), same_slots)
     if isinstance(domain, Set):
+        if HOLE not in one:
+            return f.both(*(f.equal(one[key], other[key]) for key in one))
         return each_key(one, bound_on(domain.element.high), *limits(domain.element), f.equal(one[HOLE], other[HOLE]))
-    parts = f.both(*(equal(domain.value, one[key], other[key]) for key in one))
-    return each_key(one, bound_on(domain.key.high), *limits(domain.key), parts) if HOLE in one else parts
+    same_entries = f.both(*(equal(domain.value, one[key], other[key]) for key in one))
+    if HOLE not in one:
+        return same_entries
+    return each_key(one, bound_on(domain.key.high), *limits(domain.key), same_entries)
 
 
 def each_key(whole: Tree, up_to: str, low: Formula, high: Formula, holds: Formula) -> Formula:
+    """Quantify a formula about the hole of `whole` over the keys in `low <= key < high`."""
     return f.for_all(up_to, low, high, lambda index: f.put(holds, hole_above(whole[HOLE]), index))
 
 
 def _total(flags: Iterator[Formula]) -> Formula:
+    """Count the flags that are true."""
     return reduce(f.add, (f.choose(each, f.ONE, f.ZERO) for each in flags), f.ZERO)
 
 
 @lru_cache(maxsize=10_000)
 def _want_no_strays(term: Term) -> None:
-    """A comparison or quantifier looks at a set of numbers only within its domain, so it must have no other member."""
-    if term.op in (Op.SET, Op.RANGE, Op.VARIABLE) and _is_of_numbers(term) and (term.args or term.op is Op.VARIABLE):
+    """Refuse a term with a set of numbers that may have a *stray* member: one outside its domain.
+
+    A comparison or quantifier looks at such a set only within its domain, and would miss that member.
+    """
+    is_computed = term.op is Op.VARIABLE or (term.op in (Op.SET, Op.RANGE) and term.args)
+    if is_computed and _is_of_numbers(term):
         raise unsupported("a comparison or quantifier over a computed set of numbers")
-    for arg in term.args[term.op is Op.MAPPED or term.op is Op.FIRST :]:
+    # The first argument of these two is only what they range over, and is no part of their value.
+    args = term.args[1:] if term.op in (Op.MAPPED, Op.FIRST) else term.args
+    for arg in args:
         if not isinstance(arg.domain, Scalar):
             _want_no_strays(arg)
 
@@ -137,32 +168,50 @@ def _is_of_numbers(term: Term) -> bool:
     return isinstance(term.domain, Set) and term.domain.element.sort == INT
 
 
+def _is_entry_of_crowd(term: Term) -> bool:
+    """Whether the term reads a map whose keys are the members of a crowd."""
+    return term.op is Op.ENTRY and term.args[0].domain.key._is_crowd
+
+
 class Lowering:
-    """Terms in one state, which has a tree for each variable. `ranges` has the limits of free variables."""
+    """Translates terms in one `state`, which has a tree for each state variable.
+
+    `after` is the state after a step, for terms that compare the two. `ranges` has the limits of free variables.
+    """
 
     def __init__(self, state: Tree, after: Tree = None) -> None:
-        self.state, self.after = state, after
+        self.state = state
+        self.after = after
         self.ranges: dict[Formula, tuple[Formula, Formula]] = {}
         self._memo: dict[object, tuple[Tree, object]] = {}
 
     def __call__(self, term: Term, given: Mapping[Any, Tree] | None = None) -> Tree:
+        """Translate a term.
+
+        `given` has the value of each free variable. Under the key `(variable,)`, it has a fold's result so far.
+        """
         given = given or {}
         values = [(given[each], given.get((each,))) for each in term.free]
-        key = (term, *((id(value), id(so_far)) for value, so_far in values))
+        key = (term, *((id(value), id(so_far)) for value, so_far in values))  # a tree cannot be hashed
         if key not in self._memo:
             made = self._bound(term, given) if term.op in BINDERS else self._plain(term, given)
-            self._memo[key] = made, values  # kept alive, since the key has their addresses
+            self._memo[key] = made, values  # the values are kept alive, since the key has their addresses
         return self._memo[key][0]
 
     def _inside(self, index: Formula, low: Formula, high: Formula) -> Formula:
-        known_low, known_high = self.ranges.get(index, (None, None))
-        above = f.TRUE if known_low is not None and f.at_most(low, known_low) is f.TRUE else f.at_most(low, index)
-        below = f.TRUE if known_high is not None and f.at_most(known_high, high) is f.TRUE else f.less(index, high)
+        """Return `low <= index < high`, without the parts that follow from the index's own range."""
+        if index not in self.ranges:
+            return f.within(index, low, high)
+        known_low, known_high = self.ranges[index]
+        above = f.TRUE if f.at_most(low, known_low) is f.TRUE else f.at_most(low, index)
+        below = f.TRUE if f.at_most(known_high, high) is f.TRUE else f.less(index, high)
         return f.both(above, below)
 
     def _plain(self, term: Term, given: Mapping[Any, Tree]) -> Tree:
-        op, domain = term.op, term.domain
-        if op is Op.FIELD and term.args[0].op is Op.ENTRY and term.args[0].args[0].domain.key._is_crowd:
+        """Translate a term that binds no variable."""
+        op = term.op
+        domain = term.domain
+        if op is Op.FIELD and _is_entry_of_crowd(term.args[0]):
             return self._field(term.value, term.args[0], given)
         args = [self(arg, given) for arg in term.args]
         match op:
@@ -170,15 +219,19 @@ class Lowering:
                 return f.constant(term.value, sort_in(domain))
             case Op.BOUND:
                 return f.node(f.BOUND, INT, (), term.value)
-            case Op.VARIABLE | Op.SO_FAR:
-                return given[term if op is Op.VARIABLE else (term.args[0],)]
-            case Op.STATE | Op.NEXT:
-                return (self.state if op is Op.STATE else self.after)[term.value]
+            case Op.VARIABLE:
+                return given[term]
+            case Op.SO_FAR:
+                return given[(term.args[0],)]
+            case Op.STATE:
+                return self.state[term.value]
+            case Op.NEXT:
+                return self.after[term.value]
             case Op.EQUAL:
                 _want_no_strays(term)
                 return equal(term.args[0].domain, *args)
             case Op.AT_MOST if args[0] is f.ZERO and self.ranges.get(args[1], (None,))[0] is f.ZERO:
-                return f.TRUE
+                return f.TRUE  # `0 <= i`, for an index whose range starts at 0
             case Op.MULTIPLY:
                 return _product(*args)
             case Op.ENTRY | Op.ELEMENT:
@@ -189,10 +242,15 @@ class Lowering:
                 return args[0][LENGTH]
             case Op.SET | Op.RANGE | Op.UNION | Op.INTERSECTION | Op.MINUS if domain.element._is_crowd:
                 return set_of(domain.element, self._membership(term, args))
-        return _SCALAR[op](*args) if op in _SCALAR else _container(term, args)
+        if op in _SCALAR:
+            return _SCALAR[op](*args)
+        return _container(term, args)
 
     def _membership(self, term: Term, args: list[Tree]) -> Formula:
-        """No set of a crowd has a member outside it, which a count or a quantifier would miss."""
+        """Return the formula that `HOLE` is in a set of a crowd's members.
+
+        Such a set must have no member outside the crowd, since a count or a quantifier would miss it.
+        """
         if term.op is Op.RANGE:
             return f.within(HOLE, *args)
         if term.op is not Op.SET:
@@ -203,13 +261,18 @@ class Lowering:
         return f.either(*(f.equal(each, HOLE) for each in args))
 
     def _field(self, name: str, read: Term, given: Mapping[Any, Tree]) -> Tree:
-        """Of a map's entry. To lower the other fields would take ten times as long."""
+        """Translate one field of a map's entry. To substitute the key in all fields would take ten times as long."""
         table, key = read.args
-        record, at = self(table, given)[HOLE], self(key, given)
-        found, is_inside = put(record[name], hole_above(record), at), self._inside(at, *limits(table.domain.key))
-        return found if is_inside is f.TRUE else choose(is_inside, found, lowest(table.domain.value.fields[name]))
+        record = self(table, given)[HOLE]
+        at = self(key, given)
+        found = put(record[name], hole_above(record), at)
+        is_inside = self._inside(at, *limits(table.domain.key))
+        if is_inside is f.TRUE:
+            return found
+        return choose(is_inside, found, lowest(table.domain.value.fields[name]))
 
     def _part(self, domain: Map | Sequence, whole: Tree, key: Formula) -> Tree:
+        """Return an element of a sequence or an entry of a map, or the lowest value if there is none for the key."""
         if isinstance(domain, Sequence):
             return choose(self._inside(key, f.ZERO, whole[LENGTH]), entry(whole, key), lowest(domain.slot))
         if HOLE in whole:
@@ -222,49 +285,74 @@ class Lowering:
         return found
 
     def _bound(self, term: Term, given: Mapping[Any, Tree]) -> Tree:
-        over, variable, element = term.args[0], term.value, term.args[0].domain.element
+        """Translate a binder. It is unrolled if its set has a fixed number of possible members."""
+        over = term.args[0]
+        element = over.domain.element
         members = self(over, given)
         if HOLE not in members:
             return self._unrolled(term, given, {key: flag for key, flag in members.items() if flag is not f.FALSE})
         if over.op is Op.RANGE:
-            (low, high), members = (self(each, given) for each in over.args), {HOLE: f.TRUE}
+            low, high = (self(each, given) for each in over.args)
+            members = {HOLE: f.TRUE}  # the limits say it all
         else:
             _want_no_strays(over)
             low, high = limits(element)
-        if low.kind is high.kind is f.CONSTANT and (term.op is not Op.MAPPED or HOLE not in keys_of(element)):
+        has_fixed_limits = low.kind is high.kind is f.CONSTANT
+        # A map must have the shape of its domain, which may ask for a hole.
+        if has_fixed_limits and (term.op is not Op.MAPPED or HOLE not in keys_of(element)):
             keys = (Key(INT, code) for code in range(low.value, high.value))
             return self._unrolled(term, given, {key: has(members, key.formula) for key in keys})
-        if term.op is Op.FOLD:
+        return self._quantified(term, given, members, low, high)
+
+    def _quantified(self, term: Term, given: Mapping[Any, Tree], members: Tree, low: Formula, high: Formula) -> Tree:
+        """Translate a binder over the `members` in `low <= i < high`, with a variable for the member."""
+        op = term.op
+        if op is Op.FOLD:
             raise unsupported("a loop over a bound whose turns depend on each other")
+        element = term.args[0].domain.element
         index = f.fresh(bound_on(element.high))
         self.ranges[index] = low, high
-        inner = {**given, variable: index}
-        body, is_member = self(term.args[1], inner), has(members, index)
-        is_member = _given_range(is_member, index, low, high) if element._is_crowd else is_member
-        if term.op in (Op.ALL, Op.ANY):
-            sign = f.negate if term.op is Op.ANY else f.both
-            return sign(f.bind(f.ALL, index, low, high, f.implies(is_member, sign(body))))
-        if term.op is Op.MAPPED:
+        inner = {**given, term.value: index}
+        body = self(term.args[1], inner)
+        is_member = has(members, index)
+        if element._is_crowd:
+            is_member = _given_range(is_member, index, low, high)
+
+        if op is Op.ALL:
+            return f.bind(f.ALL, index, low, high, f.implies(is_member, body))
+        if op is Op.ANY:
+            return f.negate(f.bind(f.ALL, index, low, high, f.implies(is_member, f.negate(body))))
+        if op is Op.MAPPED:
             return {HOLE: put(body, index, hole_above(body))}
-        if term.op is Op.FILTER:
-            return set_of(element, f.put(f.both(f.within(index, low, high), is_member, body), index, HOLE))
-        if term.op is Op.FIRST:
-            at = f.bind(f.LEAST, index, low, high, body)
-            return choose(f.at_most(low, at), put(self(term.args[2], inner), index, at), self(term.args[3], given))
-        return f.put(body, index, f.bind(f.BEST, index, low, high, body if term.op is Op.LARGEST else f.negative(body)))
+        if op is Op.FILTER:
+            is_kept = f.both(f.within(index, low, high), is_member, body)
+            return set_of(element, f.put(is_kept, index, HOLE))
+        if op is Op.FIRST:
+            at = f.bind(f.LEAST, index, low, high, body)  # below `low` if there is none
+            value = put(self(term.args[2], inner), index, at)
+            return choose(f.at_most(low, at), value, self(term.args[3], given))
+        # LARGEST or SMALLEST
+        score = body if op is Op.LARGEST else f.negative(body)
+        return f.put(body, index, f.bind(f.BEST, index, low, high, score))
 
     def _unrolled(self, term: Term, given: Mapping[Any, Tree], members: Mapping[Key, Formula]) -> Tree:
-        op, variable = term.op, term.value
+        """Translate a binder member by member. `members` has the condition under which each key is in its set."""
+        op = term.op
+        variable = term.value
 
         def at(key: Key, arg: int = 1, so_far: Tree = None) -> Tree:
             return self(term.args[arg], {**given, variable: key.formula, (variable,): so_far})
 
         if op is Op.FOLD:
-            return reduce(lambda so_far, key: at(key, 1, so_far), members, self(term.args[2], given))
+            result = self(term.args[2], given)
+            for key in members:
+                result = at(key, so_far=result)
+            return result
         if op is Op.FIRST:
-            return reduce(
-                lambda rest, key: choose(at(key), at(key, 2), rest), [*members][::-1], self(term.args[3], given)
-            )
+            result = self(term.args[3], given)
+            for key in reversed([*members]):  # the first key ends up outermost, and so wins
+                result = choose(at(key), at(key, arg=2), result)
+            return result
         if op is Op.ALL:
             return f.both(*(f.implies(flag, at(key)) for key, flag in members.items()))
         if op is Op.ANY:
@@ -273,24 +361,29 @@ class Lowering:
             return _set(term.domain, [(key.formula, f.both(flag, at(key))) for key, flag in members.items()])
         if op is Op.MAPPED:
             return {key: at(key) for key in keys_of(term.domain.key)}
-        return reduce(_SCALAR[Op.MAXIMUM if op is Op.LARGEST else Op.MINIMUM], map(at, members))
+        pick = _SCALAR[Op.MAXIMUM if op is Op.LARGEST else Op.MINIMUM]
+        return reduce(pick, map(at, members))
 
 
 def _product(one: Formula, other: Formula) -> Formula:
+    """Return a product as a repeated sum, since the solver knows only linear arithmetic."""
     factor, rest = (one, other) if one.kind is f.CONSTANT else (other, one)
     if factor.kind is not f.CONSTANT or abs(factor.value) > 64:
         raise unsupported("a product, unless one factor is a small constant")
-    return reduce(f.add, [rest if factor.value > 0 else f.negative(rest)] * abs(factor.value), f.ZERO)
+    summand = rest if factor.value > 0 else f.negative(rest)
+    return reduce(f.add, [summand] * abs(factor.value), f.ZERO)
 
 
 def _set(domain: Set, items: list[tuple[Formula, Formula]]) -> Tree:
-    """The set of some items, each under its condition."""
-    return {
-        key: f.either(*(f.both(flag, f.equal(item, key if key is HOLE else key.formula)) for item, flag in items))
-        for key in members_of(domain.element)
-    }
+    """Return the set of some items, each of which is a member under its condition."""
+    members = {}
+    for key in members_of(domain.element):
+        value = key if key is HOLE else key.formula
+        members[key] = f.either(*(f.both(flag, f.equal(item, value)) for item, flag in items))
+    return members
 
 
+#: The operations that need only their translated arguments.
 _SCALAR: Final[dict[Op, Callable[..., Tree]]] = {
     Op.NOT: f.negate,
     Op.AND: f.both,
@@ -315,22 +408,26 @@ _SCALAR: Final[dict[Op, Callable[..., Tree]]] = {
 
 def _appended(sequence: Tree, element: Tree) -> Tree:
     length = sequence[LENGTH]
-    return {LENGTH: f.add(length, f.ONE), HOLE: choose(f.equal(hole_above(element), length), element, sequence[HOLE])}
+    is_new_slot = f.equal(hole_above(element), length)
+    return {LENGTH: f.add(length, f.ONE), HOLE: choose(is_new_slot, element, sequence[HOLE])}
 
 
 def _with_entry(domain: Map, table: Tree, at: Formula, new: Tree) -> Tree:
+    """Return the map with a new value for the key `at`."""
     if HOLE not in table:
         return {key: choose(f.equal(key.formula, at), new, table[key]) for key in table}
     hole = hole_above(new)
 
     def leaf(now: Formula, old: Formula) -> Formula:
-        is_kept = domain.key._is_crowd and f.put(old, hole, at) is now  # so lemmas about it need no proof
+        # A field that is assigned its own value keeps its formula, so that lemmas about it need no proof.
+        is_kept = domain.key._is_crowd and f.put(old, hole, at) is now
         return old if is_kept else f.choose(f.equal(hole, at), now, old)
 
     return {HOLE: mapped(leaf, new, table[HOLE])}
 
 
 def _container(term: Term, args: list[Tree]) -> Tree:
+    """Translate an operation that builds a container, or reads a field of a record."""
     domain = term.domain
     match term.op:
         case Op.LOWEST | Op.SEQUENCE:
@@ -345,14 +442,16 @@ def _container(term: Term, args: list[Tree]) -> Tree:
             return _with_entry(domain, *args)
         case Op.SET:
             return _set(domain, [(item, f.TRUE) for item in args])
-        case Op.EVERY:
+        case Op.EVERY:  # every member but None
             return {key: f.constant(key.code >= 0, BOOL) for key in members_of(domain.element)}
         case Op.APPEND:
             return _appended(*args)
         case Op.TAKE:
             return {**args[0], LENGTH: _SCALAR[Op.MINIMUM](args[0][LENGTH], args[1])}
         case Op.DROP:
-            length, at = args[0][LENGTH], f.add(hole_above(args[0][HOLE]), args[1])
-            slots = choose(f.less(at, length), entry(args[0], at), lowest(domain.slot))
-            return {LENGTH: _SCALAR[Op.MAXIMUM](f.add(length, f.negative(args[1])), f.ZERO), HOLE: slots}
+            sequence, count = args
+            at = f.add(hole_above(sequence[HOLE]), count)
+            slots = choose(f.less(at, sequence[LENGTH]), entry(sequence, at), lowest(domain.slot))
+            left = f.add(sequence[LENGTH], f.negative(count))
+            return {LENGTH: _SCALAR[Op.MAXIMUM](left, f.ZERO), HOLE: slots}
     raise unsupported(term.op.name)

@@ -1,5 +1,6 @@
-"""The split by names, which makes goals about a crowd as simple as those about three replicas. This code is trusted.
+"""Splits a goal about any number of replicas into cases, by which of its replicas are equal. This code is trusted.
 
+Each case is as simple as a goal about three replicas. It calls its replicas by *names*.
 A step's replicas get the first names. Each replica that a claim is about is then one of those, one that the claim has
 named before, or a new one. Names are unknown integers that differ from each other, and no more is assumed of them: not
 their order, not that they are in the cluster, and no symmetry.
@@ -20,14 +21,23 @@ Numbers = tuple[int, ...]
 
 
 class Part(NamedTuple):
-    """It says that `body` holds for all integers. Each variable has limits outside which that is trivial."""
+    """A part of a claim, which says that `body` holds for all integer values of the `variables`.
+
+    Each variable comes with its low and high limit, outside which the body is trivially true.
+    """
 
     variables: tuple[tuple[Formula, Formula, Formula], ...]
     body: Formula
 
 
 def namings(replicas: int, named: int) -> Iterator[Numbers]:
-    """The numbers of names for so many replicas, in every way in which they may be equal, once some are in use."""
+    """Yield each way to give so many replicas the numbers of names, when `named` names are in use already.
+
+    Each replica gets a name that is in use, or the next new one. That covers every way in which they may be equal.
+
+        >>> list(namings(2, 0))
+        [(0, 0), (0, 1)]
+    """
     if replicas == 0:
         yield ()
         return
@@ -37,32 +47,47 @@ def namings(replicas: int, named: int) -> Iterator[Numbers]:
 
 
 def _parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Part]:
-    """Together they say that the guard implies the claim. Quantifiers over replicas move out past the others."""
+    """Yield parts that together say that the guard implies the claim.
+
+    Quantifiers over replicas become the variables of a part, and so move out past the other quantifiers.
+    """
     for each in f.conjuncts(claim):
         if each.kind is ALL:
-            low, high, _ = each.args
-            index = f.fresh(f.sort_of(each))
-            if f.sort_of(each) == CROWD and not (low.free or high.free):
-                for part in _parts(f.body_at(each, index), f.both(guard, f.within(index, low, high))):
-                    yield Part(((index, low, high), *part.variables), part.body)
-            else:
-                for part in _parts(f.body_at(each, index), guard):
-                    yield Part(part.variables, f.bind(ALL, index, low, high, part.body))
-        elif unequal := [*filter(_tells_apart, cases := f.conjuncts(f.negate(each)))]:  # `x != y implies …`
-            rest = f.both(*(case for case in cases if case not in unequal))
-            yield from _parts(f.negate(rest), f.both(guard, *unequal))
+            yield from _quantified_parts(each, guard)
+            continue
+        # In `x != y implies rest`, the inequality joins the guard, so that the quantifiers in `rest` are reached.
+        cases = f.conjuncts(f.negate(each))
+        if unequal := [case for case in cases if _tells_apart(case)]:
+            rest = f.negate(f.both(*(case for case in cases if case not in unequal)))
+            yield from _parts(rest, f.both(guard, *unequal))
         else:
             yield Part((), f.implies(guard, each))
 
 
+def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[Part]:
+    low, high, _ = quantifier.args
+    index = f.fresh(f.sort_of(quantifier))
+    body = f.body_at(quantifier, index)
+    can_move_out = f.sort_of(quantifier) == CROWD and not (low.free or high.free)
+    if can_move_out:
+        for part in _parts(body, f.both(guard, f.within(index, low, high))):
+            yield Part(((index, low, high), *part.variables), part.body)
+    else:
+        for part in _parts(body, guard):
+            yield Part(part.variables, f.bind(ALL, index, low, high, part.body))
+
+
 def _tells_apart(test: Formula) -> bool:
-    sides = test.args[0].args if test.kind is f.NOT and test.args[0].kind is f.EQUAL else ()
-    return bool(sides) and all(each.kind is f.VARIABLE and each.value[1] == CROWD for each in sides)
+    """Whether the test is `x != y`, for two variables that range over replicas."""
+    if test.kind is not f.NOT or test.args[0].kind is not f.EQUAL:
+        return False
+    return all(each.kind is f.VARIABLE and each.value[1] == CROWD for each in test.args[0].args)
 
 
 def _case(part: Part, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
-    """The conjuncts of a part with these names for its variables. Those without a name stay quantified."""
-    body, given = part.body, [*zip(part.variables, numbers, strict=True)]
+    """Return the conjuncts of a part with these names for its variables. Those without a name stay quantified."""
+    body = part.body
+    given = [*zip(part.variables, numbers, strict=True)]
     for (variable, _, _), number in given:
         if number is not None:
             body = f.put(body, variable, f.name(number))
@@ -73,25 +98,37 @@ def _case(part: Part, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
 
 
 class Split:
-    """It remembers its results, which all steps share."""
+    """Splits claims into cases. It remembers its results, which all steps share."""
 
     def __init__(self) -> None:
-        self._parts, self._case = cache(lambda conjunct: [*_parts(conjunct)]), cache(_case)
-        self.goals, self.premises = cache(self._goals), cache(self._premises)
+        self._parts = cache(lambda conjunct: [*_parts(conjunct)])
+        self._case = cache(_case)
+        self.goals = cache(self._goals)
+        self.premises = cache(self._premises)
+
+    def _parts_of(self, claim: Formula) -> Iterator[Part]:
+        for conjunct in f.conjuncts(claim):
+            yield from self._parts(conjunct)
 
     def _goals(self, claim: Formula, named: int) -> dict[Formula, Numbers]:
-        """They imply the claim, if they hold whatever the names after the first `named` are."""
+        """Return the cases of a claim that is to be proved, each with the numbers of its names.
+
+        They imply the claim, if they hold whatever the names after the first `named` are.
+        """
         found: dict[Formula, Numbers] = {}
-        for part in (part for conjunct in f.conjuncts(claim) for part in self._parts(conjunct)):
+        for part in self._parts_of(claim):
             for numbers in namings(len(part.variables), named):
                 found |= dict.fromkeys(self._case(part, numbers), numbers)
         return found
 
     def _premises(self, claim: Formula, named: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
-        """What the claim says of so many names. Each consequence comes with its form for a proof that has only the
-        first `named`, in which the others are any replicas."""
+        """Return what a claim that is assumed says of the names of so many `replicas`.
+
+        A proof has only the first `named` names. So each consequence maps to its general form, in which the other names
+        are quantified again.
+        """
         found: dict[Formula, tuple[Formula, ...]] = {}
-        for part in (part for conjunct in f.conjuncts(claim) for part in self._parts(conjunct)):
+        for part in self._parts_of(claim):
             for numbers in product(range(replicas), repeat=len(part.variables)):
                 general = tuple(each if each < named else None for each in numbers)
                 for each in self._case(part, numbers):

@@ -8,6 +8,7 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.lowering import limits
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import leaves
+from tidegauge.model.language._symbolic import Action
 
 
 class Outline(NamedTuple):
@@ -18,11 +19,19 @@ class Outline(NamedTuple):
 
     @classmethod
     def of(cls, system: System) -> Outline:
-        digest, actions = system.stored.of, {}
-        for action in system.actions:
-            cases = [case for each in (*system.starts, *system.steps) if each.action is action for case in each.cases()]
-            meanings = [[str(e), e.guard, e.is_safe, e.has_no_error, system.changes(e)] for e in cases]
-            parameters = [[each.domain.sort, *limits(each.domain)] for each in action.parameters]
-            actions[action.name] = digest(parameters, meanings, action.largest[0], action.most_members)
-        types = *(leaf for _, leaf in leaves(system.before)), *f.conjuncts(system.in_domains(system.before))
-        return cls([*map(digest, types)], actions)
+        actions = {action.name: _digest(system, action) for action in system.actions}
+        types = [leaf for _, leaf in leaves(system.before)]
+        types += f.conjuncts(system.in_domains(system.before))
+        return cls([system.stored.of(each) for each in types], actions)
+
+
+def _digest(system: System, action: Action) -> str:
+    """Return a digest of the action's parameters, its steps, and the numbers that set the size of its audit."""
+    steps = (step for step in (*system.starts, *system.steps) if step.action is action)
+    meanings = [
+        [str(case), case.guard, case.is_safe, case.has_no_error, system.changes(case)]
+        for step in steps
+        for case in step.cases()
+    ]
+    parameters = [[each.domain.sort, *limits(each.domain)] for each in action.parameters]
+    return system.stored.of(parameters, meanings, action.largest[0], action.most_members)

@@ -1,4 +1,8 @@
-"""The induction: every step preserves every claim, for all values of the bounds."""
+"""Proves by induction that every step preserves every claim, for all values of the bounds.
+
+Whether z3 succeeds can depend on the questions that it was asked before. So a step that fails after all earlier steps
+is tried again in its *batch*, and then alone. A proof from any of these attempts counts.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +11,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from math import ceil
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from tidegauge.checker._base.limits import Lookout, limited, resident_memory, room_for_depth
 from tidegauge.checker._base.observer import Observer
@@ -24,14 +28,18 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
 from tidegauge.checker._core.prove.all_sizes.system import Step
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.model.language._symbolic import Predicate
+from tidegauge.model.language.domains import Scalarset
 
-#: The same for any number of workers, since whether z3 succeeds can depend on earlier questions.
+#: It is the same for any number of workers, so that the result is too.
 _BATCHES: Final = 4
 
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """A claim, or `IN_DOMAINS`, that a step is not shown to preserve."""
+    """A claim, or `IN_DOMAINS`, that a step is not shown to preserve.
+
+    It `is_certain` if SAT has shown that no other attempt could succeed.
+    """
 
     name: str
     step: str
@@ -39,7 +47,7 @@ class Failure:
 
 
 class Advice(NamedTuple):
-    """By step, what the proof of a similar protocol needed; and the actions that are likeliest to fail."""
+    """What the proof of a similar protocol needed, by step, and the actions that are likeliest to fail."""
 
     records: Mapping[str, Records] = {}
     suspects: Collection[str] = ()
@@ -49,7 +57,7 @@ _NO_ADVICE: Final = Advice()
 
 
 class _Task(NamedTuple):
-    """One step or start. `after` has what must hold after it, by name."""
+    """What must be proved of one step, or of one that makes an initial state. `after` has its claims, by name."""
 
     step: str
     is_start: bool
@@ -59,7 +67,7 @@ class _Task(NamedTuple):
 
 
 def _can_send(cells: object) -> bool:
-    """A worker cannot import a user's own class of domain."""
+    """Whether the cells can be sent to a worker, which cannot import a user's own class of domain."""
     try:
         pickle.dumps(cells)
     except (pickle.PicklingError, AttributeError, TypeError):
@@ -68,12 +76,18 @@ def _can_send(cells: object) -> bool:
 
 
 class _Prover(Shared):
+    """Proves one task after another, with the same z3 context."""
+
     def goals(self, claims: Mapping[str, Formula], situation: Situation) -> Goals:
-        return (Goals if self.setting.limits is None else CrowdGoals)(self, claims, situation)
+        if self.setting.limits is None:
+            return Goals(self, claims, situation)
+        return CrowdGoals(self, claims, situation)
 
     def failures(self, task: _Task) -> Iterator[Failure]:
+        """Yield each claim that the task's step is not shown to preserve."""
         assumed = {} if task.is_start else self.claims
         if task.is_safe is not f.TRUE:
+            # A model error can occur in the guard itself, so the guard is not assumed here.
             with self.goals(assumed, task.situation._replace(condition=f.TRUE, hints=())) as goals:
                 if not goals.follow(task.is_safe, IN_DOMAINS):
                     yield Failure(IN_DOMAINS, task.step)
@@ -85,14 +99,17 @@ class _Prover(Shared):
 
 
 def _leading(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
-    """How many tasks a new prover proves, from the first on. One that fails after others, or with its records, is tried
-    again alone and without them."""
+    """Prove a batch with a new prover, and return how many tasks come before the first that fails.
+
+    A task that fails after others, or with its records, is tried again alone and without them.
+    """
     prover = _Prover(setting, Context(setting.seed, on_refuted))
     for done, task in enumerate(batch):
-        alone = task._replace(situation=task.situation._replace(records=None))
-        may_differ = done > 0 or task.situation.records is not None
-        if any(prover.failures(task)) and not (may_differ and _leading(setting, [alone], on_refuted)):
-            return done
+        if any(prover.failures(task)):
+            may_differ = done > 0 or task.situation.records is not None
+            alone = task._replace(situation=task.situation._replace(records=None))
+            if not (may_differ and _leading(setting, [alone], on_refuted)):
+                return done
     return len(batch)
 
 
@@ -101,81 +118,122 @@ def _leading_in_worker(setting: Setting, batch: Sequence[_Task], most_memory: in
         return _leading(setting, batch)
 
 
+def _paths_read(claim: Formula) -> set[tuple[Any, ...]]:
+    return {each.value.path for each in f.walk([claim]) if each.kind is f.CELL}
+
+
 class Induction:
-    """The claims are assumed together, with every value in its domain."""
+    """The inductive proof of some claims. They are assumed together, with every value in its domain."""
 
     def __init__(
         self, finite: Finite, context: Context, claims: Sequence[Predicate], symmetry: bool, advice: Advice = _NO_ADVICE
     ) -> None:
-        system, protocol = finite.system, finite.protocol
-        self._system, self._predicates, self._on_refuted, self._advice = system, claims, context.on_refuted, advice
+        system = finite.system
+        self._system = system
+        self._predicates = claims
+        self._on_refuted = context.on_refuted
+        self._advice = advice
         self._claims = {each.name: system.holds(each) for each in claims}
-        self._read = cache(lambda claim: {each.value.path for each in f.walk([claim]) if each.kind is f.CELL})
-        small = system.before, protocol.cells, finite.sizes
-        scalarsets = protocol.scalarsets if symmetry and not system.has_crowd else ()
-        limits = system.limits if system.has_crowd else None
-        self._setting = Setting(self._claims, system.assumed(), scalarsets, small, context.seed, limits)
-        self._prover = _Prover(self._setting, context)
-        self._starts, self.steps = (
-            self._prover.symmetry.representatives([case for each in steps for case in each.cases()])
-            for steps in (system.starts, system.steps)
+        self._read = cache(_paths_read)
+        scalarsets: Sequence[Scalarset] = ()
+        if symmetry and not system.has_crowd:  # in a crowd, names take the place of symmetry
+            scalarsets = finite.protocol.scalarsets
+        self._setting = Setting(
+            claims=self._claims,
+            in_domains=system.assumed(),
+            scalarsets=scalarsets,
+            small=(system.before, finite.protocol.cells, finite.sizes),
+            seed=context.seed,
+            limits=system.limits if system.has_crowd else None,
         )
+        self._prover = _Prover(self._setting, context)
+        self._starts = self._representatives(system.starts)
+        self.steps = self._representatives(system.steps)
+
+    def _representatives(self, steps: Sequence[Step]) -> list[Step]:
+        return self._prover.symmetry.representatives([case for each in steps for case in each.cases()])
 
     def implies(self, goal: Predicate) -> bool:
+        """Whether the claims are shown to imply the goal."""
         return self._follows(self._system.holds(goal), goal.name)
 
     def defines(self, *predicates: Predicate) -> bool:
-        """Whether the claims rule out that these read a missing key, or an offset that cannot exist."""
-        return all(self._follows(self._system.holds(replace(p, term=p.is_defined)), IN_DOMAINS) for p in predicates)
+        """Whether the claims rule out that these predicates read a missing key, or an offset that cannot exist."""
+        conditions = (replace(each, term=each.is_defined) for each in predicates)
+        return all(self._follows(self._system.holds(each), IN_DOMAINS) for each in conditions)
 
     def _follows(self, claim: Formula, name: str) -> bool:
         with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goals:
             return goals.follow(claim, name)
 
     def smallest_cluster(self, failure: Failure, most: int) -> tuple[int, int] | None:
-        """The fewest replicas, up to `most`, and then the least min.insync.replicas, with which it is seen to fail."""
+        """Find the smallest cluster in which SAT confirms the failure, if there is one with up to `most` replicas.
+
+        Return its number of replicas, and the least min.insync.replicas.
+        """
         cases = [each for each in (*self._starts, *self.steps) if str(each) == failure.step]
         tasks = [self._task(each, each in self._starts) for each in cases]
-        kept = [
-            f.implies(e.situation.condition, claim) for e in tasks for name, claim in e.after if name == failure.name
+        goals = [
+            f.implies(task.situation.condition, claim)
+            for task in tasks
+            for name, claim in task.after
+            if name == failure.name
         ]
-        goal = f.both(*kept, *(each.is_safe for each in tasks if failure.name == IN_DOMAINS))
-        assumed = self._setting.in_domains, *(() if tasks[0].is_start else self._claims.values())
+        if failure.name == IN_DOMAINS:
+            goals += [task.is_safe for task in tasks]
+        goal = f.both(*goals)
+        assumed = [self._setting.in_domains]
+        if not tasks[0].is_start:
+            assumed += self._claims.values()
         for replicas in range(1, most + 1):
             if quorum := self._prover.cluster(replicas, True).least_quorum(assumed, goal):
                 return replicas, quorum
         return None
 
     def failures(self, observer: Observer, first: str = "", workers: int = 1) -> Iterator[Failure]:
-        """Nothing if the claims hold initially and every step preserves them. The step of that name comes `first`.
+        """Yield what is not proved: nothing, if the claims hold initially and every step preserves them.
 
-        Stored steps are skipped only if all others are proved, so failures are those of a run without a cache."""
-        starts, suspects = self._starts, self._advice.suspects
+        The step named `first` is tried first, and then those of the suspected actions.
+        """
+        starts = self._starts
+        suspects = self._advice.suspects
         steps = sorted([*starts, *self.steps], key=lambda each: (str(each) != first, each.action.name not in suspects))
-        stored, setting = self._system.stored, self._setting
+        stored = self._system.stored
+        setting = self._setting
         method = setting.seed, bool(setting.scalarsets)
         given = stored.key(self._system.before, setting.in_domains, [*self._claims.values()], method)
         keys = {step: stored.key(given, step in starts, step.meaning) for step in steps}
-        new = [step for step in steps if self._on_refuted or keys[step] not in stored]
-        attempt, failure = partial(self._failures, starts=starts, observer=observer, workers=workers), None
+        new = [step for step in steps if self._on_refuted or keys[step] not in stored]  # an export needs every question
+
+        attempt = partial(self._failures, starts=starts, observer=observer, workers=workers)
+        failure = None
+        # Stored steps are skipped only if a separate prover proves all the others. So the failures are always those of
+        # a run without a cache.
         if new == steps or (new and any(attempt(_Prover(setting, Context(setting.seed)), new))):
             for failure in attempt(self._prover, steps):
                 yield failure
-        for step in () if failure else new:
-            stored.add(keys[step])
+        if failure is None:
+            for step in new:
+                stored.add(keys[step])
 
     def _failures(
         self, prover: _Prover, steps: Sequence[Step], starts: Sequence[Step], observer: Observer, workers: int
     ) -> Iterator[Failure]:
-        """A step is proved after all earlier ones, or in its batch. Several `workers` try the batches first and one
-        tries them last, so their number does not change the result."""
-        tasks, size = [self._task(step, step in starts) for step in steps], ceil(len(steps) / _BATCHES)
+        """Yield the failures of the steps that are proved neither after all earlier ones, nor in their batch.
+
+        Several `workers` try the batches first, and a single one tries them last. So their number does not change the
+        result.
+        """
+        tasks = [self._task(step, step in starts) for step in steps]
+        size = ceil(len(steps) / _BATCHES)
         batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
         can_share = not self._on_refuted and _can_send(self._setting.small[1])
-        is_recorded = all(each.situation.records is not None for each in tasks)  # then workers take longer to start
-        is_shared = can_share and not is_recorded and processes_for(len(batches), workers) > 1
-        leading = self._from_workers(batches, observer, workers) if is_shared else {}
+        is_recorded = all(each.situation.records is not None for each in tasks)  # then it is done before workers start
+        leading = {}  # for each batch that has been tried, how many of its tasks are proved
+        if can_share and not is_recorded and processes_for(len(batches), workers) > 1:
+            leading = self._from_workers(batches, observer, workers)
         left = [at for at in range(len(tasks)) if at % size >= leading.get(at // size, 0)]
+        # Every task up to the last one left is asked, even if it is proved, so that z3 has the same earlier questions.
         for done, task in enumerate(tasks[: max(left, default=-1) + 1]):
             observer.done(done, len(tasks), "steps")
             if observer.interrupted():
@@ -184,22 +242,32 @@ class Induction:
             for failure in prover.failures(task):
                 if number not in leading and not failure.is_certain:
                     leading[number] = _leading(self._setting, batches[number], self._on_refuted)
-                if place < leading.get(number, 0):
+                if place < leading.get(number, 0):  # its batch has proved it
                     break
                 yield failure
 
     def _task(self, step: Step, is_start: bool) -> _Task:
-        system, after = self._system, Lowering(step.after)
+        """State what must hold after the step. A claim that reads nothing which the step changes needs no proof."""
+        system = self._system
+        after = Lowering(step.after)
         changed = system.changes(step).keys()
         touched = (each for each in self._predicates if is_start or changed & self._read(self._claims[each.name]))
         claims = [(each.name, system.holds(each, after)) for each in touched]
         goals = [(IN_DOMAINS, system.in_domains(step.after)), *claims]
-        advice = list(system.hints(step)), self._advice.records.get(str(step))
-        situation = Situation(step.guard, *advice, step.named, step.action.most_members)
+        situation = Situation(
+            condition=step.guard,
+            hints=list(system.hints(step)),
+            records=self._advice.records.get(str(step)),
+            named=step.named,
+            most_members=step.action.most_members,
+        )
         return _Task(str(step), is_start, step.is_safe, situation, goals)
 
     def _from_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
-        """`_leading` by batch, unless its worker died, exceeded its share of memory, or was stopped by a failure."""
+        """Run `_leading` for each batch in a worker, and return the results by the batches' numbers.
+
+        A batch has none if its worker died, exceeded its share of memory, or was stopped because another batch failed.
+        """
         leading: dict[int, int] = {}
         limit = Lookout.current.most_memory if Lookout.current else None
         share = None if limit is None else (limit - resident_memory()) // min(workers, len(batches))

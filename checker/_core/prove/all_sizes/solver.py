@@ -24,6 +24,7 @@ from tidegauge.model.language.domains import BOOL
 UNITS: Final = 20_000_000
 INSTANCES: Final = 700
 _NO_TIMEOUT: Final = 2**32 - 1  # milliseconds
+#: The operations with a fixed number of arguments.
 _FIXED: Final = {
     f.NOT: z3.Z3_mk_not,
     f.NEGATIVE: z3.Z3_mk_unary_minus,
@@ -35,8 +36,9 @@ _FIXED: Final = {
 
 @contextmanager
 def tuned() -> Iterator[None]:
-    """Two settings of the whole process, for the time of a proof."""
-    thresholds, compact = gc.get_threshold(), z3.get_param("model.compact")
+    """Tune the garbage collector and z3 for the time of a proof. Both settings affect the whole process."""
+    thresholds = gc.get_threshold()
+    compact = z3.get_param("model.compact")
     gc.set_threshold(500_000, 50, 100)  # millions of formulas live to the end, and none is garbage before
     z3.set_param("model.compact", False)  # each model is read once
     try:
@@ -51,101 +53,142 @@ class Context:
     """What the solvers of one proof share. `on_refuted` is given each unsatisfiable question in SMT-LIB."""
 
     def __init__(self, seed: int = 0, on_refuted: Callable[[str], None] | None = None) -> None:
-        self.seed, self.on_refuted, self.axioms = seed, on_refuted, Axioms()
+        self.seed = seed
+        self.on_refuted = on_refuted
+        self.axioms = Axioms()
         self.z3 = z3.Context()
         self.ref = self.z3.ref()
-        self._int, self._bool = z3.IntSort(self.z3), z3.BoolSort(self.z3)
+        self._int = z3.IntSort(self.z3)
+        self._bool = z3.BoolSort(self.z3)
         self._functions: dict[object, Any] = {}
         self._made: dict[Formula, Any] = {}  # z3 frees them with the context
         self.lowered(f.TRUE)
 
     def lowered(self, formula: Formula) -> Any:
+        """Return z3's term for a formula without free variables."""
         if (made := self._made.get(formula)) is None:
             made = self._made[formula] = self._lowered(formula)
             z3.Z3_inc_ref(self.ref, made)
         return made
 
     def _lowered(self, formula: Formula) -> Any:
-        kind, ref = formula.kind, self.ref
+        kind = formula.kind
+        ref = self.ref
         assert not formula.free
         if kind is f.CONSTANT:
             if formula.sort == BOOL:
                 return z3.Z3_mk_true(ref) if formula.value else z3.Z3_mk_false(ref)
             return z3.Z3_mk_numeral(ref, str(formula.value), self._int.ast)
-        args = [] if kind >= ALL else [self.lowered(arg) for arg in formula.args]
+        args = []
+        if kind < ALL:  # z3 does not see inside a binder
+            args = [self.lowered(arg) for arg in formula.args]
         if kind in _FIXED:
             return _FIXED[kind](ref, *args)
         listed = len(args), (z3.Ast * len(args))(*args)
-        if kind in (f.AND, f.ADD):
-            return (z3.Z3_mk_and if kind is f.AND else z3.Z3_mk_add)(ref, *listed)
+        if kind is f.AND:
+            return z3.Z3_mk_and(ref, *listed)
+        if kind is f.ADD:
+            return z3.Z3_mk_add(ref, *listed)
+        # A binder, a bound or a cell is an uninterpreted constant or function.
         key = formula if kind >= ALL else formula.value
         if key not in self._functions:
-            sorts = [*[self._int] * len(args), self._bool if formula.sort == BOOL else self._int]
-            self._functions[key] = z3.Function(f"u{len(self._functions)}", *sorts)
+            result = self._bool if formula.sort == BOOL else self._int
+            self._functions[key] = z3.Function(f"u{len(self._functions)}", *[self._int] * len(args), result)
         return z3.Z3_mk_app(ref, self._functions[key].ast, *listed)
 
 
+def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
+    """Return, for each unknown function, the quantifiers that keep its values in their domain.
+
+    Each has one variable for each argument of the function, so it can be instantiated at every read.
+    """
+    ranges: dict[object, list[Formula]] = defaultdict(list)
+    for part in f.conjuncts(in_domains):
+        if part.kind is ALL:
+            reads = (each for each in f.walk([part]) if each.kind is CELL)
+            read = max(reads, key=lambda each: len(each.args))
+            if len(read.args) == part.height:
+                ranges[read.value].append(part)
+    return ranges
+
+
 class Solver:
-    """`given` and `in_domains` hold throughout."""
+    """Refutes one question after another. `given` and `in_domains` are assumed in all of them."""
 
     def __init__(self, context: Context, given: Formula, in_domains: Formula) -> None:
-        self._context, self._axioms = context, context.axioms
+        self._context = context
+        self._axioms = context.axioms
         self._z3 = z3.SimpleSolver(ctx=context.z3)
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         self._plain = f.both(*(each for each in f.conjuncts(given) if not each.height))
+        # These two are ordered sets, so that what a question has added can be removed from their ends.
         self._seen: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
-        self._ranges: dict[object, list[Formula]] = defaultdict(list)
-        for part in (each for each in f.conjuncts(in_domains) if each.kind is ALL):
-            read = max((each for each in f.walk([part]) if each.kind is CELL), key=lambda each: len(each.args))
-            if len(read.args) == part.height:
-                self._ranges[read.value].append(part)
-        #: Those of the latest question, and the indices of its instances.
+        self._ranges = _ranges_of_cells(in_domains)
+        #: The moves of the latest question. `_used` has the indices of its instances, by quantifier.
         self.moves: dict[Move, None] = {}
         self._used: dict[Formula, list[Formula]] = defaultdict(list)
         self._state(f.both(given, in_domains))
 
     def _state(self, formula: Formula, provided: Formula = f.TRUE) -> None:
+        """Assert that the formula holds if `provided` does, and the axioms of its new parts."""
         z3.Z3_solver_assert(self._context.ref, self._z3.solver, self._context.lowered(f.implies(provided, formula)))
         self._note(formula, True)
 
     def _note(self, formula: Formula, sign: bool) -> None:
-        """State the axioms of what is new in a formula that occurs with this sign."""
+        """Assert the axioms of what is new in a formula, which occurs negated unless `sign` is true.
+
+        A quantifier needs a witness only where it occurs negated. A missing axiom can lose a proof, but not make one.
+        """
         if (formula, sign) in self._seen:
             return
         self._seen[formula, sign] = None
         kind = formula.kind
         if kind is CELL or kind is f.BOUND or kind >= ALL:
             self._unknowns[formula] = None
-        if kind is f.BOUND:
+        if kind is f.BOUND:  # not by `f.less`, which would simplify this very fact to true
             self._state(f.node(f.LESS, BOOL, (f.constant(formula.value.least - 1), formula)))
         elif kind > ALL:
             self._state(self._axioms.definition(formula))
         elif kind is ALL:
             if not sign:
                 self._state(self._axioms.witness(formula), provided=f.negate(formula))
+        elif kind is f.NOT:
+            self._note(formula.args[0], not sign)
+        elif kind is f.AND:
+            for arg in formula.args:
+                self._note(arg, sign)
         else:
-            if kind is f.IF:
+            if kind is f.IF:  # its condition occurs with both signs
                 self._note(formula.args[0], False)
             for arg in formula.args:
-                self._note(arg, not sign if kind is f.NOT else sign or kind is not f.AND)
-            for quantifier in self._ranges.get(formula.value, ()) if kind is CELL else ():
-                self._state(self._axioms.nested_instance(quantifier, formula.args))
+                self._note(arg, True)
+            if kind is CELL:
+                for quantifier in self._ranges.get(formula.value, ()):
+                    self._state(self._axioms.nested_instance(quantifier, formula.args))
 
     def refutes(
         self, question: Formula, near: Sequence[Formula], far: Formula, rounds: int, unfolds: bool = False
     ) -> bool:
-        """Whether the question contradicts what is given. Only the parts `near`, and then `far`, are instantiated,
-        and the definitions of folds only if one of them needs it or it `unfolds`."""
+        """Whether the question is shown to contradict what is given, in at most so many calls of z3.
+
+        After each model, further instances are added: of the premises `near` first, and then of `far`. The definitions
+        of folds are instantiated only if a premise is costly, or if it `unfolds`.
+        """
         needs_folds = unfolds or any(map(self._axioms.is_costly, [*near, far]))
         left = INSTANCES
         with self._asking(question, near):
             self._prepare(far, rounds)
-            while (answer := self._check()) == z3.Z3_L_TRUE and (rounds := rounds - 1) and left > 0:
+            while (answer := self._check()) == z3.Z3_L_TRUE:
+                rounds -= 1
+                if rounds == 0 or left <= 0:
+                    break
                 found = self._round(needs_folds, unfolds)
-                for distance, root in ((0, question), *((0, each) for each in near), (1, far), (2, self._plain)):
-                    found.justify(root, distance)
+                for root in (question, *near):
+                    found.justify(root, distance=0)
+                found.justify(far, distance=1)
+                found.justify(self._plain, distance=2)
                 if not (wanted := found.wanted()):
                     break
                 left -= len(wanted)
@@ -155,26 +198,30 @@ class Solver:
     def refutes_by(
         self, question: Formula, near: Sequence[Formula], moves: Callable[[Collection[Formula]], Iterable[Move]]
     ) -> bool:
-        """The same in one round, with some moves that are chosen from the unknowns so far."""
+        """Like `refutes`, in one call of z3. The function `moves` chooses the instances, given the unknowns so far."""
         with self._asking(question, near):
             self._make(moves(self._unknowns))
             return self._is_refuted(self._check())
 
     @contextmanager
     def _asking(self, question: Formula, near: Sequence[Formula]) -> Iterator[None]:
-        self._sizes, self.moves, self._used = (len(self._seen), len(self._unknowns)), {}, defaultdict(list)
+        """Assert the question, with the instances of `near` at the goal, and retract everything afterwards."""
+        self._sizes = len(self._seen), len(self._unknowns)
+        self.moves = {}
+        self._used = defaultdict(list)
         self._z3.push()
         self._state(question)
         self._make(at_goal(f.both(*near), self._unknowns))
         yield
         self._z3.pop()
+        # z3 has forgotten the axioms of what was new, so they must be asserted again if it comes up again.
         tables: list[dict[Any, None]] = [self._seen, self._unknowns]
         for table, size in zip(tables, self._sizes, strict=True):
             while len(table) > size:
                 table.popitem()
 
     def _prepare(self, far: Formula, rounds: int) -> None:
-        """Before the first round of a search."""
+        """Let a subclass add facts before the first round of a search."""
 
     def _round(self, unfolds: bool, _is_deep: bool, /) -> Round:
         return Round(self._axioms, self._unknowns, self._model(), self._used, unfolds)
@@ -185,6 +232,7 @@ class Solver:
         return bool(answer == z3.Z3_L_FALSE)
 
     def _make(self, moves: Iterable[Move]) -> None:
+        """Assert the fact of each move. An instance holds only provided that its quantifier does."""
         for move in moves:
             self.moves[move] = None
             if isinstance(move, Instance):
@@ -204,8 +252,11 @@ class Solver:
         return answer
 
     def _model(self) -> Callable[[Formula], Any]:
-        """The value of an unknown."""
-        ref, lowered, model, found = self._context.ref, self._context.lowered, self._z3.model(), (z3.Ast * 1)()
+        """Return a function that gives the value of an unknown in z3's latest model."""
+        ref = self._context.ref
+        lowered = self._context.lowered
+        model = self._z3.model()
+        found = (z3.Ast * 1)()  # where z3 writes its result
 
         def value(unknown: Formula) -> Any:
             z3.Z3_model_eval(ref, model.model, lowered(unknown), True, found)

@@ -14,23 +14,28 @@ _KIND: Final = "obligations"
 
 
 class Digests:
+    """Names formulas and expressions by their content, with the same result in every process."""
+
     def __init__(self) -> None:
         self._digests: dict[Any, str] = {}
 
     def of(self, *parts: object) -> str:
-        """Of formulas, expressions and plain values, also in lists and dictionaries."""
+        """Return one digest of formulas, expressions and plain values, which may be in lists and dictionaries."""
         return key_of(self._text([*parts]))
 
     def _text(self, part: object) -> str:
         if isinstance(part, Formula | Expr):
             return self._digests.get(part) or self._digest(part)
-        if isinstance(part, Cell):  # that of a witness has a formula in its path
+        if isinstance(part, Cell):  # the cell of a witness has a formula in its path, so `repr` would not do
             part = [[*part.path], *part[1:]]
         if isinstance(part, dict):
             part = [*part, *part.values()]
-        return f"[{','.join(map(self._text, part))}]" if isinstance(part, list) else repr(part)
+        if isinstance(part, list):
+            return f"[{','.join(map(self._text, part))}]"
+        return repr(part)
 
     def _digest(self, root: Any) -> str:
+        """Return the digest of a formula or expression, and remember those of its nodes."""
         digests = self._digests
         for node in cast(Iterator[Formula | Expr], walk([root], _known=digests)):
             kind = node.kind.value if isinstance(node, Formula) else node.op.value
@@ -44,6 +49,8 @@ class Digests:
 
 
 class Stored(Digests):
+    """The keys of the obligations that are proved, as a set that is kept in the cache."""
+
     def __init__(self, cache: Cache) -> None:
         super().__init__()
         self._cache = cache
@@ -56,4 +63,7 @@ class Stored(Digests):
         self._cache.store(_KIND, key, key.encode())
 
     def key(self, *parts: object) -> str:
-        return self.of(self._prover, *parts) if self._cache.directory else ""
+        """Return the key of an obligation, which also covers the prover's code and the solvers' versions."""
+        if not self._cache.directory:  # nothing is loaded or stored, so the digest would be wasted
+            return ""
+        return self.of(self._prover, *parts)

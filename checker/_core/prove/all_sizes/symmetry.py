@@ -1,4 +1,7 @@
-"""Steps that differ only in the names of individuals, found by comparing normal forms of their formulas."""
+"""Finds steps that differ only in the names of individuals, by comparing normal forms of their formulas.
+
+It needs no solver. A symmetry that it misses only costs time.
+"""
 
 from __future__ import annotations
 
@@ -14,8 +17,11 @@ from tidegauge.model.language.domains import Scalarset
 
 
 class _Renaming:
-    """Numbers formulas after renaming. Two get the same number only if they differ at most in the order of operands
-    and of cases that exclude each other."""
+    """Renames the individuals in a formula, and returns a number for the normal form of the result.
+
+    Two formulas get the same number only if they differ at most in the order of operands, and of cases that exclude
+    each other. Renamings whose numbers are compared must share the table `numbers`.
+    """
 
     def __init__(self, image: Mapping[Key, Key], numbers: dict[object, int]) -> None:
         self._image = image
@@ -32,77 +38,117 @@ class _Renaming:
         return self._memo[formula]
 
     def _parts(self, formula: Formula) -> object:
-        kind, args = formula.kind, formula.args
+        """Return what identifies a formula beside its kind and sort, with a number for each operand."""
+        kind = formula.kind
+        args = formula.args
         if kind is f.CONSTANT:
             return self._moved([Key(formula.sort, formula.value)])
         if kind is f.CELL:
             return self._moved(formula.value.path), *map(self, args)
-        if kind in (f.AND, f.EQUAL, f.ADD):
-            return tuple(sorted(map(self, _summands(formula) if kind is f.ADD else args)))
+        if kind in (f.AND, f.EQUAL, f.ADD):  # the order of operands does not matter
+            operands = _summands(formula) if kind is f.ADD else args
+            return tuple(sorted(map(self, operands)))
         if pick := _extremum(formula):
             return pick, frozenset(map(self, _operands(formula, pick)))
         if kind is f.IF and (subject := _compared(args[0])):
-            cases: dict[int, int] = {}
-            while formula.kind is f.IF and _compared(formula.args[0]) is subject:
-                cases.setdefault(self(formula.args[0]), self(formula.args[1]))
-                formula = formula.args[2]
-            rest = self(formula)
-            return frozenset(each for each in cases.items() if each[1] != rest), rest
+            return self._cases(formula, subject)
         return formula.value, *map(self, args)
 
+    def _cases(self, formula: Formula, subject: Formula) -> object:
+        """Return the cases and the default of a chain of choices that compare one subject with constants.
+
+        Cases for different constants exclude each other, so their order does not matter.
+        """
+        cases: dict[int, int] = {}
+        while formula.kind is f.IF and _compared(formula.args[0]) is subject:
+            condition, value, formula = formula.args
+            cases.setdefault(self(condition), self(value))  # if a test repeats, the first one wins
+        default = self(formula)
+        return frozenset((test, then) for test, then in cases.items() if then != default), default
+
     def of_step(self, step: Step) -> object:
+        """Return the normal form of the renamed step: its guard, its model errors and its effect."""
         after = frozenset((self._moved(path), self(leaf)) for path, leaf in leaves(step.after))
         return self(step.guard), self(step.is_safe), after
 
 
 def _compared(test: Formula) -> Formula | None:
-    """What a condition compares with a constant."""
-    return test.args[0] if test.kind is f.EQUAL and test.args[1].kind is f.CONSTANT else None
+    """Return `x` if the test is `x == constant`."""
+    if test.kind is f.EQUAL and test.args[1].kind is f.CONSTANT:
+        return test.args[0]
+    return None
 
 
 def _extremum(formula: Formula) -> str:
-    """`max` or `min`, if it is that of two numbers."""
+    """Return "min" or "max" if the formula is that of two numbers, and else an empty string."""
     if formula.kind is not f.IF or formula.args[0].kind is not f.LESS:
         return ""
-    compared, chosen = formula.args[0].args, formula.args[1:]
-    return "min" if chosen == compared else "max" if chosen == compared[::-1] else ""
+    compared = formula.args[0].args
+    chosen = formula.args[1:]
+    if chosen == compared:
+        return "min"
+    if chosen == compared[::-1]:
+        return "max"
+    return ""
 
 
 def _operands(formula: Formula, pick: str) -> Iterator[Formula]:
+    """Yield the operands of nested minima, or of nested maxima."""
     for arg in formula.args[1:]:
-        yield from _operands(arg, pick) if _extremum(arg) == pick else (arg,)
+        if _extremum(arg) == pick:
+            yield from _operands(arg, pick)
+        else:
+            yield arg
 
 
 def _summands(formula: Formula) -> Iterator[Formula]:
+    """Yield the operands of nested sums."""
     for arg in formula.args:
-        yield from _summands(arg) if arg.kind is f.ADD else (arg,)
+        if arg.kind is f.ADD:
+            yield from _summands(arg)
+        else:
+            yield arg
 
 
 class Symmetry:
-    """The swaps of two individuals that leave every claim as it is."""
+    """The swaps of two individuals that leave every claim as it is.
+
+    If a step preserves the claims, so does its image under such a swap.
+    """
 
     def __init__(self, scalarsets: Iterable[Scalarset], claims: Sequence[Formula]) -> None:
         numbers: dict[object, int] = {}
         self._plain = _Renaming({}, numbers)
-        members = ([Key(each.name, code) for code in each.codes()] for each in scalarsets)
-        swaps = (_Renaming({a: b, b: a}, numbers) for each in members for a, b in combinations(each, 2))
-        self._swaps = [swap for swap in swaps if all(swap(claim) == self._plain(claim) for claim in claims)]
+        self._swaps = []
+        for scalarset in scalarsets:
+            members = [Key(scalarset.name, code) for code in scalarset.codes()]
+            for a, b in combinations(members, 2):
+                swap = _Renaming({a: b, b: a}, numbers)
+                if all(swap(claim) == self._plain(claim) for claim in claims):
+                    self._swaps.append(swap)
 
     def representatives(self, steps: Sequence[Step]) -> list[Step]:
-        """One step of each class."""
+        """Return the first step of each class of steps that the swaps turn into each other."""
         by_form = {self._plain.of_step(step): step for step in steps}
-        chosen, covered = [], set()
+        chosen = []
+        covered = set()
         for step in steps:
-            stack = [] if step in covered else [step]
-            chosen += stack
+            if step in covered:
+                continue
+            chosen.append(step)
+            stack = [step]
             while stack:
                 if (each := stack.pop()) not in covered:
                     covered.add(each)
-                    stack += filter(None, (by_form.get(swap.of_step(each)) for swap in self._swaps))
+                    images = (by_form.get(swap.of_step(each)) for swap in self._swaps)
+                    stack += filter(None, images)
         return chosen
 
     def distinct(self, goals: Sequence[Formula], condition: Formula) -> Iterator[Formula]:
-        """Without the goals that a swap which keeps the condition makes of an earlier one."""
+        """Yield the goals, without those that are the image of an earlier one under a swap that keeps the condition.
+
+        Such a swap keeps all the premises, so it turns a proof of one goal into a proof of the other.
+        """
         swaps = [swap for swap in self._swaps if swap(condition) == self._plain(condition)]
         seen: set[int] = set()
         for goal in goals:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from itertools import product
@@ -19,21 +19,26 @@ from tidegauge.checker._core.prove.all_sizes.trees import HOLE, LENGTH, Key, Tre
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._internal.messages import Messages
 from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate
-from tidegauge.model.language._symbolic.draft import Presumed
+from tidegauge.model.language._symbolic.draft import Check, Presumed
 from tidegauge.model.language._symbolic.scalars import member
 from tidegauge.model.language._symbolic.staging import scalars_of
 from tidegauge.model.language._symbolic.terms import CROWD, QUORUM, Bound
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
 
 #: Any number at all. A set of numbers stays in its domain if it cannot hold this one outside it.
-_STRAY: Final = f.node(f.CELL, INT, (), Cell(("any number",)))
+_STRAY: Final = f.unknown(Cell(("any number",)))
 
 
 @dataclass(frozen=True, eq=False)
 class Step:
-    """`arguments` has a code for each parameter, or a variable if it ranges up to a bound. `is_safe` rules out model
-    errors other than a value outside its domain, and has what the symbolic form presumes. `has_no_error` does not.
-    Its arguments use so many names as are `named`."""
+    """An action with its arguments, as formulas about the unknown state before it.
+
+    - `arguments` has a code for each parameter, or a variable if the parameter ranges up to a bound.
+    - `has_no_error` rules out model errors, other than a value outside its domain.
+    - `is_safe` says the same, and also what the symbolic form presumes. A proof must show it.
+    - `after` is the state after the step.
+    - `named` is how many names its arguments use (see `naming`).
+    """
 
     action: Action
     arguments: tuple[int | Formula, ...]
@@ -44,16 +49,24 @@ class Step:
     named: int = 0
 
     def __str__(self) -> str:
-        pairs = zip(self.action.parameters, self.arguments, strict=True)
-        shown = (f"{each.name}={each.domain.show(code) if isinstance(code, int) else 'any'}" for each, code in pairs)
+        shown = []
+        for parameter, argument in zip(self.action.parameters, self.arguments, strict=True):
+            value = parameter.domain.show(argument) if isinstance(argument, int) else "any"
+            shown.append(f"{parameter.name}={value}")
         return f"{self.action.name}({', '.join(shown)})"
 
     @property
+    def needs_proof(self) -> bool:
+        """Whether it may be enabled, or may raise a model error."""
+        return self.guard is not f.FALSE or self.is_safe is not f.TRUE
+
+    @property
     def meaning(self) -> list[Tree]:
+        """Everything about the step that a proof depends on, for cache keys."""
         return [self.guard, self.is_safe, self.after, self.has_no_error]
 
     def given(self, values: Mapping[Formula, Formula]) -> Step:
-        """With values for its variables."""
+        """Return the step with these values for its variables."""
         parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
         for variable, value in values.items():
             parts = put(parts, variable, value)
@@ -61,21 +74,26 @@ class Step:
         return Step(self.action, (*arguments,), **parts)
 
     def cases(self) -> Iterator[Step]:
-        """With an unknown for each variable. The members of a crowd get names, in each way that is possible."""
-        variables = {at: each for at, each in enumerate(self.arguments) if isinstance(each, Formula)}
+        """Yield the step with an unknown in place of each variable.
+
+        Members of a crowd get names, so there is one case for each way in which they may be equal.
+        """
         unknowns = {
-            each: f.node(f.CELL, INT, (), Cell(("argument", at), (), each.value[1], 0))
-            for at, each in variables.items()
+            each: f.unknown(Cell(("argument", at), up_to=each.value[1], distance=0))
+            for at, each in enumerate(self.arguments)
+            if isinstance(each, Formula)
         }
         members = [each for each in unknowns if each.value[1] == CROWD]
         for numbers in namings(len(members), 0):
-            case = self.given(unknowns | dict(zip(members, map(f.name, numbers), strict=True)))
-            if not members or case.guard is not f.FALSE or case.is_safe is not f.TRUE:
+            names = dict(zip(members, map(f.name, numbers), strict=True))
+            case = self.given(unknowns | names)
+            if not members or case.needs_proof:
                 yield replace(case, named=len({*numbers}))
 
 
 @contextmanager
 def _located(place: SourceLocation | None) -> Iterator[None]:
+    """Give this place to a `ModelError` that has none."""
     try:
         yield
     except ModelError as error:
@@ -84,10 +102,15 @@ def _located(place: SourceLocation | None) -> Iterator[None]:
 
 
 class System:
-    """Raises `ModelError` for what has no symbolic form, or no formula."""
+    """The transition system of a symbolic form. Raises `ModelError` for what has no symbolic form, or no formula.
+
+    `before` is the unknown state. `starts` are the steps that make an initial state, and `steps` are all others.
+    """
 
     def __init__(self, form: Form, cache: Cache = NO_CACHE) -> None:
-        self.form, self.record, self.stored = form, Record(**form.variables), Stored(cache)
+        self.form = form
+        self.record = Record(**form.variables)
+        self.stored = Stored(cache)
         #: For each unknown of the state, the limits of its values.
         self.limits: dict[Cell, tuple[Formula, Formula]] = {}
         self.before = _unknown(self.record, (), (), self.limits)
@@ -101,14 +124,17 @@ class System:
 
     def _steps(self, action: Action) -> Iterator[Step]:
         for case in action.cases:
-            for arguments in product(*(self._choices(action, case, at) for at in range(len(case.arguments)))):
+            choices = [self._choices(action, case, at) for at in range(len(case.arguments))]
+            for arguments in product(*choices):
                 with _located(action.place):
                     step = self._step(action, case, arguments)
-                if step.guard is not f.FALSE or step.is_safe is not f.TRUE:
+                if step.needs_proof:
                     yield step
 
     def _choices(self, action: Action, case: Case, at: int) -> list[int | Formula]:
-        domain, argument = action.parameters[at].domain, case.arguments[at]
+        """Return the codes that one argument has in this case, or one variable if it ranges up to a bound."""
+        domain = action.parameters[at].domain
+        argument = case.arguments[at]
         if keys_of(domain) != [HOLE]:
             return [code for code in domain.codes() if argument.op is Op.VARIABLE or member(domain, code) is argument]
         variable = self._variables.setdefault((action.name, at), f.fresh(bound_on(domain.high)))
@@ -116,51 +142,68 @@ class System:
         return [variable]
 
     def _step(self, action: Action, case: Case, arguments: tuple[int | Formula, ...]) -> Step:
-        now, given = self._now, {}
+        now = self._now
+        given = {}
         for parameter, term, value in zip(action.parameters, case.arguments, arguments, strict=True):
             given[term] = value if isinstance(value, Formula) else now(member(parameter.domain, value))
         in_range = f.both(*(f.within(each, *now.ranges[each]) for each in arguments if isinstance(each, Formula)))
         guard = f.both(in_range, *(now(each, given) for each in case.guard))
-        is_safe, has_no_error = (
-            f.implies(in_range, f.both(*(now(each.holds, given) for each in checks)))
-            for checks in (case.checks, [each for each in case.checks if not isinstance(each.what, Presumed)])
-        )
-        updates = {name: now(value, given) for name, value in case.updates.items() if guard is not f.FALSE}
+
+        def passes(checks: Iterable[Check]) -> Formula:
+            return f.implies(in_range, f.both(*(now(each.holds, given) for each in checks)))
+
+        is_safe = passes(case.checks)
+        has_no_error = passes(each for each in case.checks if not isinstance(each.what, Presumed))
+        updates = {}
+        if guard is not f.FALSE:
+            updates = {name: now(value, given) for name, value in case.updates.items()}
         return Step(action, arguments, guard, is_safe, self.before | updates, has_no_error)
 
     def holds(self, predicate: Predicate, lowered: Lowering | None = None) -> Formula:
-        """In the unknown state, unless another is given."""
+        """Return the formula of a predicate in the unknown state, or in the state of `lowered`."""
         with _located(predicate.place):
             formula: Formula = (lowered or self._now)(predicate.term)
         return formula
 
     def hints(self, step: Step) -> Iterator[Formula]:
-        """Those whose parameters the action has."""
-        pairs = zip(step.action.parameters, step.arguments, strict=True)
-        named, lowered = {}, Lowering(self.before, step.after)
-        for each, argument in pairs:
+        """Yield the model's hints about this step: those whose parameters its action has, by name and sort.
+
+        A hint is a small fact about one step. It is used only once it is proved.
+        """
+        lowered = Lowering(self.before, step.after)
+        arguments = {}
+        for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
+            domain = parameter.domain
             if isinstance(argument, int):
-                named[each.name, each.domain.sort] = f.constant(argument, each.domain.sort)
-            elif each.domain._is_crowd:
-                named[each.name, each.domain.sort], lowered.ranges[argument] = argument, limits(each.domain)
+                arguments[parameter.name, domain.sort] = f.constant(argument, domain.sort)
+            elif domain._is_crowd:
+                arguments[parameter.name, domain.sort] = argument
+                lowered.ranges[argument] = limits(domain)
         for parameters, term in self._hints:
             wanted = {each: (each.value.text, each.domain.sort) for each in parameters}
-            if named.keys() >= set(wanted.values()):
-                yield lowered(term, {each: named[key] for each, key in wanted.items()})
+            if arguments.keys() >= set(wanted.values()):
+                yield lowered(term, {each: arguments[key] for each, key in wanted.items()})
 
     def in_domains(self, state: Tree, strays: tuple[Formula, ...] = (_STRAY,)) -> Formula:
-        """Sets of numbers are looked at only for the `strays`."""
+        """Return the formula that every value of the state is in its domain.
+
+        Of a set of numbers, it says only that none of the `strays` is a member outside the domain. The default is an
+        arbitrary number, so a proof about it covers them all.
+        """
         return _fits(self.record, state, strays)
 
     def assumed(self) -> Formula:
-        """Of every state that a step starts from. In a crowd, min.insync.replicas is at most the number of replicas."""
+        """Return what is assumed of every state that a step starts from.
+
+        Its values are in their domains. In a crowd, min.insync.replicas is also at most the number of replicas.
+        """
         if not self.has_crowd:
             return self.in_domains(self.before)
         quorum, crowd = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (QUORUM, CROWD))
         return f.both(self.in_domains(self.before), f.at_most(quorum, crowd))
 
     def changes(self, step: Step) -> dict[tuple[Any, ...], Formula]:
-        """The leaves that may differ after it, by the paths of their unknowns."""
+        """Return the leaves that may differ after the step, by the paths of their unknowns."""
         before = dict(leaves(self.before))
         return {_path(path): leaf for path, leaf in leaves(step.after) if leaf is not before[path]}
 
@@ -175,12 +218,16 @@ def _unknown(
     indices: tuple[tuple[Formula, str], ...],
     noted: dict[Cell, tuple[Formula, Formula]],
 ) -> Tree:
-    """`indices` has the hole of each container around it, with the bound on its keys."""
+    """Return an unknown value of the domain, and enter the limits of each of its cells in `noted`.
+
+    `indices` has the hole of each container around it, with the bound on its keys. A cell is a function of those holes.
+    """
 
     def inner(part: Domain, key: Any, limit: Any = None) -> Tree:
         if key is not HOLE:
             return _unknown(part, (*path, key), indices, noted)
-        return _unknown(part, (*path, key), (*indices, (hole_above(lowering.lowest(part)), bound_on(limit))), noted)
+        index = hole_above(lowering.lowest(part)), bound_on(limit)
+        return _unknown(part, (*path, key), (*indices, index), noted)
 
     match domain:
         case Record(fields=fields):
@@ -189,8 +236,9 @@ def _unknown(
         case Map(key, value):
             return {each: inner(value, each, key.high) for each in keys_of(key)}
         case Set(element) if sort_in(element) == INT:
-            return lowering.set_of(element, f.both(f.within(HOLE, *limits(element)), inner(Bool(), HOLE, element.high)))
-        case Set(element):
+            is_member = f.both(f.within(HOLE, *limits(element)), inner(Bool(), HOLE, element.high))
+            return lowering.set_of(element, is_member)
+        case Set(element):  # None has a key in every set, but is a member only if the domain allows it
             return {
                 each: inner(Bool(), each) if each.code >= element.low else f.FALSE
                 for each in lowering.members_of(element)
@@ -203,25 +251,34 @@ def _unknown(
 
 
 def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
+    """Return the formula that the value is in the domain."""
+
     def each(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
-        fits, (low, high) = _fits(part, value[HOLE], strays), limits(keys)
+        """Return the formula that the entry for each of the keys, or each below `end`, is in the domain `part`."""
+        fits = _fits(part, value[HOLE], strays)
+        low, high = limits(keys)
         return lowering.each_key(value, bound_on(keys.high), low, end or high, fits)
 
     match domain:
         case Record(fields=fields):
             return f.both(*(_fits(part, value[name], strays) for name, part in fields.items()))
-        case Map(key, part):
-            return each(key, part) if HOLE in value else f.both(*(_fits(part, one, strays) for one in value.values()))
+        case Map(key, part) if HOLE in value:
+            return each(key, part)
+        case Map(_, part):
+            return f.both(*(_fits(part, one, strays) for one in value.values()))
         case Set(element) if element._is_crowd:  # lowering refuses one that may have a stray member
             return f.TRUE
         case Set(element) if element.sort == INT:
-            return f.both(*(f.implies(f.put(value[HOLE], HOLE, n), f.within(n, *limits(element))) for n in strays))
+            return f.both(*(f.implies(lowering.has(value, n), f.within(n, *limits(element))) for n in strays))
         case Set(element):
             return f.both(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
         case Sequence(element=element, capacity=capacity, slot=slot):
             offsets = Range(0, capacity - 1)
-            used = f.TRUE if slot == element else each(offsets, element, value[LENGTH])  # only unused slots hold none
+            # If a slot can also hold None, that is only for the unused ones.
+            used = f.TRUE if slot == element else each(offsets, element, value[LENGTH])
             return f.both(_fits(Range(0, capacity), value[LENGTH], strays), each(offsets, slot), used)
-    if sort_in(domain) in (BOOL, INT):
-        return f.TRUE if domain.sort == BOOL else f.within(value, *limits(domain))
+    if domain.sort == BOOL:
+        return f.TRUE
+    if sort_in(domain) == INT:
+        return f.within(value, *limits(domain))
     return f.either(*(f.equal(value, Key(domain.sort, code).formula) for code in domain.codes()))
