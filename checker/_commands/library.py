@@ -26,9 +26,9 @@ from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome as Found
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
+from tidegauge.checker._decide.analyses.scenarios import failed_outcome, scenario_results
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import CHECK
-from tidegauge.checker._decide.scenarios import failed_outcome, scenario_results
 from tidegauge.checker._explain.lanes import tell_in_full
 from tidegauge.checker._explain.story import Telling
 from tidegauge.checker.options import Options
@@ -238,7 +238,7 @@ def certify(
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
     several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
     wrong in what was given."""
-    from tidegauge.checker._decide.request import requested
+    from tidegauge.checker._decide.proofs.request import requested
 
     with sized_for_proofs():
         subject, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})

@@ -16,8 +16,8 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.prove.recovery import Unproved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in
-from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
+from tidegauge.checker._decide.groups.all_sizes import SMALL, AllSizesCheck
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck, stall_in
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import TidegaugeError
@@ -40,7 +40,7 @@ def background_worker(
 def warm_cache(spec: Spec, options: Options) -> None:
     """Makes the audit and the search for a stuck state. The first process reports any error."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context
-    from tidegauge.checker._decide.sizes.attempt import attempt_at
+    from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
     check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), plans.CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):

@@ -15,9 +15,9 @@ from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.driver import run_groups
 from tidegauge.checker._decide.known import KNOWN, Known
-from tidegauge.checker._decide.last_counterexample import keep_counterexample
+from tidegauge.checker._decide.methods.findings.unused_runs import with_unused_runs
+from tidegauge.checker._decide.methods.last_counterexample import keep_counterexample
 from tidegauge.checker._decide.plans import Command
-from tidegauge.checker._decide.unused_runs import with_unused_runs
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
@@ -52,12 +52,12 @@ def _outcomes(spec: Spec, options: Options, observer: Observer, command: Command
     if command.replays_last:
         keep_counterexample(spec, options, outcome)
     if command.tests_vacuity and traits_of(spec.protocol_source).edits():
-        from tidegauge.checker._decide.world import with_world
+        from tidegauge.checker._decide.methods.findings.world import with_world
 
         outcome = with_world(spec, outcome, options, clock)
         yield outcome
     if command.stalls:
-        from tidegauge.checker._decide.with_recovery import with_look
+        from tidegauge.checker._decide.methods.findings.stalls import with_look
 
         outcome = with_look(spec, outcome, options, clock, command.stalls)
         yield outcome
@@ -70,12 +70,12 @@ def _outcomes(spec: Spec, options: Options, observer: Observer, command: Command
         outcome = replace(outcome, _found=outcome._about(spec))
     yield outcome
     if command.finds_threats:
-        from tidegauge.checker._decide.threats import with_threats
+        from tidegauge.checker._decide.analyses.threats import with_threats
 
         outcome = with_threats(spec, outcome, options, observer)
         yield outcome
     if command.finds_endings:
-        from tidegauge.checker._decide.endings import with_endings
+        from tidegauge.checker._decide.analyses.endings import with_endings
 
         yield with_endings(outcome, options, observer)
 

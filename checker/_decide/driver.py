@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide.bounded import at_own_bounds
-from tidegauge.checker._decide.group import Command
-from tidegauge.checker._decide.method import Sizes, sizes_for
+from tidegauge.checker._decide.choice import Sizes, sizes_for
+from tidegauge.checker._decide.groups.group import Command
+from tidegauge.checker._decide.own_bounds import at_own_bounds
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -19,7 +19,7 @@ from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:
-    from tidegauge.checker._decide.recovery import RecoveryCheck
+    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
     from tidegauge.checker.spec import Spec
 
 
@@ -33,9 +33,9 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
 
 def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     from tidegauge.checker._decide.background import background_worker, prove_recovery
-    from tidegauge.checker._decide.lost_messages import with_losses
-    from tidegauge.checker._decide.recovery import RecoveryCheck
-    from tidegauge.checker._decide.with_recovery import teams_proof, with_recovery, without_recovery
+    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+    from tidegauge.checker._decide.methods.findings.lost_messages import with_losses
+    from tidegauge.checker._decide.methods.findings.stalls import teams_proof, with_recovery, without_recovery
 
     rest = without_recovery(spec, options, clock)
     recovery = RecoveryCheck(spec, options, clock, command)
@@ -55,7 +55,7 @@ def _others(
     elif sizes is Sizes.OWN:
         outcome = _with_advice(spec, at_own_bounds(spec, options, clock, command, recovery))
     else:
-        from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
+        from tidegauge.checker._decide.chosen_bounds import at_chosen_bounds
 
         outcome = at_chosen_bounds(sizes, spec, options, clock, command, recovery)
     return replace(outcome, _is_sizeless=sizes.is_sizeless)

@@ -20,7 +20,11 @@ from itertools import chain
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._decide import (
+from tidegauge.checker._decide.groups.all_sizes import MOST_RECORDS, SMALL, AllSizesCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.group import Command as Command  # callers take it from here
+from tidegauge.checker._decide.groups.group import Plan
+from tidegauge.checker._decide.methods import (
     actions,
     causes,
     deep,
@@ -31,18 +35,14 @@ from tidegauge.checker._decide import (
     ruled_out,
     searches,
 )
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.group import Command as Command  # callers take it from here
-from tidegauge.checker._decide.group import Plan
-from tidegauge.checker._decide.last_counterexample import last_counterexample, last_run
-from tidegauge.checker._decide.sizes import clusters, growth
-from tidegauge.checker._decide.sizes.all_sizes_check import MOST_RECORDS, SMALL, AllSizesCheck
+from tidegauge.checker._decide.methods.last_counterexample import last_counterexample, last_run
+from tidegauge.checker._decide.methods.sizes import clusters, growth
 from tidegauge.checker.options import QUICK, SEARCH
 
 if TYPE_CHECKING:
-    from tidegauge.checker._decide.recovery import RecoveryCheck
-    from tidegauge.checker._decide.sizes.liveness import LivenessCheck
-    from tidegauge.checker._decide.sizes.machine import MachineCheck
+    from tidegauge.checker._decide.groups.liveness import LivenessCheck
+    from tidegauge.checker._decide.groups.machine import MachineCheck
+    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 
 CHECK: Final = Command(may_stop_early=True, replays_last=True)
 GATE: Final = Command(judges_idle=True)

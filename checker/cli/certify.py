@@ -44,7 +44,7 @@ def command(
 
     Exit codes: 0 every selected invariant is proved for these bounds, 3 not proved.
     """
-    from tidegauge.checker._decide.request import requested
+    from tidegauge.checker._decide.proofs.request import requested
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
         subject, certify = requested(load_spec(spec), all_sizes, {**model.features, **model.bounds})

@@ -7,7 +7,7 @@ import click
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.console import live_progress
 from tidegauge.checker._commands.report.lemmas import lemmas_document, lemmas_report
-from tidegauge.checker._decide.lemma_round import lemma_round
+from tidegauge.checker._decide.proofs.lemma_round import lemma_round
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options

@@ -9,11 +9,11 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.causes import failed_step
-from tidegauge.checker._decide.claims import for_proof
-from tidegauge.checker._decide.deep import width, width_of
-from tidegauge.checker._decide.induction import certified
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.causes import failed_step
+from tidegauge.checker._decide.methods.deep import width, width_of
+from tidegauge.checker._decide.methods.induction import certified
+from tidegauge.checker._decide.proofs.claims import for_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -11,7 +11,8 @@ from tidegauge.checker import run
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove import rounds
-from tidegauge.checker._decide import actions, induction, known_runs, plans, searches
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.methods import actions, induction, known_runs, searches
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

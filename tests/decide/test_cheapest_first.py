@@ -18,7 +18,7 @@ from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._heuristics.recovery.engine import Engine
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
@@ -34,7 +34,7 @@ HOLDS, VIOLATED, OPEN = Verdict.HOLDS, Verdict.VIOLATED, Verdict.INCONCLUSIVE
 @pytest.fixture(autouse=True)
 def _own_results(tmp_path, monkeypatch):
     """Machine code and proofs are shared, but the last counterexample is this test's."""
-    monkeypatch.setattr("tidegauge.checker._decide.last_counterexample.source_hash", lambda: str(tmp_path))
+    monkeypatch.setattr("tidegauge.checker._decide.methods.last_counterexample.source_hash", lambda: str(tmp_path))
 
 
 def checked(*edits, spec=SMALL, command=plans.CHECK, **options):
@@ -157,7 +157,7 @@ def test_a_right_edit_stages_each_protocol_once_and_compiles_no_search(monkeypat
 
     staged, stage_actions = Counter(), staging._stage_actions
     monkeypatch.setattr(staging, "_stage_actions", counted)
-    monkeypatch.delattr("tidegauge.checker._decide.bounded_check.compiled")
+    monkeypatch.delattr("tidegauge.checker._decide.groups.bounded.compiled")
     assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
     assert max(staged.values()) == 1
 

@@ -20,8 +20,8 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.search import symmetry_report
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide import endings as under_test
-from tidegauge.checker._decide.endings import endings, with_endings
+from tidegauge.checker._decide.analyses import endings as under_test
+from tidegauge.checker._decide.analyses.endings import endings, with_endings
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

@@ -10,8 +10,9 @@ from tiny_protocols import source
 from tidegauge.checker import pytest_plugin
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._decide import actions, plans
+from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.methods import actions
 from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check

@@ -11,8 +11,8 @@ from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._commands.report.console import ProgressLine
 from tidegauge.checker._commands.suite.unchanged import keep, recalled
 from tidegauge.checker._core.restrictions.design import COMPARING
-from tidegauge.checker._decide import known_runs
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.methods import known_runs
 from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec

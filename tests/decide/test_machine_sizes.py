@@ -19,15 +19,16 @@ from tidegauge.checker._core.evidence.verdict import Inductive
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide import chosen_bounds as answer
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.causes import failed_step
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.induction import induction
-from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in_longer_logs
-from tidegauge.checker._decide.sizes import answer, attempt
-from tidegauge.checker._decide.sizes.attempt import attempt_at
-from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck, stall_in_longer_logs
+from tidegauge.checker._decide.methods.causes import failed_step
+from tidegauge.checker._decide.methods.induction import induction
+from tidegauge.checker._decide.methods.sizes import attempt
+from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec

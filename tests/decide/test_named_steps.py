@@ -8,7 +8,7 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker._core.trace.compact import run_of, step_named
-from tidegauge.checker._decide.scenarios import scenario_results
+from tidegauge.checker._decide.analyses.scenarios import scenario_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

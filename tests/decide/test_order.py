@@ -13,9 +13,10 @@ from tiny_protocols import source
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._decide import background, deep, plans, recovery
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.sizes import liveness
+from tidegauge.checker._decide import background, plans
+from tidegauge.checker._decide.groups import liveness, recovery
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods import deep
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec

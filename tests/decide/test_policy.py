@@ -14,12 +14,12 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.list_specs import list_report
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.known_runs import stored_witnesses
-from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.methods.known_runs import stored_witnesses
+from tidegauge.checker._decide.methods.sizes import growth
+from tidegauge.checker._decide.outcome.bounded import outcome_of
 from tidegauge.checker._decide.plans import CHECK
-from tidegauge.checker._decide.request import requested
-from tidegauge.checker._decide.sizes import growth
-from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
+from tidegauge.checker._decide.proofs.request import requested
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
 from tidegauge.checker.options import DEFAULTS
@@ -82,7 +82,7 @@ def test_the_long_verdicts(policy, code):
 @pytest.mark.thorough
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
-    monkeypatch.setattr("tidegauge.checker._decide.sizes.attempt.attempt_at", lambda *_: failing)
+    monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.attempt.attempt_at", lambda *_: failing)
     monkeypatch.setattr(growth, "_growing", lambda: [growth.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")

@@ -15,9 +15,11 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.results.mutants import mutants_of
 from tidegauge.checker._core.trace import replay
-from tidegauge.checker._decide import bounded_check, deep, induction, plans
-from tidegauge.checker._decide.learning import LemmaLearning
-from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.groups import bounded as bounded_check
+from tidegauge.checker._decide.methods import deep, induction
+from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec

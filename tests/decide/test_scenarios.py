@@ -14,7 +14,7 @@ from typed_edits import project
 from tidegauge import check
 from tidegauge.checker import run
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
-from tidegauge.checker._decide.scenarios import scenario_results
+from tidegauge.checker._decide.analyses.scenarios import scenario_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import snapshot

@@ -14,11 +14,11 @@ from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.restrictions.design import findings_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.sizes.assumptions import further_assumption
-from tidegauge.checker._decide.sizes.machine import MachineCheck
-from tidegauge.checker._decide.sizes.reach import unreached
-from tidegauge.checker._decide.world import with_world
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.methods.findings.world import with_world
+from tidegauge.checker._decide.methods.sizes.assumptions import further_assumption
+from tidegauge.checker._decide.methods.sizes.reach import unreached
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind

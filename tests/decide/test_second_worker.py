@@ -18,7 +18,8 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite import gate
 from tidegauge.checker._commands.suite.judgement import SpecResult
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
-from tidegauge.checker._decide import background, recovery
+from tidegauge.checker._decide import background
+from tidegauge.checker._decide.groups import recovery
 from tidegauge.checker._heuristics.recovery.engine import Engine
 from tidegauge.checker._heuristics.recovery.stalls import Stalls
 from tidegauge.checker.options import DEFAULTS

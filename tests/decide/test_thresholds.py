@@ -9,7 +9,7 @@ from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._commands.suite import gate
-from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

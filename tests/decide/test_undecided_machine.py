@@ -11,10 +11,10 @@ from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.outcomes import outcome_of
-from tidegauge.checker._decide.ruled_out import smaller_search
-from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.methods.ruled_out import smaller_search
+from tidegauge.checker._decide.outcome.bounded import outcome_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 

@@ -13,8 +13,9 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.certify import diagnosis
-from tidegauge.checker._decide import actions, known_runs, learning, plans, searches
+from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.methods import actions, known_runs, learning, searches
 from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker._heuristics.learn.learner import Learner
 from tidegauge.checker._heuristics.learn.lemmas import learned

@@ -47,7 +47,7 @@ checker/_core/audit  checker/_core/progress  checker/_core/reduced  checker/_heu
 checker/_heuristics/width
 checker/_core/results/certify
 checker/_decide
-checker/_decide/certify  checker/run
+checker/_decide/proofs/certify  checker/run
 checker/_explain
 checker/_commands/export  checker/_commands/suite
 checker/_commands/analysis  checker/pytest_plugin
@@ -309,7 +309,7 @@ def test_only_the_decider_creates_holds() -> None:
     worst_of_several = {"_core.results.outcome", "_commands.suite.sweep", "_operations.assess.assessment"}
     allowed = {f"{name}:verdict" for name in (*worst_of_several, "spec.expectations")}  # the last: what a spec expects
     allowed.add("_commands.suite.stretch:worst_verdict")
-    assert found - allowed == {"_core.evidence.verdict:judged", "_decide.claims:claim"}
+    assert found - allowed == {"_core.evidence.verdict:judged", "_decide.proofs.claims:claim"}
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from tiny_protocols import distances, source
 
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.sizes import proof as all_sizes
+from tidegauge.checker._decide.proofs import all_sizes as all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
@@ -73,5 +73,7 @@ def certified(text, symbolic=None, diagnose=False, **options):
     spec = file.with_suffix(".toml")
     selected = f"invariants = {names}\n" + 'progress = ["Live"]' * ("always_reachable live" in text)
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\n{selected}\n', encoding="utf-8")
-    with mock.patch("tidegauge.checker._decide.sizes.attempt.symbolic_form", return_value=(form, {"log_size": 1})):
+    with mock.patch(
+        "tidegauge.checker._decide.methods.sizes.attempt.symbolic_form", return_value=(form, {"log_size": 1})
+    ):
         return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=diagnose)

@@ -6,7 +6,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._decide.recovery import RecoveryCheck
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker.options import DEFAULTS

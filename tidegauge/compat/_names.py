@@ -115,7 +115,7 @@ RENAMED: Final[dict[str, str]] = {
     "checker._operations.assess.replay:run_of": "checker._core.trace.compact:run_of",
     **_each("checker.run:*", "compat._run:*", "Opening Remainder replayed_runs with_proved"),
     **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
-    **_each("checker.run:*", "checker._decide.method:*", "needing_search require_compatible"),
+    **_each("checker.run:*", "checker._decide.choice:*", "needing_search require_compatible"),
     "checker.run:LAST_SEARCH": "checker._decide.plans:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
@@ -156,7 +156,7 @@ ALIASES: Final = {
         "MutantResult.finding=status MutantResult.is_caught=is_killed MutationReport.fates=results "
         "MutationReport.caught=killed"
     ),
-    "checker._decide.endings": "MOST_TOLD=MAX_SHOWN",
+    "checker._decide.analyses.endings": "MOST_TOLD=MAX_SHOWN",
     "checker._core.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
     "checker._core.explore.core.random_walks": "Ground.walk.told=progress",
     "checker._commands.export.labels": "told=edge_sentence",

@@ -15,9 +15,11 @@ from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide import claims, known_runs, plans, searches
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.outcomes import outcome_of, replayed_outcome
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods import known_runs, searches
+from tidegauge.checker._decide.outcome.bounded import outcome_of, replayed_outcome
+from tidegauge.checker._decide.proofs import claims
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.language.protocol import Predicate, Protocol

@@ -17,7 +17,7 @@ from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._commands.export.state_graph import Edge, StateGraph, node_of, too_large
 from tidegauge.checker._core.search import prepare
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide.levels import MOST_STORED, first_level, kept_levels
+from tidegauge.checker._decide.analyses.levels import MOST_STORED, first_level, kept_levels
 from tidegauge.checker.options import Options
 from tidegauge.model.errors import InternalError, UsageError
 from tidegauge.model.language._internal.step_invariants import StepInvariant

@@ -43,7 +43,7 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
 
 
 def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
-    from tidegauge.checker._decide.request import requested
+    from tidegauge.checker._decide.proofs.request import requested
 
     (subject, certify), store = requested(spec, all_sizes, {}), options.kept()
     lifted = lifted_bounds(subject, spec.proof.kept) if all_sizes and spec.proof else ()

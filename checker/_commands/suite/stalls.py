@@ -47,8 +47,8 @@ def _is_unasked(spec: Spec) -> bool:
 
 
 def _look(spec: Spec, options: Options) -> str:
-    from tidegauge.checker._decide.recovery import stall_in
-    from tidegauge.checker._decide.with_recovery import stall_text
+    from tidegauge.checker._decide.groups.recovery import stall_in
+    from tidegauge.checker._decide.methods.findings.stalls import stall_text
 
     found = stall_in(spec, options, options.clock(Stoppable()))
     return stall_text(found) if found else ""

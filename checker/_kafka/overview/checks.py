@@ -15,9 +15,9 @@ from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.known_runs import along
-from tidegauge.checker._decide.outcomes import replayed_outcome
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.known_runs import along
+from tidegauge.checker._decide.outcome.bounded import replayed_outcome
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.run import check

@@ -10,7 +10,7 @@ from typing import Final
 
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._decide.replayer import Run
+from tidegauge.checker._decide.methods.replayer import Run
 from tidegauge.checker._operations.assess.bugs import EXPANSIONS, TRIGGERS, bugs_of
 from tidegauge.checker._operations.assess.decide import Answer, Decider
 from tidegauge.checker._operations.assess.groups import Group

@@ -19,12 +19,12 @@ from tidegauge.checker._core.results.outcome import PROOF
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._core.trace.trace_file import to_document
-from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.induction import induction
-from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.induction import induction
+from tidegauge.checker._decide.methods.replayer import Run
+from tidegauge.checker._decide.outcome.bounded import outcome_of
 from tidegauge.checker._decide.plans import VERDICT_ONLY
-from tidegauge.checker._decide.replayer import Run
 from tidegauge.checker._operations.assess.replay import Loss, replayed, steps_of, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.options import AUTO, SEARCH, Options

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from tidegauge.checker._base.limits import want_time
 from tidegauge.checker._core.trace import Trace, compact
-from tidegauge.checker._decide.replayer import Replayer, Run, recast, without_needless_steps
+from tidegauge.checker._decide.methods.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker._operations.assess.settings import LOSS
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.language.protocol import Protocol

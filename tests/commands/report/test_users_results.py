@@ -22,9 +22,9 @@ from tidegauge.checker._commands.suite.gate import load_all, run_gate
 from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._core.search import compiled
-from tidegauge.checker._decide.certify import certify
-from tidegauge.checker._decide.checklist import Checklist
-from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._heuristics.width.search import Width
 from tidegauge.checker.cli.emit import TraceFolder

@@ -112,7 +112,7 @@ def test_an_interruption_is_reported_once(monkeypatch):
     def interrupt(*_):
         raise LimitReached(Stopped.INTERRUPTED)
 
-    monkeypatch.setattr("tidegauge.checker._decide.bounded.listed_runs", interrupt)
+    monkeypatch.setattr("tidegauge.checker._decide.own_bounds.listed_runs", interrupt)
     outcome = run.check(load_spec(spec(["jump()"])))
     assert [reason.stopped for reason in outcome.reasons] == [Stopped.INTERRUPTED]
 

@@ -11,7 +11,7 @@ from tidegauge.checker._base.processes import side_by_side
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands import library
 from tidegauge.checker._commands.suite import gate, stalls
-from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.cli import gate as gate_command
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -54,7 +54,7 @@ def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypa
         return (check(spec) if command == "check" else gate.check_one(spec, DEFAULTS).result.outcome).verdict
 
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", "cache")
-    monkeypatch.setattr("tidegauge.checker._decide.outcomes.out_of_reach", save_first)
+    monkeypatch.setattr("tidegauge.checker._decide.outcome.bounded.out_of_reach", save_first)
     assert [verdict(), verdict()] == [Verdict.INCONCLUSIVE, Verdict.HOLDS]
 
 

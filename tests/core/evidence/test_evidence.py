@@ -13,8 +13,8 @@ from tidegauge.checker._core.prove.all_sizes.attempt import SizelessCertificate
 from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._core.trace import replay
 from tidegauge.checker._decide import store
-from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import InternalError

@@ -14,7 +14,7 @@ from tidegauge.checker._base.processes import side_by_side
 from tidegauge.checker._core.prove.all_sizes import audit, proof, solver
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
-from tidegauge.checker._decide.sizes import proof as all_sizes
+from tidegauge.checker._decide.proofs import all_sizes as all_sizes
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._staging.symbolic import LEAST
 from tidegauge.model.kafka.bounds import Bounds

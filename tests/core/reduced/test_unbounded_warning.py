@@ -43,7 +43,7 @@ def no_search(monkeypatch):
         raise LimitReached(Stopped.TIME_LIMIT, "searching")
 
     monkeypatch.setattr("tidegauge.checker._core.reduced.unbounded.probe", out_of_time)
-    monkeypatch.setattr("tidegauge.checker._decide.searches.symmetry_report", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker._decide.methods.searches.symmetry_report", lambda *_: None)
     monkeypatch.setattr("tidegauge.checker._base.processes.available_cores", lambda: 1)
 
 

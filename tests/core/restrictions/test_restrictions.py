@@ -288,7 +288,9 @@ def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
 
 
 def test_certify_searches_the_values_that_it_was_given(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._decide.learning.LemmaLearning.goals", [])  # or the proof would succeed
+    monkeypatch.setattr(
+        "tidegauge.checker._decide.methods.learning.LemmaLearning.goals", []
+    )  # or the proof would succeed
     Path("spec.toml").write_text('title = "t"\nprotocol = "election.py:design"\ninvariants = ["OneLeader"]\n')
     found = document("certify", "spec.toml", "--set", "margin=1")
     assert (found["search"]["bounds"]["margin"], found["invariants"][0]["status"]) == (1, "not inductive")

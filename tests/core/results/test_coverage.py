@@ -34,7 +34,7 @@ from tidegauge.checker._core.explore import reference
 from tidegauge.checker._core.explore.core import coverage_counts as covering
 from tidegauge.checker._core.results.coverage import Coverage, counters_of, coverage_of, guards_of
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide.threats import with_threats
+from tidegauge.checker._decide.analyses.threats import with_threats
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec

@@ -18,10 +18,10 @@ from tidegauge.checker._core.prove.all_sizes import goals, proof
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.certify import certify
-from tidegauge.checker._decide.claims import certify_within_bounds
-from tidegauge.checker._decide.request import requested
-from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
+from tidegauge.checker._decide.proofs.all_sizes import SMALL, certify_all_sizes
+from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker._decide.proofs.claims import certify_within_bounds
+from tidegauge.checker._decide.proofs.request import requested
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check

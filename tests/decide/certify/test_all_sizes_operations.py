@@ -7,7 +7,7 @@ import tidegauge
 from tidegauge.checker._core.prove.all_sizes.formulas import conjuncts
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.results.certify.result import Status
-from tidegauge.checker._decide.sizes.proof import certify_all_sizes
+from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.symbolic import symbolic_form

@@ -10,10 +10,10 @@ from shipped import ALL_SPECS
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.results.mutants import mutants_of
-from tidegauge.checker._decide import learning
-from tidegauge.checker._decide.certify import certify
-from tidegauge.checker._decide.claims import for_proof
-from tidegauge.checker._decide.induction import certified
+from tidegauge.checker._decide.methods import learning
+from tidegauge.checker._decide.methods.induction import certified
+from tidegauge.checker._decide.proofs.certify import certify
+from tidegauge.checker._decide.proofs.claims import for_proof
 from tidegauge.checker._heuristics.learn.learner import Learner
 from tidegauge.checker._heuristics.learn.lemmas import learned
 from tidegauge.checker.options import DEFAULTS, Options

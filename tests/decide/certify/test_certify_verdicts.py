@@ -15,9 +15,9 @@ from tidegauge.checker._commands.suite.judgement import Kind, SpecResult
 from tidegauge.checker._commands.suite.proofs import judge_proof
 from tidegauge.checker._core.prove import rounds
 from tidegauge.checker._core.results.certify.result import Status
-from tidegauge.checker._decide import claims
-from tidegauge.checker._decide.certify import certify
-from tidegauge.checker._decide.learning import LemmaLearning
+from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.proofs import claims
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError

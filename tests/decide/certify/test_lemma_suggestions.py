@@ -7,7 +7,7 @@ from tiny_protocols import cases, source
 
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.report.certify import certification_document, certify_report
-from tidegauge.checker._decide.certify import certify
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

@@ -12,7 +12,7 @@ from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, breaks
 from tidegauge.checker._core.prove.rounds import certificates, confirmed
-from tidegauge.checker._decide.certify import certify
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._heuristics.learn import learner as learner_module
 from tidegauge.checker._heuristics.learn import net
 from tidegauge.checker._heuristics.learn.learner import Learner

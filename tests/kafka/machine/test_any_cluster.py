@@ -20,8 +20,8 @@ from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.solver import tuned
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import entry
-from tidegauge.checker._decide.sizes.all_sizes_check import SMALL
-from tidegauge.checker._decide.sizes.reach import unreached
+from tidegauge.checker._decide.groups.all_sizes import SMALL
+from tidegauge.checker._decide.methods.sizes.reach import unreached
 from tidegauge.checker._kafka.machine import original, stamps
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of

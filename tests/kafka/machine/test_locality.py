@@ -11,7 +11,7 @@ from studied_edits import CHEATS, HONEST, RIGHT
 from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project
 
 from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._kafka.machine.locality import remote_uses
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError

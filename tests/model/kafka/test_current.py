@@ -9,9 +9,9 @@ from shipped import CURRENT_SPECS
 from tidegauge.checker._core.results.exercise import with_situations
 from tidegauge.checker._core.search import ANYWHERE
 from tidegauge.checker._core.trace import replay
-from tidegauge.checker._decide.certify import certify
-from tidegauge.checker._decide.known_runs import stored_runs
-from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._decide.methods.known_runs import stored_runs
+from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import StaleTraceError, TidegaugeError

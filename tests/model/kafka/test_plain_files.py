@@ -11,7 +11,7 @@ from plain_programs import HEAD
 from source_tree import ROOT
 
 from tidegauge.checker._core.results.mutants import Change, mutants_of
-from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._extension.loader import load_policy

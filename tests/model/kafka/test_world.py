@@ -15,10 +15,10 @@ from tidegauge.checker._core.prove.recovery import Unproved
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.lost_messages import after_losses, with_losses
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+from tidegauge.checker._decide.methods.findings.lost_messages import after_losses, with_losses
+from tidegauge.checker._decide.methods.findings.world import blocked_crash
 from tidegauge.checker._decide.plans import CHECK
-from tidegauge.checker._decide.recovery import RecoveryCheck
-from tidegauge.checker._decide.world import blocked_crash
 from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec

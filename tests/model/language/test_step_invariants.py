@@ -12,7 +12,7 @@ from tidegauge.checker._commands.export.state_graph import of_trace, reachable
 from tidegauge.checker._commands.web.view import view_of
 from tidegauge.checker._core.results.certify.result import Status
 from tidegauge.checker._core.trace import WALK, replay
-from tidegauge.checker._decide.certify import certify
+from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.staged import spec_of

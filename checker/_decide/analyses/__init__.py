@@ -1,0 +1,1 @@
+"""Questions beside the verdict: scenarios, `--all` and `--threats`."""

@@ -1,0 +1,89 @@
+"""How a spec is checked. The spec, the options and the command each have a say, and only this module weighs them."""
+
+from __future__ import annotations
+
+import enum
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._decide.groups.group import Command
+from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.model.errors import UsageError
+
+if TYPE_CHECKING:
+    from tidegauge.checker._decide.groups.bounded import BoundedCheck
+    from tidegauge.checker.spec import Spec
+
+
+class Sizes(enum.Enum):
+    """The sizes that a check is about, which select its plan."""
+
+    OWN = "the spec's own bounds"
+    FIRST = "a machine's first bounds alone"
+    MACHINE = "a machine's first bounds, and then all sizes or larger ones"
+    ALL = "all sizes"
+    LIVENESS = "the small bounds of liveness, with nothing else to check"
+    LONGER_LOGS = "a search with longer logs, and then the given bounds"
+    FEWER_REPLICAS = "a search with fewer replicas, and then the given bounds"
+    GIVEN = "the given bounds, with liveness at its own"
+
+    @property
+    def is_sizeless(self) -> bool:
+        return self in (Sizes.MACHINE, Sizes.ALL)
+
+
+def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
+    """A spec may leave its bounds to the checker. Given bounds, a query or another method then ask for one size."""
+    if spec.document.data.get("method") != SIZELESS:
+        return Sizes.OWN
+    has_safety = any(name not in spec.vocabulary().progress for name in spec.invariants)
+    is_plain = not (spec.queries or options.method or needing_search(options))
+    is_sizeless = is_plain and spec.method == SIZELESS
+    if traits_of(spec.protocol_source).edits():
+        is_asked = is_sizeless and has_safety and (command.may_stop_early or command.judges_idle)
+        return Sizes.MACHINE if is_asked else Sizes.FIRST
+    if not (has_safety or spec.queries):
+        return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.OWN
+    if is_sizeless:
+        return Sizes.ALL
+    if is_plain and spec._is_unsized:
+        return Sizes.LONGER_LOGS
+    return Sizes.FEWER_REPLICAS if is_plain and command.may_stop_early and not spec.unbounded else Sizes.GIVEN
+
+
+def with_method(spec: Spec, options: Options, command: Command) -> Options:
+    """With the spec's method, unless one is given or an option needs the complete search. Pinned counts are those of
+    the complete, unreduced search."""
+    own = AUTO if spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early) else spec.method
+    options = replace(options, method=options.method or (SEARCH if needing_search(options) else own))
+    return options if spec.counts is None or options.method != SEARCH else replace(options, reductions=False)
+
+
+def fitting_method(check: BoundedCheck) -> str:
+    """The method of its options, unless the staged question needs another. Raises `UsageError`."""
+    protocol, method = check.protocol, check.options.method or SEARCH
+    if method != SEARCH:
+        require_compatible(check.options)
+    if check.spec and check.spec.unbounded:  # a proof would be about the window only
+        return SEARCH
+    wants_shortest = check.sought or not (protocol.invariants or protocol.progress)
+    return AUTO if method == QUICK and wants_shortest else method
+
+
+def needing_search(options: Options) -> list[str]:
+    """The given options that are about the complete search."""
+    given = {
+        "--coverage": options.coverage,
+        "--symmetry=audit": options.symmetry == "audit",
+        "--checkpoint": options.checkpoint is not None,
+        "--resume": options.resume is not None,
+    }
+    return [name for name, is_given in given.items() if is_given]
+
+
+def require_compatible(options: Options) -> None:
+    for option in needing_search(options):
+        what = f"{option} needs the complete search, which the method {options.method} avoids"
+        raise UsageError(what, instead="Use --method search")

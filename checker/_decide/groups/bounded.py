@@ -1,0 +1,255 @@
+"""The group of goals at fixed bounds, with the evidence and the engines that its methods share."""
+
+from __future__ import annotations
+
+import gc
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from itertools import takewhile
+from math import inf
+from typing import TYPE_CHECKING, Any, TypeVar, cast
+
+from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Ran, Reached, best_trace, judged
+from tidegauge.checker._core.results.account import Account
+from tidegauge.checker._core.results.exercise import with_situations
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
+from tidegauge.checker._core.search import Prepared, compiled, confirmed, symmetry_report
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._decide.groups.group import Command, Group, Moot
+from tidegauge.checker.options import AUTO, QUICK, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import MOST_BITS
+from tidegauge.model.language.expr import FALSE
+from tidegauge.model.language.protocol import Predicate, Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+
+_Shared = TypeVar("_Shared")
+
+
+def fits_a_search(protocol: Protocol) -> bool:
+    return sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS
+
+
+@dataclass(frozen=True)
+class Counted(Evidence):
+    """What a breadth-first search has explored. It has no verdicts, and `levels` are the sizes of its whole levels."""
+
+    counts: Outcome
+    levels: Sequence[int] = ()
+    is_final: bool = False  # else a later search may go further
+    budget: int = 0  # of a short search, which has every property and no reductions
+
+
+class Faulty(Evidence):
+    """A sampled state has a model error."""
+
+
+@dataclass
+class BoundedCheck(Group):
+    """`protocol` has the properties and witnesses in question, and `whole` also those that are not selected."""
+
+    protocol: Protocol
+    whole: Protocol
+    spec: Spec | None
+    options: Options
+    clock: Clock
+    #: Actions that a complete search need not name as never enabled.
+    allowed_idle: Sequence[str] = ()
+    command: Command = field(default_factory=Command)
+    #: Whether only induction may show that a goal holds.
+    needs_proof: bool = False
+    #: The bounds that can keep a threshold out of reach, if not all.
+    limiting: Collection[str] | None = None
+    account: Account = field(default_factory=Account, init=False)
+    _shared: dict[object, Any] = field(default_factory=dict, init=False)
+
+    @classmethod
+    def of(cls, spec: Spec, options: Options, clock: Clock, command: Command | None = None) -> BoundedCheck:
+        with clock.phase("staging"):
+            whole, command = spec.window().full_protocol(), command or Command()
+            idle = () if command.judges_idle else spec.never_enabled
+            return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
+
+    def add(self, found: Evidence) -> None:
+        if not isinstance(found, Moot):
+            found.require_for(self.scope)
+        super().add(found)
+
+    @property
+    def is_over(self) -> bool:
+        return bool(self.searched or (self.is_quick and self.refuted))
+
+    # The question
+
+    @cached_property
+    def scope(self) -> Scope:
+        return Scope.of(self.protocol, self.spec)
+
+    @cached_property
+    def with_coverage_goals(self) -> Protocol:
+        """The protocol with the situations that exercise the invariants as further witnesses."""
+        return with_situations(self.protocol, self.options.resume)
+
+    @property
+    def sought(self) -> tuple[str, ...]:
+        return self.spec.sought if self.spec else ()
+
+    @property
+    def expected_violated(self) -> set[str]:
+        return {name for name, each in self.spec.expect.items() if each.steps is not None} if self.spec else set()
+
+    @property
+    def expects_proof(self) -> bool:
+        """Whether the spec expects every invariant to hold, there are lemmas, and nothing else needs a search."""
+        is_expected = self.spec and all(name in self.spec.expect for name in self.spec.invariants)
+        is_searched = self.expected_violated or self.sought or self.protocol.progress
+        return bool(is_expected and not is_searched and self.provable and self.whole.lemma_sources)
+
+    @property
+    def is_quick(self) -> bool:
+        return self.options.method == QUICK
+
+    @property
+    def needs_shortest(self) -> bool:
+        return self.options.method == AUTO and self.command.compares_lengths
+
+    @property
+    def has_code(self) -> bool:
+        return bool(self.spec and self.spec.code)
+
+    @property
+    def size(self) -> int:
+        """A search costs about this much for each state, and a proof its square."""
+        return len(self.protocol.steps) * len(self.protocol.cells)
+
+    @property
+    def is_searchable(self) -> bool:
+        """A proof can take states that are too large for a search."""
+        return not self.needs_proof or fits_a_search(self.protocol)
+
+    # What is known
+
+    @property
+    def counted(self) -> list[Counted]:
+        """The latest first."""
+        return [each for each in reversed(self.evidence) if isinstance(each, Counted)]
+
+    @property
+    def searched(self) -> Outcome | None:
+        """The counts of the search that has ended the plan."""
+        return next((each.counts for each in self.counted if each.is_final), None)
+
+    @property
+    def short_search(self) -> Counted | None:
+        return next((each for each in self.counted if each.budget), None)
+
+    @property
+    def is_large(self) -> bool:
+        """Whether the short search ended only because the model has more states than its whole budget."""
+        found = self.short_search
+        is_cut = found is not None and found.counts.explored.stopped is Stopped.MAX_STATES
+        return is_cut and found is not None and found.budget <= (self.options.max_states or found.budget)
+
+    @property
+    def has_fault(self) -> bool:
+        return any(isinstance(each, Faulty) for each in self.evidence)
+
+    def verdict(self, goal: Predicate) -> InvariantOutcome:
+        return judged(self.scope, goal, self.evidence)
+
+    def trace_to(self, goal: Predicate) -> Trace | None:
+        found = best_trace(goal, self.evidence)
+        return (found.placed() if self.scope.is_chosen else found.trace) if found else None
+
+    @property
+    def refuted(self) -> list[Predicate]:
+        return [each for each in self.protocol.invariants if self.trace_to(each)]
+
+    @property
+    def unproved(self) -> tuple[Predicate, ...]:
+        return tuple(each for each in self.protocol.invariants if self.verdict(each).method != PROOF)
+
+    @property
+    def undecided(self) -> list[Predicate]:
+        return [each for each in self.protocol.invariants if self.verdict(each).verdict is Verdict.INCONCLUSIVE]
+
+    @property
+    def provable(self) -> list[Predicate]:
+        """No proof is tried of an invariant that the spec expects to be violated, unless a proof is asked for."""
+        return [each for each in self.undecided if self.needs_proof or each.name not in self.expected_violated]
+
+    @property
+    def refutable(self) -> list[Predicate]:
+        """Those for which any counterexample is of use. An expected length calls for a shortest one."""
+        if self.refuted and (self.options.fail_fast or self.is_quick):
+            return []
+        return self.undecided if self.is_quick else self.provable
+
+    @property
+    def unreached(self) -> list[Predicate]:
+        """The witnesses without a trace, and the situations of proved invariants. If another invariant holds, the
+        search is complete anyway."""
+        unproved = {each.name for each in self.unproved}
+        situations = {
+            situation.expr
+            for each in self.protocol.invariants
+            if self.command.tests_vacuity and each.name not in unproved
+            for situation in takewhile(lambda one: one.expr is not FALSE, each.situations)
+        }
+        own = self.protocol.witness_names
+        wanted = (each for each in self.with_coverage_goals.witnesses if each.name in own or each.expr in situations)
+        return [each for each in wanted if not self.trace_to(each)]
+
+    @property
+    def taken(self) -> set[str]:
+        return {name for each in self.evidence if isinstance(each, Ran) for name in each.actions}
+
+    # For methods
+
+    def scope_of(self, protocol: Protocol) -> Scope:
+        """Of what an engine has found out about a protocol at fixed bounds."""
+        return Scope.of(protocol, self.spec and self.spec.window())
+
+    def reached(self, trace: Trace, method: str) -> Reached:
+        return Reached(self.scope_of(trace.protocol), (trace.predicate,), confirmed(trace), method)
+
+    def ran(self, actions: Collection[str]) -> Ran:
+        return Ran(self.scope, (), frozenset(actions))
+
+    def key(self, module: str, *limits: object) -> str:
+        asked = (*limits, self.options.depth, self.options.symmetry)
+        return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(asked))
+
+    def note(self, **changes: Any) -> None:
+        self.account = replace(self.account, **changes)
+
+    def shared(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
+        """Made on first use, so that a later method continues where an earlier one paused."""
+        if make not in self._shared:
+            self._shared[make] = make(self)
+        return cast("_Shared", self._shared[make])
+
+    def make_room(self, keep: object = None) -> None:
+        """Frees the memory of paused engines, unless it is little beside the limit. They repeat their work if a later
+        method needs them, so that only the time depends on this."""
+        paused = [each for each in self._shared.values() if each is not keep and hasattr(each, "release")]
+        is_scarce = 4 * resident_memory() > (self.clock.most_memory or inf)
+        if is_scarce and sum(each.release() for each in paused):
+            gc.collect()
+
+    @cached_property
+    def symmetry(self) -> SymmetryCertificate | None:
+        report = symmetry_report(replace(self.with_coverage_goals, progress=()), self.options, self.clock)
+        return report.certificate if report else None
+
+    @cached_property
+    def prepared(self) -> Prepared:
+        return compiled(replace(self.with_coverage_goals, progress=()), self.symmetry, self.options, self.clock)

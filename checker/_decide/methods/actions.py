@@ -1,0 +1,175 @@
+"""Whether actions can run. A proof says nothing of that, and a rule that disables an action makes it easier.
+
+Searches see most actions run. Induction is asked to show that the others never do.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Container, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from random import Random
+from typing import Final
+
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted
+from tidegauge.checker._core.restrictions.design import changes_effects
+from tidegauge.checker._core.search import by_action
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.known_runs import stored_actions
+from tidegauge.checker._decide.methods.searches import if_complete
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language.evaluate import successors
+from tidegauge.model.language.expr import disjunction, negate
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate, Protocol
+
+MOST_STATES: Final = 500_000
+#: The steps of all walks, and of each.
+_WALKED, _WALK = 400, 40
+
+
+@dataclass
+class ActionCoverage:
+    """The actions in question. An `optional` one is named if it is not seen, but it is no fault if it never runs."""
+
+    check: BoundedCheck
+    names: Sequence[str] = ()
+    optional: Sequence[str] = ()
+
+    @property
+    def seen(self) -> tuple[str, ...]:
+        return tuple(filter(self.check.taken.__contains__, self.names))
+
+    @property
+    def idle(self) -> tuple[str, ...]:
+        verdict = self.check.verdict
+        return tuple(name for name in self._missing if verdict(self.disabled(name)).verdict is Verdict.HOLDS)
+
+    @property
+    def unseen(self) -> tuple[str, ...]:
+        known = {*self.idle, *self.seen}
+        return tuple(name for name in (*self._missing, *self.optional) if name not in known)
+
+    @property
+    def goals(self) -> list[Predicate]:
+        return [self.disabled(name) for name in self.unseen if name not in self.optional]
+
+    @property
+    def _missing(self) -> list[str]:
+        excused = {*self.check.taken, *self.optional}
+        return [name for name in self.names if name not in excused]
+
+    def disabled(self, action: str) -> Predicate:
+        """The invariant that it is."""
+        each = [step.enabled for step in self.check.protocol.steps if step.action == action]
+        return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(each))), None, "")
+
+
+def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+    """Looks for those that run custom code, if anything may be proved, and for those that the user declares never
+    enabled, if that is judged. The width search may take so many states."""
+    spec, protocol, coverage = check.spec, check.whole, check.shared(ActionCoverage)
+    if spec is None or not check.command.tests_vacuity:
+        return
+    # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
+    claimed = () if check.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
+    may_prove = check.needs_proof or {*check.protocol.invariant_names} - check.expected_violated
+    if may_prove and spec.protocol_source.code:
+        yield stored_actions(check)
+    names = [*claimed, *(_unseen_custom_actions(check, spec) if may_prove else ())]
+    with_steps = {step.action for step in protocol.steps}.intersection(names)
+    yield Exhausted(check.scope, [coverage.disabled(name) for name in names if name not in with_steps])
+    if with_steps - check.taken and may_prove and spec.protocol_source.code:
+        yield _walked(check, with_steps, min(states, _WALKED))
+    if with_steps - check.taken and check.is_searchable:
+        yield from _sought(check, with_steps, states)
+    shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
+    excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
+    coverage.names = names
+    coverage.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
+
+
+def actions_after_learning(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+    """Learned lemmas have spared a search that would also have decided the open actions. In the gate it has no
+    budget, unless the spec states `quick` and declares none of them never enabled."""
+    spec, coverage = check.spec, check.shared(ActionCoverage)
+    if spec and check.account.learned and coverage.goals and not check.provable:
+        is_claimed = any(name in spec.never_enabled for name in coverage.unseen)
+        is_needed = check.command.judges_idle and (is_claimed or spec.method != QUICK)
+        yield from if_complete(check, check.options.max_states if is_needed else max(1, states))
+
+
+def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
+    if traits_of(spec.protocol_source).is_shipped and not spec.protocol_source.code:
+        return []
+    protocol = check.whole
+    names = [each.name for each in protocol.actions if each.name not in {*spec.never_enabled, *check.taken}]
+    with check.clock.phase("staging"), prints_aside():
+        # A changed variable of Kafka can disable an action that has no custom code.
+        watches_all = names and RESTRICTS in spec.document.data and changes_effects(spec)
+        usual = {each.name for each in protocol.actions if each.possible and watches_all}
+        wanted = usual.union(custom_actions(protocol, {*names} - usual))
+    return [name for name in names if name in wanted]
+
+
+def custom_actions(protocol: Protocol, among: Container[str] | None = None) -> list[str]:
+    """Those that the user defines, and then those that run the user's code."""
+    from tidegauge.checker.spec._show.calls import runs_custom_code
+
+    wanted = [each for each in protocol.actions if among is None or each.name in among]
+    own = [each.name for each in wanted if each.place and not each.place.is_ours]
+    others = (each.name for each in wanted if each.name not in own)
+    return [*own, *(name for name in others if runs_custom_code(protocol._stagers.get(name)))]
+
+
+def _walked(check: BoundedCheck, wanted: set[str], steps: int) -> Evidence:
+    """Walks with the evaluator, and prefers rarely used actions. That usually sees all, and needs no compiler."""
+    protocol, dice, uses, seen = check.protocol, Random(0), Counter[str](), check.taken
+    with check.clock.phase("looking for actions"), suppress(ModelFault):
+        for _ in range(steps // _WALK):
+            state = protocol.initial[0]
+            for _ in range(_WALK):
+                if not (wanted - seen and (moves := [*successors(protocol, state)])):
+                    break
+                seen |= {step.action for step, _ in moves}
+                step, state = min(moves, key=lambda each: dice.random() * (1 + uses[each[0].action]))
+                uses[step.action] += 1
+    return check.ran(seen)
+
+
+def _sought(check: BoundedCheck, wanted: set[str], states: int) -> Iterator[Evidence]:
+    """The result is stored, since a dead action costs the whole budget."""
+    cache, missing = check.options.kept(), wanted - check.taken
+    key = check.key(__name__, states, MOST_STATES, *sorted(missing))
+    taken, is_complete = recall(cache, key, tuple) or _taken(check, missing, states)
+    remember(cache, key, (taken, is_complete))
+    yield check.ran(taken)
+    if is_complete:
+        yield Exhausted(check.scope, [check.shared(ActionCoverage).disabled(name) for name in missing - taken])
+
+
+def _taken(check: BoundedCheck, wanted: set[str], states: int) -> tuple[set[str], bool]:
+    """Actions that can run, and whether no others can. Its searches are its own, whatever was searched before."""
+    from tidegauge.checker._heuristics.width.search import Width
+
+    options = replace(check.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
+    width = Width(check.prepared, options, check.clock)
+    if not (check.short_search and check.short_search.counts.explored.complete):
+        width.advance(states, actions=wanted)
+    if wanted <= width.taken:
+        return width.taken, False
+    with check.clock.phase("looking for actions", minds_memory=True):
+        found = check.prepared.search(options, check.clock.observer).exploration
+    if found.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
+        raise LimitReached(found.stopped, "looking for actions")
+    taken = {name for name, count in by_action(check.protocol, found.steps_taken).items() if count}
+    return width.taken | taken, found.complete

@@ -1,0 +1,1 @@
+"""Methods that follow the verdicts on the invariants, and find what qualifies them."""

@@ -1,0 +1,88 @@
+"""`Recoverability` of a machine whose messages always arrive, although its spec does not list them as reliable.
+
+It is decided as if those kinds were lossy. A stall that needs a loss is an undeclared assumption, and no violation.
+"""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.prove.recovery import Unproved, recovery_of
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.groups.group import Command
+from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck, stall_in_longer_logs
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import RELIABLE
+from tidegauge.model.errors import TraceError
+
+#: The actions that `Edits.losing` adds begin with this.
+_LOSES: Final = "lose "
+
+
+def with_losses(check: RecoveryCheck) -> RecoveryCheck | None:
+    """Make the check in which the unlisted kinds are lossy. None if there are none."""
+    edits = traits_of(check.spec.protocol_source).edits()
+    if edits and check.command.tests_vacuity and (kinds := _unlisted(check.spec)):
+        lossy = replace(check.spec, protocol_source=edits.losing(kinds))
+        return RecoveryCheck(lossy, check.options, check.clock, Command())
+    return None
+
+
+def _unlisted(spec: Spec) -> list[str]:
+    edits = traits_of(spec.protocol_source).edits()
+    assert edits is not None
+    return [name for name in edits.world().lossless() if name not in spec.document.data.get(RELIABLE, [])]
+
+
+def after_losses(check: RecoveryCheck) -> InvariantOutcome | Caveat | None:
+    """Say what the losses mean for a check that holds without them.
+
+    That is a caveat, unless the stall that they have led to turns out to need none."""
+    if (lossy := check.with_losses) is None:
+        return None
+    caveat, trace = None, None
+    names = listed(_unlisted(check.spec))
+    try:
+        trace = lossy.settled(plans.recovery).trace
+    except Unproved as failure:
+        what = f"Recovery is neither proved nor refuted if {names} can be lost: {failure}."
+        caveat = Caveat(CaveatKind.LOSSES_OPEN, what, RELIABLE)
+    except FAILURES as error:
+        what = f"No search was made for a stall after a lost {names} ({error}). Make them lossy."
+        return Caveat(CaveatKind.UNDECLARED, what, RELIABLE)
+    if trace is None and (stall := stall_in_longer_logs(lossy)):
+        trace = stall.trace
+    if trace is None:
+        return caveat
+    return _without_losses(check, trace) or _undeclared(check.spec, trace)
+
+
+def _without_losses(check: RecoveryCheck, trace: Trace) -> InvariantOutcome | None:
+    """Give the violation, if the trace still ends in a stuck state when every message arrives."""
+    sized = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
+    steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSES)]
+    run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": steps}
+    own = sized.own
+    with suppress(TraceError), check.clock.phase("replaying"):
+        sized.add(own.reached(compact.replayed(run, own.protocol, recovery_of(own.protocol)), QUICK))
+        return sized.result()
+    return None
+
+
+def _undeclared(spec: Spec, trace: Trace) -> Caveat:
+    kinds = _unlisted(spec)
+    losses = [step.action for step in trace.steps if step.action.startswith(_LOSES)]
+    lost = [name for name in kinds if any(each.endswith(f".{name}") for each in losses)] or kinds
+    reliable = json.dumps([*spec.document.data.get(RELIABLE, []), *lost])
+    what = f"If {listed(lost)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
+    advice = f"Send it again, and write .lossy() after Messages(…). Or write {RELIABLE} = {reliable}."
+    return Caveat(CaveatKind.UNDECLARED, f"{what} {trace.ending} {advice}", RELIABLE)

@@ -1,0 +1,58 @@
+"""Warnings about the runs under `violated_by` that a check has not used. They change no verdict."""
+
+from __future__ import annotations
+
+from tidegauge.checker._base.limits import optional_work
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.results.account import LISTED
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._core.trace.compact import in_order, run_of
+from tidegauge.checker._decide.choice import needing_search
+from tidegauge.checker.options import SEARCH, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec.expectations import VIOLATED_BY
+from tidegauge.checker.spec.toml_file import EXPECT
+from tidegauge.model.errors import ModelFault, TraceError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+
+def with_unused_runs(spec: Spec, outcome: Outcome, options: Options, clock: Clock) -> Outcome:
+    runs = {name: each._run for name, each in spec.expect.items() if each._run}
+    for found in (each for each in outcome.invariants if each.name in runs):
+        is_replayed = outcome._account.replayed == LISTED and found.name != RECOVERABILITY
+        if not (found.trace and (is_replayed or _takes(found.trace, runs[found.name]))):
+            why = _flaw(spec, found, clock) or _obstacle(spec, found, options)
+            text = f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}."
+            outcome = outcome._noting(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
+    return outcome
+
+
+def _takes(trace: Trace, run: tuple[str, ...]) -> bool:
+    return run_of(trace) == tuple(in_order(trace.protocol, text) for text in run)
+
+
+def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:
+    """Empty if they are a counterexample, or if a limit keeps that unknown."""
+    try:
+        with optional_work(), clock.phase("replaying"):
+            protocol = spec.window().protocol()
+            (goal,) = (each for each in (*protocol.invariants, *protocol.progress) if each.name == found.name)
+            compact.replayed({"steps": list(spec.expect[found.name]._run)}, protocol, goal)
+    except (TraceError, ModelFault) as error:
+        return f"they are no counterexample: {str(error).rstrip('.')}"
+    return ""
+
+
+def _obstacle(spec: Spec, found: InvariantOutcome, options: Options) -> str:
+    if options.method or needing_search(options):
+        return "an option chose the method"
+    if found.name == RECOVERABILITY:
+        return "the check ended before their turn"
+    if spec.queries or spec.document.data.get("method") == SEARCH:
+        return "a search was asked for"
+    rule = "lists replace a search only at fixed bounds, if every checked property is an invariant that has one"
+    lacking = [name for name in spec.invariants if not (name in spec.expect and spec.expect[name]._run)]
+    return f"{rule} (none for {listed(lacking)})" if lacking else rule

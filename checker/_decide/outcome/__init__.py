@@ -1,0 +1,1 @@
+"""Makes an `Outcome` of the evidence of a group."""

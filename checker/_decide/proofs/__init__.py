@@ -1,0 +1,1 @@
+"""`certify` and `lemmas`, which accept only a proof."""

@@ -1,0 +1,19 @@
+"""One proof: spec -> lemmas -> induction -> learning -> diagnosis of what is left."""
+
+from __future__ import annotations
+
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._core.results.certify.result import Certification
+from tidegauge.checker._decide.proofs.claims import certify_within_bounds
+from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.model._internal.seen import snapshot
+
+
+@snapshot()
+def certify(
+    spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT, diagnose: bool = True
+) -> Certification:
+    """Try to prove the spec's invariants at its bounds. A limit or Ctrl-C gives what was established until then.
+    Raises `ModelError` for a lemma that is not well formed and for a number with too many values to encode."""
+    return certify_within_bounds(spec, options, observer, diagnose)

@@ -1,0 +1,188 @@
+"""A check as a `Certification`, at fixed bounds or as the first part of a proof for all sizes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.notes import tell_plan
+from tidegauge.checker._base.observer import SILENT, Clock, Observer
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Inductive, judged
+from tidegauge.checker._core.prove.induction import InductionCertificate, Reason
+from tidegauge.checker._core.prove.suggestion import Suggestion
+from tidegauge.checker._core.results.certify.diagnosis import counterexample, root_cause, tested
+from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, fits_a_search
+from tidegauge.checker._decide.methods import causes
+from tidegauge.checker._decide.methods.actions import ActionCoverage
+from tidegauge.checker._decide.methods.induction import Proof
+from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker.options import QUICK, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.guesses import PASTE
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.model.errors import ModelError, SpecError, UsageError
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
+
+_STATUS = {Reason.INITIAL: Status.FALSE, Reason.NOT_INDUCTIVE: Status.NOT_INDUCTIVE, Reason.UNKNOWN: Status.UNKNOWN}
+
+
+def want_no_audit(options: Options) -> None:
+    if options.symmetry == "audit":
+        raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
+
+
+def for_proof(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
+    """Like `quick`, it ends at the first counterexample."""
+    with clock.phase("staging"), sized_for_proofs(), prints_aside():
+        whole = spec.full_protocol()
+        _, protocol = whole.lemmas, replace(whole.selecting(spec.invariants, ()), progress=())
+    return BoundedCheck(
+        protocol, whole, spec, replace(options, method=QUICK), clock, spec.never_enabled, needs_proof=True
+    )
+
+
+def certify_within_bounds(
+    spec: Spec, options: Options, observer: Observer = SILENT, diagnose: bool = True
+) -> Certification:
+    want_no_audit(options)
+    if spec.unbounded:
+        what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
+        raise UsageError(what, instead="Give one, or use --all-sizes")
+    clock = options.clock(observer)
+    found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
+    try:
+        return certification(found, for_proof(spec, options, clock), diagnose)
+    except KeyboardInterrupt as interruption:
+        return replace(found, stopped=reason_of(interruption))
+
+
+def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
+    """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
+    tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
+    if (certificate := check.run_plan(plans.certify(check, diagnose)).shared(Proof).certificate) is None:
+        return with_refutations(found, check)
+
+    def with_evidence() -> Certification:
+        return _with_limit(updated(found, check.whole, certificate, check.evidence), check)
+
+    failed = with_evidence()
+    if diagnose and not failed.is_proved and (check.unproved or not check.protocol.invariants):
+        tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
+        failed = diagnosed(failed, check, certificate)
+    if not is_hopeless(failed):
+        check.run_plan(plans.certify_further(check) if diagnose else plans.long_turns(check))
+    if check.unproved or not check.protocol.invariants:
+        if not diagnose:
+            return with_evidence()
+        shown = None if failed._refutation else check.account.counterexample
+        return with_refutations(replace(failed, counterexample=shown) if shown else failed, check)
+    found = replace(with_evidence(), _learned=check.account.learned)
+    if check.account.guesses:
+        found = replace(found, suggestion=Suggestion(PASTE, check.account.guesses))
+    elif diagnose and found.spec.code and (state := check.shared(LemmaLearning)).learned:
+        from tidegauge.checker._heuristics.learn.source import suggestion
+
+        given = found.spec, check.whole, state.learned, certificate, check.options, check.clock
+        with suppress(KeyboardInterrupt), check.clock.phase("writing lemmas"):  # the proof stands without it
+            found = replace(found, suggestion=suggestion(*given, state.certificate))
+    return with_actions(found, check) if diagnose else found
+
+
+def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    """With the cause of a failed proof, as far as the limits allow."""
+    protocol, clock = check.whole, check.clock
+    try:
+        if causes.is_machine(check) and not check.refuted:
+            return _reviewed(found, check, certificate)
+        if cause := root_cause(certificate, protocol.lemmas, check.protocol.invariants):
+            found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
+        if cause and not found.stopped:
+            with clock.phase("minimising"):
+                found = replace(found, counterexample=counterexample(protocol, cause))
+            with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
+                found = tested(found, check.options, clock.observer)
+    except KeyboardInterrupt as interruption:
+        return replace(found, stopped=reason_of(interruption))
+    return found
+
+
+def _reviewed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    if not (check.account.is_reviewed or found.stopped):
+        causes.note_review(check, certificate)
+    return replace(found, counterexample=check.account.counterexample, _review=check.account.to_write)
+
+
+def is_hopeless(found: Certification) -> bool:
+    is_false = any(each.status is Status.FALSE for each in found.invariants)
+    return is_false or bool(found.stopped or (found.search and found.search.fault))
+
+
+def with_refutations(found: Certification, check: BoundedCheck) -> Certification:
+    """Those that the small search has missed."""
+    traces = {each.name: check.trace_to(each) for each in check.refuted}
+    is_new = bool(traces) and not any(each.trace for each in found.invariants)
+    claims = (
+        replace(each, status=Status.FALSE, trace=traces[each.name]) if is_new and each.name in traces else each
+        for each in found.invariants
+    )
+    return _with_limit(replace(found, invariants=tuple(claims), _is_deep=is_new), check)
+
+
+def with_actions(found: Certification, check: BoundedCheck) -> Certification:
+    """With the thresholds of custom code that are out of reach, and its actions that never run. At other bounds than
+    the proof's, those are only not seen."""
+    spec, is_exact = found.spec, check.is_searchable and not found.any_size
+    if not spec.code:
+        return found
+    with check.clock.phase("staging", to_the_end=True):
+        missing = out_of_reach(spec, {*spec.all_bounds()} - {*found.any_size})
+        found = replace(found, _thresholds=tuple(f"{name} {each.text}." for name, each in missing.items()))
+    if not check.is_searchable and spec.written_source:
+        with suppress(ModelError, SpecError, UsageError):
+            check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
+    coverage = check.run_plan(plans.idle_actions(check)).shared(ActionCoverage)
+    idle, unseen = (coverage.idle, coverage.unseen) if is_exact else ((), coverage.idle + coverage.unseen)
+    return _with_limit(replace(found, _idle=idle, _unseen=unseen), check)
+
+
+def _with_limit(found: Certification, check: BoundedCheck) -> Certification:
+    return replace(found, stopped=reason_of(check.limit)) if check.limit else found
+
+
+def updated(
+    found: Certification, protocol: Protocol, certificate: InductionCertificate, evidence: Sequence[Evidence]
+) -> Certification:
+    """A claim is proved up to model errors, and `Certification.is_proved` asks that there are none."""
+    dropped, by_name = {each.name: each for each in certificate.dropped}, {e.name: e for e in protocol.properties}
+    proofs = [each for each in evidence if isinstance(each, Inductive)]
+    scope = Scope.of(protocol, found.spec)
+
+    def claim(predicate: Predicate) -> Claim:
+        name, summary = predicate.name, " ".join(predicate.summary.split())
+        if isinstance(predicate, LivenessProperty):
+            return Claim(name, Status.LIVENESS, summary)
+        holds = judged(scope, predicate, proofs, up_to_errors=True).verdict is Verdict.HOLDS
+        if holds or name not in dropped:
+            return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
+        number = dropped[name].step
+        step = "" if number is None else step_text(protocol, protocol.steps[number])
+        return Claim(name, _STATUS[dropped[name].reason], summary, step)
+
+    return replace(
+        found,
+        invariants=tuple(claim(by_name[name]) for name in found.spec.invariants),
+        lemmas=tuple(map(claim, protocol.lemmas)),
+        in_domains=any(each.in_domains for each in proofs),
+        searchable=fits_a_search(protocol),
+        steps=len(protocol.steps),
+        steps_checked=certificate.steps_checked,
+        group=certificate.group.name,
+    )
