@@ -28,7 +28,7 @@ from tidegauge.checker._core.results.outcome import Outcome as Found
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker._decide.analyses.scenarios import failed_outcome, scenario_results
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.plans import CHECK
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._explain.lanes import tell_in_full
 from tidegauge.checker._explain.story import Telling
 from tidegauge.checker.options import Options

@@ -1,1 +1,1 @@
-"""The one way to a verdict. Start with `plans.py`, which says what runs when."""
+"""The one way to a verdict. Start with `plans/`, whose tables say what runs when."""

@@ -13,13 +13,17 @@ from tidegauge.checker._base.limits import want_time
 from tidegauge.checker._base.observer import Stoppable
 from tidegauge.checker._base.processes import Team, processes_for
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.prove.recovery import Unproved
+from tidegauge.checker._core.prove.answers import Unproved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
-from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.groups.all_sizes import SMALL, AllSizesCheck
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck, stall_in
+from tidegauge.checker._decide.command import CHECK
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+from tidegauge.checker._decide.methods.findings.stalls import stall_in
+from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._decide.plans.recovery import RECOVERY, STALL_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.model._internal.seen import warn
 from tidegauge.model.errors import TidegaugeError
 
 
@@ -42,10 +46,10 @@ def warm_cache(spec: Spec, options: Options) -> None:
     from tidegauge.checker._core.prove.all_sizes.solver import Context
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
-    check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), plans.CHECK)
+    check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):
-        attempt_at(check.at(SMALL), check.lifted, options, clock, Context(), with_lemmas=False)
-        stall_in(spec, options, clock)
+        attempt_at(check.at(check.table.SMALL), check.lifted, options, clock, Context(), with_lemmas=False)
+        stall_in(spec, options, clock, STALL_SEARCH)
 
 
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved | None:
@@ -53,11 +57,20 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
-            found = check.run_plan(plans.recovery(check)).result()
+            found = check.run_plan(RECOVERY).result()
         except Unproved as failure:
             return failure
         return found if found.verdict is Verdict.HOLDS else None
     return None
+
+
+def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
+    """Wait for the worker, and meanwhile do the staging that would follow."""
+    with check.clock.phase("proving recovery"):
+        warn(check.roomy._cautions)  # the worker's
+        if check.command.tests_vacuity:
+            out_of_reach(check.own.spec or check.spec)  # its staging is kept
+        return proof_from(team)
 
 
 def proof_from(team: Team) -> InvariantOutcome | None:

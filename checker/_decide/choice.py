@@ -6,7 +6,7 @@ import enum
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tidegauge.checker._decide.groups.group import Command
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS

@@ -1,69 +1,97 @@
-"""Splits a spec's properties into groups, runs the plan of each, and joins the results."""
+"""Splits a spec's properties into groups, and runs the plan of each."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING
 
-from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide.choice import Sizes, sizes_for
-from tidegauge.checker._decide.groups.group import Command
+from tidegauge.checker._decide.choice import Sizes, needing_search, sizes_for
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck, with_chosen_bounds
+from tidegauge.checker._decide.known import known
+from tidegauge.checker._decide.methods.findings.lost_messages import with_losses
+from tidegauge.checker._decide.methods.findings.stalls import NOT_CHECKED
 from tidegauge.checker._decide.own_bounds import at_own_bounds
-from tidegauge.checker.options import QUICK, Options
+from tidegauge.checker._decide.plans.conclusion import FINDINGS, TURN_OF_RECOVERY
+from tidegauge.checker.options import AUTO, QUICK, Options
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.model.errors import UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
-if TYPE_CHECKING:
-    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
-    from tidegauge.checker.spec import Spec
+
+def run_groups(end: Conclusion) -> None:
+    """Run every plan of a check. `end` has the question, and gets the results."""
+    spec = end.spec
+    is_hopeful = spec._is_hopeful and not end.options._needs_lengths
+    if end.command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
+        end.command = replace(end.command, may_stop_early=True)  # one counterexample fails a machine's gate
+    if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
+        _with_recovery(end)
+    else:
+        _decide_others(end, spec, end.options)
+    end.run_plan(FINDINGS)
 
 
-def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
-    is_hopeful = spec._is_hopeful and not options._needs_lengths
-    if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
-        command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
-    recovers = RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery)
-    return (_with_recovery if recovers else _others)(spec, options, clock, command)
+def _with_recovery(end: Conclusion) -> None:
+    """Decide the other properties, and then `Recoverability`, which a second worker may begin at once."""
+    from tidegauge.checker._decide.background import background_worker, prove_recovery, teams_proof
 
-
-def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
-    from tidegauge.checker._decide.background import background_worker, prove_recovery
-    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
-    from tidegauge.checker._decide.methods.findings.lost_messages import with_losses
-    from tidegauge.checker._decide.methods.findings.stalls import teams_proof, with_recovery, without_recovery
-
-    rest = without_recovery(spec, options, clock)
-    recovery = RecoveryCheck(spec, options, clock, command)
+    rest = _without_recovery(end)
+    recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command)
     recovery.with_losses = with_losses(recovery)
-    first = recovery.with_losses or recovery
-    with background_worker(prove_recovery, first.spec, options, helps=len(spec.invariants) > 1) as team:
-        first.workers_proof = partial(teams_proof, first, team)
-        return with_recovery(_others(*rest, clock, command, recovery), recovery)
+    hardest = recovery.with_losses or recovery
+    with background_worker(prove_recovery, hardest.spec, end.options, helps=len(end.spec.invariants) > 1) as team:
+        if team.busy:
+            hardest.workers_proof = partial(teams_proof, hardest, team)
+        _decide_others(end, *rest)
+        end.run_plan(TURN_OF_RECOVERY)
 
 
-def _others(
-    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None = None
-) -> Outcome:
-    sizes = sizes_for(spec, options, command)
+def _without_recovery(end: Conclusion) -> tuple[Spec, Options]:
+    """Give the rest of the check. If that is only witnesses and actions, they need no complete search."""
+    spec = end.spec
+    if spec.unbounded:
+        what = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
+        raise UsageError(what, instead="Give a number, or check invariants alone with --invariant")
+    others = tuple(name for name in spec.invariants if name != RECOVERABILITY)
+    rest = replace(spec, invariants=others, expect={name: spec.expect[name] for name in others if name in spec.expect})
+    if others or spec.queries or spec.counts or needing_search(end.options):
+        return rest, end.options
+    return with_chosen_bounds(rest, end.options, end.clock), replace(end.options, method=AUTO)
+
+
+def _decide_others(end: Conclusion, spec: Spec, options: Options) -> None:
+    """Decide the properties of this spec, at the sizes that it calls for."""
+    recovery = end.recovery
+    sizes = sizes_for(spec, options, end.command)
     if sizes is Sizes.FIRST:
-        outcome = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
+        outcome = at_own_bounds(replace(spec, method=QUICK), options, end.clock, end.command, recovery)
     elif sizes is Sizes.OWN:
-        outcome = _with_advice(spec, at_own_bounds(spec, options, clock, command, recovery))
+        outcome = at_own_bounds(spec, options, end.clock, end.command, recovery)
     else:
         from tidegauge.checker._decide.chosen_bounds import at_chosen_bounds
 
-        outcome = at_chosen_bounds(sizes, spec, options, clock, command, recovery)
-    return replace(outcome, _is_sizeless=sizes.is_sizeless)
+        outcome = at_chosen_bounds(sizes, spec, options, end.clock, end.command, recovery)
+    if recovery and recovery.is_refuted:  # by an early search
+        end.first = replace(outcome, _account=recovery.own.account)
+        end.on_recovery = recovery.result()
+    elif recovery:
+        end.first = outcome
+        end.on_recovery = recovery.proof or NOT_CHECKED
+    else:
+        end.first = outcome
+    end.is_sizeless = sizes.is_sizeless
+    if sizes is Sizes.OWN and outcome.verdict is Verdict.HOLDS and _is_old_copy(spec):
+        end.notes.append(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
+    known().is_interrupted |= outcome.was_interrupted  # a search catches Ctrl-C itself
 
 
-def _with_advice(spec: Spec, outcome: Outcome) -> Outcome:
-    """For a copy from 0.6.0, which has one size unless it asks for more."""
-    is_chosen = any(spec._is_own(*key) for key in (("method",), *(("bounds", name) for name in SIZES)))
-    if is_chosen or outcome.verdict is not Verdict.HOLDS or not traits_of(spec.protocol_source).edits():
-        return outcome
-    return outcome._noting(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
+def _is_old_copy(spec: Spec) -> bool:
+    """Whether it is a machine from 0.6.0 whose spec chooses neither method nor size. Such a copy has one size."""
+    is_chosen = spec._is_own("method") or any(spec._is_own("bounds", name) for name in SIZES)
+    return not is_chosen and traits_of(spec.protocol_source).edits() is not None

@@ -7,8 +7,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
-from tidegauge.checker._core.restrictions.design import findings_of
+from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
@@ -16,25 +15,17 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class Known:
-    """The `verdicts` are known once their plans have run, and the `outcome` once all groups have ended."""
+    """Each group notes its `verdicts` once its plan has run."""
 
     verdicts: dict[str, InvariantOutcome] = field(default_factory=dict)
-    outcome: Outcome | None = None
     #: Whether Ctrl-C has ended any plan, even one whose result is optional. No further plan starts then.
     is_interrupted: bool = False
 
     def note(self, verdicts: Iterable[InvariantOutcome]) -> None:
         self.verdicts |= {each.name: each for each in verdicts}
 
-    def result(self, spec: Spec, stopped: Stopped) -> Outcome:
-        """Give the outcome of a check that ends now. It is violated or inconclusive, so no gate reuses it."""
-        outcome = self.outcome or self._from_verdicts(spec, stopped)
-        if all(each.stopped is not stopped for each in outcome.reasons):
-            why = f"The check did not finish: {stopped.text}."
-            outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
-        return replace(outcome, _found=outcome._found or findings_of(outcome._spec or spec, stopped))
-
-    def _from_verdicts(self, spec: Spec, stopped: Stopped) -> Outcome:
+    def outcome(self, spec: Spec, stopped: Stopped) -> Outcome:
+        """Give the outcome of a check that ends before its groups have made one."""
         nothing = unfinished(spec.invariants, stopped)
         verdicts = tuple(self.verdicts.get(each.name, each) for each in nothing.invariants)
         outcome = replace(nothing, invariants=verdicts, method=QUICK)

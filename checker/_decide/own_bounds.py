@@ -11,14 +11,13 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.explore.origin.spec_origin import as_begun
 from tidegauge.checker._core.reduced.advice import advised
 from tidegauge.checker._core.results.outcome import Outcome
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.choice import fitting_method, needing_search, with_method
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.checklist import Checklist
-from tidegauge.checker._decide.groups.group import Command
 from tidegauge.checker._decide.known import known
-from tidegauge.checker._decide.methods.known_runs import listed_runs
 from tidegauge.checker._decide.outcome.bounded import cut_short, outcome_of, replayed_outcome
+from tidegauge.checker._decide.plans.bounded import AFTER_A_STALL, BOUNDED, LISTED_RUNS
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
@@ -43,13 +42,18 @@ def at_own_bounds(
     try:
         check = BoundedCheck.of(spec, with_method(spec, options, command), clock, command)
         if _has_runs(spec, check.protocol) and not (options.method or needing_search(options)):
-            return replayed_outcome(check.run_plan([listed_runs(check)]), QUICK)
+            return replayed_outcome(check.run_plan(LISTED_RUNS), QUICK)
         outcome = advised(spec, run_bounded_plan(check, recovery))
     except LimitReached as limit:
         return cut_short(spec.invariants, limit, clock)
     except ModelFault as fault:
         raise spec.rephrase(fault) from fault
     return outcome if outcome.fault is None else replace(outcome, fault=spec.rephrase(outcome.fault))
+
+
+def checklist(clock: Clock, recovery: RecoveryCheck | None, *titles: str) -> Checklist:
+    """Show these stages, and then that of recovery if it is selected."""
+    return Checklist(clock.observer, *titles, RECOVERABILITY) if recovery else Checklist(clock.observer, *titles)
 
 
 def _has_runs(spec: Spec, protocol: Protocol) -> bool:
@@ -63,10 +67,12 @@ def _has_runs(spec: Spec, protocol: Protocol) -> bool:
 def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None) -> Outcome:
     """Runs it under the method that fits. Raises `UsageError` for options that do not go together."""
     method = fitting_method(check)
-    check = replace(check, options=replace(_for_progress(check.protocol, check.options), method=method))
+    check = replace(
+        check, options=replace(_for_progress(check.protocol, check.options), method=method), recovery=recovery
+    )
     if method != SEARCH:
-        check.stages = Checklist(check.clock.observer, *STAGES, *([RECOVERABILITY] if recovery else []))
-    check.run_plan(plans.bounded(check, recovery))
+        check.stages = checklist(check.clock, recovery, *STAGES)
+    check.run_plan(BOUNDED).run_plan(AFTER_A_STALL, to_the_end=True)
     known().note(map(check.verdict, (*check.protocol.invariants, *check.protocol.progress)))
     return outcome_of(check, method)
 

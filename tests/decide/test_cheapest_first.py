@@ -16,8 +16,8 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.check import check_report
 from tidegauge.checker._core.results.account import LAST
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import CHECK, EXACT, GATE
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._heuristics.recovery.engine import Engine
 from tidegauge.checker.options import DEFAULTS
@@ -37,7 +37,7 @@ def _own_results(tmp_path, monkeypatch):
     monkeypatch.setattr("tidegauge.checker._decide.methods.last_counterexample.source_hash", lambda: str(tmp_path))
 
 
-def checked(*edits, spec=SMALL, command=plans.CHECK, **options):
+def checked(*edits, spec=SMALL, command=CHECK, **options):
     shutil.rmtree("mine", ignore_errors=True)
     project(*edits, spec=spec)
     return decided(load_spec("mine/machine.py"), replace(DEFAULTS, **options), SILENT, command)
@@ -59,7 +59,7 @@ def test_the_last_counterexample_is_replayed_after_an_edit_and_only_then():
 
 @pytest.mark.slow
 @pytest.mark.sampled(1)
-@pytest.mark.parametrize("how", [{"cache": False}, {"command": plans.GATE}, {"depth": 3}])
+@pytest.mark.parametrize("how", [{"cache": False}, {"command": GATE}, {"depth": 3}])
 def test_other_questions_do_not_replay_it(how):
     checked(*COMMIT_BELOW_MIN_ISR)
     assert checked(*COMMIT_BELOW_MIN_ISR, *COMMENT, spec=f"progress = []\n{SMALL}", **how)._account.replayed != LAST
@@ -123,13 +123,13 @@ def test_a_policy_replays_its_last_counterexample_too():
     found = []
     for comment in ("", "# edited"):
         Path("own.py").write_text(f"{text}\n{comment}\n")
-        found.append(decided(load_spec("own.toml"), DEFAULTS, SILENT, plans.CHECK))
+        found.append(decided(load_spec("own.toml"), DEFAULTS, SILENT, CHECK))
     assert [(each.verdict, each._account.replayed == LAST) for each in found] == [(VIOLATED, False), (VIOLATED, True)]
 
 
 @pytest.mark.slow
 @pytest.mark.thorough
-@pytest.mark.parametrize(("command", "expected"), [(plans.CHECK, OPEN), (plans.EXACT, HOLDS)])
+@pytest.mark.parametrize(("command", "expected"), [(CHECK, OPEN), (EXACT, HOLDS)])
 def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
     never_ready = (*FLAG, *after("own.truncating = not cut.finished", "own.flag = len(own.log) > 5"))
     joins = ("max(own.high_watermark, own.epoch_start)", "own.high_watermark, own.flag")
@@ -200,4 +200,4 @@ def adds_up(state: State) -> bool:
     edits += ["\nactions = [", f"{checksum}\n\nactions = [", "agreement],", "agreement, adds_up],"]
     bounds = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 0, losses = 0 }"
     spec = load_spec(typed_edits.project("small", edits, f"progress = []\n{bounds}"))
-    assert verdicts(decided(spec, DEFAULTS, SILENT, plans.CHECK)) == [HOLDS] * 3
+    assert verdicts(decided(spec, DEFAULTS, SILENT, CHECK)) == [HOLDS] * 3

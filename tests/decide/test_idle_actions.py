@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from schedule import with_budgets
 from tiny_protocols import source
 
 from tidegauge.checker import pytest_plugin
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import WorkResult
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.methods import actions
-from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -66,16 +66,16 @@ def gated(*arguments):
     ],
 )
 def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, unseen):
-    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
-    monkeypatch.setattr(plans, "BRIEFLY", 100)
+    with_budgets(monkeypatch, IDLE_LESSON=0)
+    with_budgets(monkeypatch, BRIEFLY=100)
     monkeypatch.setattr(actions, "MOST_STATES", 5000)
     outcome = check(load_spec(written(text)))
     assert (outcome.invariants[0].method, outcome.never_enabled, outcome._unseen) == ("proof", idle, unseen)
 
 
 def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
-    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
-    monkeypatch.setattr(plans, "BRIEFLY", 100)
+    with_budgets(monkeypatch, IDLE_LESSON=0)
+    with_budgets(monkeypatch, BRIEFLY=100)
     monkeypatch.setattr(actions, "MOST_STATES", 5000)
     found = [check(load_spec(written(LARGE + DEAD + DEEP, [excused]))).never_enabled for excused in ("dead", "deep")]
     assert found == [(), ("dead",)]
@@ -114,7 +114,7 @@ def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
 
     rare += "var other: Bool()\n"  # or the gate would reuse its result
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
-    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
+    with_budgets(monkeypatch, IDLE_LESSON=0)
     assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
     assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
     ended = tidegauge("check", written(rare), "--workers", "1", "--json", "out.json")

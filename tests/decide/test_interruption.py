@@ -12,8 +12,8 @@ from tidegauge.checker._commands.report.console import ProgressLine
 from tidegauge.checker._commands.suite.unchanged import keep, recalled
 from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.methods import known_runs
-from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import snapshot

@@ -8,6 +8,7 @@ from pathlib import Path
 import machine_edits
 import pytest
 from command_line import tidegauge
+from schedule import instead_of, ran
 from slow import every
 from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
 
@@ -20,15 +21,18 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide import chosen_bounds as answer
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import CHECK, GATE
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck, stall_in_longer_logs
 from tidegauge.checker._decide.methods.causes import failed_step
+from tidegauge.checker._decide.methods.findings.stalls import stall_above_the_edit
 from tidegauge.checker._decide.methods.induction import induction
 from tidegauge.checker._decide.methods.sizes import attempt
 from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
+from tidegauge.checker._decide.methods.sizes.clusters import any_cluster_induction
+from tidegauge.checker._decide.outcome.sizes import _bounded_outcome
+from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -60,8 +64,8 @@ def gate(spec):
 
 def machine_check(edit=()):
     spec, options = load_spec(project("", edit, SAFETY)), Options(method="quick", workers=1)
-    own = BoundedCheck.of(spec, options, clock := options.clock(SILENT), plans.CHECK)
-    return MachineCheck(spec, spec.invariants, options, clock, plans.CHECK, own=own)
+    own = BoundedCheck.of(spec, options, clock := options.clock(SILENT), CHECK)
+    return MachineCheck(spec, spec.invariants, options, clock, CHECK, own=own)
 
 
 @pytest.mark.slow
@@ -208,7 +212,7 @@ def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
 def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
     spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)"), top))
     options = Options(workers=1)
-    found = stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))
+    found = stall_above_the_edit(spec, options, options.clock(SILENT), STALL_SEARCH)
     assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)
 
 
@@ -222,7 +226,7 @@ def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck
         *after(counted[0], "state.quorum.strikes += 1"),
     )
     spec, options = load_spec(project("", (*edit, *counted), top)), Options(workers=1)
-    found = stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))
+    found = stall_above_the_edit(spec, options, options.clock(SILENT), STALL_SEARCH)
     assert bool(found) == is_stuck
     assert not found or dict(found.trace.bounds).items() >= {"crashes": 4, "losses": 4}.items()
 
@@ -290,14 +294,14 @@ def test_a_hidden_number_does_not_pass(name):
 @pytest.mark.thorough
 def test_flushing_is_proved_by_other_readings_alone():
     own = machine_check(redesign("flush-before-ack-fix")).own
-    assert not own.run_plan([induction(own)]).unproved
+    assert not ran(own, induction).unproved
 
 
 @pytest.mark.slow
 def test_a_failed_proof_says_what_to_write():
     own = machine_check(redesign("majority-tails-fix")).own
     own.needs_proof = True
-    lines = own.run_plan([induction(own), failed_step(own)]).account.to_write
+    lines = ran(own, induction, failed_step).account.to_write
     false = [line.split()[1].rstrip(".") for line in lines if line.startswith("False:")]
     assert false == [*own.account.false_lemmas] != []
     assert own.account.counterexample.step.action in own.whole.action_named
@@ -309,7 +313,7 @@ def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     def ended(*_):
         raise LimitReached(Stopped.TIME_LIMIT)
 
-    monkeypatch.setattr(plans.clusters, "any_cluster_induction", ended)
+    instead_of(monkeypatch, any_cluster_induction, ended)
     project("", spec=SAFETY)
     code, result = check()
     assert (code, result["invariants"]["Durability"]["scope"]["log_size"]) == (3, 3)
@@ -336,7 +340,7 @@ def test_a_number_that_meets_only_a_counter_is_not_exercised():
     sized = machine_check((*field("Broker", "waiting: Annotated[int, Range(0, 20)]"), *counts))
     sized.own.add(Inductive(sized.own.scope, sized.own.protocol.invariants, in_domains=True))
     sized.own.command = replace(sized.own.command, tests_vacuity=False)
-    assert all(each.unexercised for each in sized.bounded_outcome().invariants)
+    assert all(each.unexercised for each in _bounded_outcome(sized).invariants)
 
 
 LIVE = (InvariantOutcome("Led", Verdict.HOLDS, is_about_runs=True),)
@@ -359,7 +363,7 @@ def test_liveness_leaves_larger_sizes_on(case, monkeypatch):
     sized = replace(at_first_bounds(larger), invariants=at_first_bounds(larger).invariants[:1])
     monkeypatch.setattr(answer, "at_own_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
     monkeypatch.setattr(answer, "_of_a_machine", lambda *_: sized)
-    outcome = decided(spec, options, SILENT, replace(plans.GATE, tests_vacuity=False))
+    outcome = decided(spec, options, SILENT, replace(GATE, tests_vacuity=False))
     assert (outcome.verdict, [each.name for each in outcome.invariants]) == (verdict, ["Durability", "Led"])
 
 
@@ -367,7 +371,7 @@ def stored_with_liveness(monkeypatch, larger):
     spec = load_spec(project("", IS_LED, "")).changed(invariants=["Durability", "Led"])
     monkeypatch.setattr(answer, "at_own_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
     monkeypatch.setattr(answer, "_of_a_machine", larger)
-    return decided(spec, Options(), SILENT, replace(plans.GATE, tests_vacuity=False))
+    return decided(spec, Options(), SILENT, replace(GATE, tests_vacuity=False))
 
 
 def test_a_limit_at_larger_sizes_is_no_pass_for_a_stored_project(monkeypatch):

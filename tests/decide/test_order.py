@@ -7,16 +7,20 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from schedule import instead_of, ran
 from source_tree import ROOT
 from tiny_protocols import source
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.suite.gate import load_all, run_gate
-from tidegauge.checker._decide import background, plans
-from tidegauge.checker._decide.groups import liveness, recovery
+from tidegauge.checker._decide import background
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods import deep
+from tidegauge.checker._decide.methods.recovery import stored_proof
+from tidegauge.checker._decide.methods.searches import first_look
+from tidegauge.checker._decide.methods.sizes import liveness
+from tidegauge.checker._decide.plans import conditions
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -40,7 +44,7 @@ DESIGNS = [(3, "s.n < 4"), (3, "s.n < 2"), (7, "s.n < 4"), (7, "s.n < 8")]
 
 @pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
 def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
-    monkeypatch.setattr(plans, "TINY", 0)
+    monkeypatch.setattr(conditions, "TINY", 0)
     spec = load_spec(Path(design(limit, lemma)))
     for cache in (True, True, False):
         outcome = check(spec, replace(DEFAULTS, method="quick", cache=cache))
@@ -51,8 +55,7 @@ def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
 @pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
 def test_certify_turns_to_the_bug_of_a_huge_design_at_the_first_failure(limit, lemma, monkeypatch):
     usual = tidegauge("certify", design(limit, lemma), "--workers=1")
-    for module in (plans, deep):
-        monkeypatch.setattr(module, "HUGE", 0)
+    monkeypatch.setattr(deep, "HUGE", 0)
     ended = tidegauge("certify", "own.toml", "--workers=1", "--json=-")
     schema("result").validate(document := json.loads(ended.out))
     assert (ended.code, bool(document["lemmas"])) == (usual.code, limit == 3)
@@ -69,7 +72,7 @@ def test_only_a_first_look_that_finds_nothing_is_not_repeated(tmp_path, monkeypa
     def look(states):
         options = replace(DEFAULTS, max_states=states)
         inquiry = BoundedCheck.of(spec, options, options.clock(SILENT))
-        inquiry.run_plan(plans.first_look(inquiry))
+        ran(inquiry, (first_look, 1_000))
         return bool(inquiry.searched), bool(inquiry.refuted)
 
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
@@ -98,7 +101,7 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
     alone = check(spec, replace(DEFAULTS, cache=False)).invariants
     monkeypatch.setattr(background, "processes_for", int)
     monkeypatch.setattr(background, "has_room_for_workers", lambda: True)
-    monkeypatch.delattr(recovery.RecoveryCheck, "stored_proof")
+    instead_of(monkeypatch, stored_proof, None)
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
 
 

@@ -8,20 +8,20 @@ from types import SimpleNamespace
 import jsonschema
 import pytest
 from command_line import elsewhere, tidegauge
+from schedule import ran
 from source_tree import ROOT
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._commands.report.list_specs import list_report
 from tidegauge.checker._core.prove.induction import prove_inductive
-from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.methods.known_runs import stored_witnesses
-from tidegauge.checker._decide.methods.sizes import growth
 from tidegauge.checker._decide.outcome.bounded import outcome_of
-from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker._decide.proofs.request import requested
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
+from tidegauge.checker._kafka.spec.bounds_table import LIVENESS, KafkaBounds
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -83,7 +83,7 @@ def test_the_long_verdicts(policy, code):
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
     monkeypatch.setattr("tidegauge.checker._decide.methods.sizes.attempt.attempt_at", lambda *_: failing)
-    monkeypatch.setattr(growth, "_growing", lambda: [growth.SMALL])
+    monkeypatch.setattr(KafkaBounds, "growing", lambda _: [KafkaBounds.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")
     assert found["Durability"]["holds_within"]["log_size"] == 3
@@ -124,9 +124,9 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
 
 def test_a_witness_keeps_the_bounds_that_the_checker_chose():
     question = AllSizesCheck(policy_spec("rewritten.py"), ["Agreement"], DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
-    spec = question.at(growth.SMALL)
+    spec = question.at(KafkaBounds.SMALL)
     inquiry = question.bounded(spec)
-    inquiry.run_plan([stored_witnesses(inquiry)])
+    ran(inquiry, stored_witnesses)
     assert {each.bounds for each in outcome_of(inquiry, "auto").reached} == {tuple(spec.used_bounds().items())}
 
 
@@ -140,7 +140,7 @@ def test_a_threshold_is_taken_from_the_staged_code():
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
-    monkeypatch.setitem(plans.LIVENESS, "epochs", 3)
+    monkeypatch.setitem(LIVENESS, "epochs", 3)
     code, found = checked("at_most_two.py", "--epochs", "3", "--log-size", "2")
     assert (code, found["Durability"]["scope"]["log_size"], found["TruncationEnds"]["verdict"]) == (0, 2, "holds")
 

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 from mutant_models import mutated
+from schedule import instead_of, with_budgets
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
@@ -15,11 +16,12 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.results.mutants import mutants_of
 from tidegauge.checker._core.trace import replay
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.groups import bounded as bounded_check
 from tidegauge.checker._decide.methods import deep, induction
+from tidegauge.checker._decide.methods.known_runs import known_runs
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker._decide.plans import budgets, conditions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
@@ -44,10 +46,10 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
 @pytest.fixture
 def _sampled_at_once(monkeypatch):
     """Small protocols take the path of large ones."""
-    monkeypatch.setattr(plans, "SHORT", 5)
-    monkeypatch.setattr(plans, "SECOND_SEARCH", 10)
-    monkeypatch.setattr(plans, "affordable", lambda _: 0)
-    monkeypatch.setattr(plans, "WORTH_COMPILING", 1)
+    with_budgets(monkeypatch, SHORT=5)
+    with_budgets(monkeypatch, SECOND_SEARCH=10)
+    with_budgets(monkeypatch, MOST_AFFORDABLE=0)
+    monkeypatch.setattr(conditions, "WORTH_COMPILING", 1)
     monkeypatch.setattr(LemmaLearning, "goals", [])
 
 
@@ -58,7 +60,7 @@ def _no_proof(monkeypatch):
 
 @pytest.fixture
 def _no_known_runs(monkeypatch):
-    monkeypatch.setattr(plans.known_runs, "known_runs", lambda _: ())
+    instead_of(monkeypatch, known_runs, lambda _: ())
 
 
 def written(text, more=""):
@@ -108,7 +110,7 @@ def test_a_trace_of_the_short_search_is_a_shortest_one_and_the_rest_is_undecided
 
 @pytest.mark.usefixtures("_sampled_at_once")
 def test_a_trace_of_width_search_is_shrunk_and_not_called_shortest(monkeypatch):
-    monkeypatch.setattr(plans, "PROOF_SCALE", 0.001)
+    monkeypatch.setattr(budgets, "PROOF_SCALE", 0.001)
     code, document = reported(written(TWO), "--method", "quick")
     low = document["invariants"]["Low"]
     assert (code, low["steps"], low["method"], low["shortest"]) == (1, 7, "quick", False)
@@ -161,14 +163,14 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
 
 
 def test_a_small_model_that_is_not_proved_is_searched_without_sampling(monkeypatch):
-    monkeypatch.setattr(plans, "SHORT", 5)
+    with_budgets(monkeypatch, SHORT=5)
     outcome = check_protocol(tiny(TWO), QUICK)
     assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced) == (7, "search", None)
 
 
 @pytest.mark.usefixtures("_sampled_at_once")
 def test_a_counterexample_at_smaller_bounds_only_is_a_warning(monkeypatch):
-    monkeypatch.setattr(plans, "PROOF_SCALE", 0.001)
+    monkeypatch.setattr(budgets, "PROOF_SCALE", 0.001)
     monkeypatch.setattr(Traits, "smaller_bounds", lambda _: [{"top": 0}])
     code, document = reported(
         written(GRID + "action trip: s.m == 9 -> s.n = 9\ninvariant low: s.n < 8 + top\n"), "--method", "quick"
@@ -289,9 +291,8 @@ def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, wi
 
 
 def test_a_huge_model_gets_a_breadth_first_search_only_for_a_shallow_counterexample(monkeypatch):
-    for module in (deep, plans):
-        monkeypatch.setattr(module, "HUGE", 0)
-    monkeypatch.setattr(plans, "WORTH_COMPILING", 0)
+    monkeypatch.setattr(deep, "HUGE", 0)
+    monkeypatch.setattr(conditions, "WORTH_COMPILING", 0)
     outcomes = [check_protocol(tiny(GRID + f"invariant low: s.n < {top}\n"), QUICK) for top in (3, 7, 9)]
     found = [(each.invariants[0].steps, each.invariants[0].method) for each in outcomes]
     assert found == [(3, "search"), (7, "quick"), (None, "proof")]

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 from command_line import tidegauge
+from schedule import conclusion
 from slow import slow_unless
 from typed_edits import CRASHES, JOINS, WRITES, after, field, project
 
@@ -13,12 +14,12 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.restrictions.design import findings_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
-from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods.findings.world import with_world
 from tidegauge.checker._decide.methods.sizes.assumptions import further_assumption
 from tidegauge.checker._decide.methods.sizes.reach import unreached
+from tidegauge.checker._decide.plans.conclusion import FINDINGS
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
@@ -41,7 +42,7 @@ def in_other_clusters(edits):
     spec = load_spec(project("", edits, "progress = []"))
     clock = OPTIONS.clock(SILENT)
     own = BoundedCheck.of(spec, OPTIONS, clock)
-    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, plans.CHECK, own=own)
+    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, own=own)
     general = replace(spec, protocol_source=check.edits.in_any_cluster())
     fixed = {*spec.all_bounds()} - {*check.lifted}
     system = System(symbolic_form(general, fixed)[0])
@@ -107,8 +108,9 @@ def warnings_for_a_proof_at(log_size):
     spec = load_spec(project("", LOSES_AT_MOST_THREE, "progress = []"))
     bounds = spec.used_bounds() | {"log_size": log_size}
     proved = InvariantOutcome("Durability", Verdict.HOLDS, _bounds=(*bounds.items(),))
-    outcome = replace(unfinished((), Stopped.SETTLED), invariants=(proved,))
-    return with_world(spec, outcome, OPTIONS, OPTIONS.clock(SILENT))._noted
+    end = conclusion(spec, OPTIONS)
+    end.first = replace(unfinished((), Stopped.SETTLED), invariants=(proved,))
+    return end.run_plan(FINDINGS).outcome()._noted
 
 
 @pytest.mark.parametrize("log_size", [4, pytest.param("unbounded", marks=pytest.mark.slow)])

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from command_line import started, tidegauge
 from process_work import eventually
+from schedule import instead_of
 from source_tree import ROOT
 
 from tidegauge.checker._base import cgroup, processes
@@ -19,7 +20,9 @@ from tidegauge.checker._commands.suite import gate
 from tidegauge.checker._commands.suite.judgement import SpecResult
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._decide import background
-from tidegauge.checker._decide.groups import recovery
+from tidegauge.checker._decide.methods.findings.stalls import stall_in
+from tidegauge.checker._decide.methods.recovery import stored_proof
+from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
 from tidegauge.checker._heuristics.recovery.engine import Engine
 from tidegauge.checker._heuristics.recovery.stalls import Stalls
 from tidegauge.checker.options import DEFAULTS
@@ -138,7 +141,7 @@ def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     spec = own(RECOVERS)
     expected = check(spec, replace(DEFAULTS, cache=False)).invariants
     unasked = spec.changed(invariants=["Agreement"])  # only such a spec gets a look
-    assert recovery.stall_in(unasked, DEFAULTS, DEFAULTS.clock(SILENT)) is None
+    assert stall_in(unasked, DEFAULTS, DEFAULTS.clock(SILENT), STALL_SEARCH) is None
     monkeypatch.setattr(Stalls, "_runs", lambda *_: map(pytest.fail, ["searched again"]))
     assert check(spec, DEFAULTS).invariants == expected
 
@@ -151,7 +154,7 @@ def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
     alone = check(spec, replace(DEFAULTS, cache=False))
     warned_lines.clear()
     capfd.readouterr()
-    monkeypatch.delattr(recovery.RecoveryCheck, "stored_proof")
+    instead_of(monkeypatch, stored_proof, None)
     shared = check(spec, TWO)
     assert (shared.verdict, shared.reasons) == (Verdict.INCONCLUSIVE, alone.reasons)
     assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([6], "")

@@ -5,16 +5,22 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from schedule import instead_of, with_budgets
 from typed_edits import COMMITS, action, field, project
 
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
-from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.rows import Row
+from tidegauge.checker._decide.methods import induction, learning, searches
 from tidegauge.checker._decide.methods.ruled_out import smaller_search
+from tidegauge.checker._decide.methods.sizes import elsewhere
 from tidegauge.checker._decide.outcome.bounded import outcome_of
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.larger_bounds import long_runs, one_larger
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 
@@ -29,7 +35,8 @@ NOTHING = action("idle(replica: Replica)", "require(own.up, len(own.log) > 1)")
 def after_smaller_searches(edit, monkeypatch, states=20_000):
     monkeypatch.setattr(BoundedCheck, "is_large", True)
     check = BoundedCheck.of(load_spec(project("", edit, TWO)), OPTIONS, OPTIONS.clock(SILENT))
-    return outcome_of(check.run_plan([smaller_search(check, states)]), "quick")
+    search = Row("search", searches.trial_search, budget=budgets.Fixed(states))
+    return outcome_of(check.run_plan([Row("smaller", smaller_search, plan=[search])]), "quick")
 
 
 def test_a_complete_search_at_smaller_bounds_is_no_verdict_but_can_be_gated(monkeypatch):
@@ -55,12 +62,11 @@ def test_a_loss_at_smaller_bounds_is_replayed_at_the_specs_own(monkeypatch):
     assert (dict(trace.bounds)["log_size"], outcome._account.ruled_out) == (3, None)
 
 
-def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
-    spec, sizes = load_spec(project("", action("idle(replica: Replica)", "require(len(own.log) == 4)"), TWO)), []
+def test_few_sizes_are_searched_and_one_is_above_the_edits_number():
+    spec = load_spec(project("", action("idle(replica: Replica)", "require(len(own.log) == 4)"), TWO))
     own = BoundedCheck.of(spec, OPTIONS, clock := OPTIONS.clock(SILENT))
-    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, plans.CHECK, own=own)
-    monkeypatch.setattr(check, "bounded", lambda spec, *_, **__: sizes.append(spec.all_bounds()) or own)
-    check.run_plan([check.few_sizes(lambda _: [])])
+    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, own=own)
+    sizes = [each.all_bounds() for each in (*long_runs(check), *one_larger(check))]
     assert len(sizes) == 5
     assert min(sizes[0][name] for name in ("log_size", "records", "epochs", "crashes")) > 4
 
@@ -68,24 +74,23 @@ def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
 @pytest.fixture
 def events(monkeypatch):
     """The turns of learning and the searches at larger bounds. Only the third turn can prove anything."""
-    found, few_sizes, induction = [], MachineCheck.few_sizes, plans.induction.induction
+    found = []
 
-    def learning(check, work):
+    def lesson(check, work):
         found.append(work)
-        yield from induction(check) if work >= 60_000 else ()
+        return induction.induction(check) if work >= 60_000 else ()
 
-    def noted(check, plan):
-        found.append("larger")
-        yield from few_sizes(check, plan)
+    def noted(check, spec, plan):
+        if spec.all_bounds() == next(long_runs(check)).all_bounds():
+            found.append("larger")
+        return elsewhere.sample_with_fewest(check, spec, plan)
 
-    monkeypatch.setattr(plans.learning, "learning", learning)
-    monkeypatch.setattr(MachineCheck, "few_sizes", noted)
+    instead_of(monkeypatch, learning.learning, lesson)
+    instead_of(monkeypatch, elsewhere.sample_with_fewest, noted)
     monkeypatch.setattr(MachineCheck, "is_written", False)
-    for method in ("expected_proof", "induction"):
-        monkeypatch.setattr(plans.induction, method, lambda *_: ())
-    for budget in ("SHORT_TURN", "LONG_TURN", "SECOND_SEARCH"):
-        monkeypatch.setattr(plans, budget, 1_000)
-    monkeypatch.setattr(plans, "affordable", lambda _: 0)
+    for method in (induction.expected_proof, induction.induction):
+        instead_of(monkeypatch, method, lambda *_: ())
+    with_budgets(monkeypatch, SHORT_TURN=1_000, LONG_TURN=1_000, SECOND_SEARCH=1_000, MOST_AFFORDABLE=0)
     return found
 
 
@@ -97,7 +102,7 @@ def checked(edit):
 @pytest.mark.slow
 def test_a_loss_at_larger_bounds_is_found_before_the_longest_lessons(events):
     code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
-    assert (code, events) == (1, [plans.FIRST_LESSON, 20_000, "larger"])
+    assert (code, events) == (1, [6_000, 20_000, "larger"])
     assert result["bounds"]["log_size"] > 3
 
 
@@ -110,7 +115,7 @@ def test_larger_bounds_are_searched_only_once(events):
 @pytest.mark.slow
 @pytest.mark.thorough
 def test_a_model_error_at_larger_bounds_leaves_the_first_ones_their_proof(events, monkeypatch):
-    monkeypatch.setattr(plans.searches, "trial_search", lambda *_: ())  # so that the error has no trace
+    instead_of(monkeypatch, searches.trial_search, lambda *_: ())  # so that the error has no trace
     looks = action("look(replica: Replica)", "own.seen = len(own.log)")
     code, result = checked((*field("Broker", "seen: Annotated[int, Range(0, 3)]"), *looks))
     assert events[2:4] == ["larger", 60_000]
@@ -134,7 +139,7 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
         raise LimitReached(Stopped.TIME_LIMIT)
 
     monkeypatch.setattr(MachineCheck, "is_written", False)
-    monkeypatch.setattr(MachineCheck, "few_sizes", ended)
+    instead_of(monkeypatch, elsewhere.sample_with_fewest, ended)
     project("", spec="bounds = { replicas = 2, crashes = 0 }")
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")
     verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}

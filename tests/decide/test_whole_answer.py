@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from schedule import instead_of, with_budgets
 from tiny_protocols import source, tiny
 
 from tidegauge.checker._base.limits import LimitReached
@@ -13,10 +14,10 @@ from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.certify import diagnosis
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.methods import actions, known_runs, learning, searches
-from tidegauge.checker._decide.plans import GATE
+from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._heuristics.learn.learner import Learner
 from tidegauge.checker._heuristics.learn.lemmas import learned
 from tidegauge.checker.options import DEFAULTS
@@ -39,7 +40,7 @@ FEW = "--max-states=200"
 
 @pytest.fixture(autouse=True)
 def _small_budgets(tmp_path, monkeypatch):
-    monkeypatch.setattr(plans, "SHORT", 100)
+    with_budgets(monkeypatch, SHORT=100)
     monkeypatch.setattr(diagnosis, "SMALL_SEARCH", 100)
     # Nothing that another test has learned is recalled.
     monkeypatch.setattr(learning, "code_hash", lambda _: str(tmp_path))
@@ -147,7 +148,7 @@ def test_the_failed_step_is_shown_before_the_long_work_and_after_ctrl_c(monkeypa
     def interrupt(*_):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(searches, "trial_search", interrupt)
+    instead_of(monkeypatch, searches.trial_search, interrupt)
     ended, document = reported("check", written(PAD + RIGHT))
     assert (ended.code, "ack()" in ended.err, "ack()" in document["induction_failure"]) == (3, True, True)
 
@@ -159,7 +160,7 @@ def test_auto_marks_a_sampled_trace_and_comparisons_do_not_use_it():
 
 
 def test_auto_goes_on_to_a_shortest_trace(monkeypatch):
-    monkeypatch.setattr(plans, "SECOND_SEARCH", 101)
+    with_budgets(monkeypatch, SECOND_SEARCH=101)
     found = reported("check", written(WRONG))[1]
     assert (found["invariants"]["Safe"]["method"], found["slices"]["states"] > 0) == ("search", True)
 
@@ -183,8 +184,8 @@ def test_a_deep_witness_is_found_by_width_search():
 
 
 def test_a_witness_is_also_found_when_the_store_spares_the_first_search(monkeypatch):
-    monkeypatch.setattr(plans, "PROOF_SCALE", 1)
-    monkeypatch.setattr(plans, "BRIEFLY", 0)
+    monkeypatch.setattr(budgets, "PROOF_SCALE", 1)
+    with_budgets(monkeypatch, BRIEFLY=0)
     spec = written(PAD + RIGHT + "lemma l: s.sent <= s.end\nwitness most: s.acked == 8", 'reachable = ["Most"]')
     assert [reported("check", spec, FEW, "--method=quick")[1]["witnesses"] for _ in range(2)] == [{"Most": 10}] * 2
 
@@ -207,9 +208,8 @@ def test_certify_learns_despite_an_outdated_expectation():
 @pytest.mark.parametrize("guard", ["s.acked > s.end", "s.even == 3"], ids=["by the lemmas", "by a search"])
 @pytest.mark.parametrize("declared", [[], ["dead"]])
 def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatch):
-    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
-    for module, budget in ((plans, "SECOND_SEARCH"), (actions, "MOST_STATES"), (plans, "BRIEFLY")):
-        monkeypatch.setattr(module, budget, 101)
+    with_budgets(monkeypatch, IDLE_LESSON=0, SECOND_SEARCH=101, BRIEFLY=101)
+    monkeypatch.setattr(actions, "MOST_STATES", 101)
     more = f"var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: {guard} -> s.even = 0"
     outcome = decided(load_spec(written(RIGHT + more, f"never_enabled = {declared}")), DEFAULTS, SILENT, GATE)
     assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
@@ -233,7 +233,7 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
 
 
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
-    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
+    with_budgets(monkeypatch, IDLE_LESSON=0)
     monkeypatch.setattr(actions, "_sought", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])])
     monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
     more = (
@@ -243,13 +243,8 @@ def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeyp
 
 
 def test_a_search_decides_it_cold_and_warm_beside_an_expected_violation(monkeypatch):
-    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
-    for module, budget, states in (
-        (plans, "SECOND_SEARCH", 400),
-        (actions, "MOST_STATES", 9),
-        (plans, "affordable", lambda _: 9),
-    ):
-        monkeypatch.setattr(module, budget, states)
+    with_budgets(monkeypatch, IDLE_LESSON=0, SECOND_SEARCH=400, MOST_AFFORDABLE=9)
+    monkeypatch.setattr(actions, "MOST_STATES", 9)
     more = "var e: Range(0, 7)\naction two: s.e < 6 -> s.e = s.e + 2\naction dead: s.e == 7 -> s.e = 0\n"
     path = Path(written(f"{RIGHT}{more}invariant low: s.end < 8", "expect.Low.violated = 8"))
     path.write_text(path.read_text().replace('["Safe"]', '["Safe", "Low"]'))

@@ -7,6 +7,7 @@ from tempfile import TemporaryDirectory
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+from tidegauge.checker._decide.methods.recovery import stuck_state
 from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker._kafka.machine.stamps import STAMPED
 from tidegauge.checker.options import DEFAULTS
@@ -21,8 +22,8 @@ def recovery_check(original, folder):
 
 
 def planned(check):
-    assert not list(check.stuck_state())
-    return check._engine.sketch(check._lemmas, Sketch())
+    assert not list(stuck_state(check))
+    return check.engine.sketch(check.lemmas, Sketch())
 
 
 def text_of(sketch):

@@ -116,7 +116,7 @@ RENAMED: Final[dict[str, str]] = {
     **_each("checker.run:*", "compat._run:*", "Opening Remainder replayed_runs with_proved"),
     **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
     **_each("checker.run:*", "checker._decide.choice:*", "needing_search require_compatible"),
-    "checker.run:LAST_SEARCH": "checker._decide.plans:LAST_SEARCH",
+    "checker.run:LAST_SEARCH": "compat._run:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
     # checker

@@ -15,27 +15,32 @@ from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.methods import known_runs, searches
+from tidegauge.checker._decide.methods import searches
 from tidegauge.checker._decide.outcome.bounded import outcome_of, replayed_outcome
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.bounded import LISTED_RUNS, WITNESSES
+from tidegauge.checker._decide.plans.certify import REFUTATION
 from tidegauge.checker._decide.proofs import claims
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.language.protocol import Predicate, Protocol
 
+LAST_SEARCH = budgets.LAST_SEARCH.amount
 _LEARNING = 6_000  # as much work as `certify` spends before its diagnosis
 
 
 def _inquiry(protocol: Protocol, proved: Collection[str] = (), spec: Spec | None = None) -> BoundedCheck:
     inquiry = BoundedCheck(protocol, protocol, spec, DEFAULTS, Clock(SILENT))
     goals = [each for each in protocol.invariants if each.name in proved]
-    return inquiry.run_plan([[Inductive(inquiry.scope, goals, in_domains=True)]])
+    inquiry.add(Inductive(inquiry.scope, goals, in_domains=True))
+    return inquiry
 
 
 def replayed_runs(spec: Spec, protocol: Protocol) -> Outcome:
     check = _inquiry(protocol, spec=spec)
-    return replayed_outcome(check.run_plan([known_runs.listed_runs(check)]), QUICK)
+    return replayed_outcome(check.run_plan(LISTED_RUNS), QUICK)
 
 
 def with_proved(outcome: Outcome, protocol: Protocol, proved: Collection[str]) -> Outcome:
@@ -52,14 +57,14 @@ class Remainder:
     @classmethod
     def of(cls, protocol: Protocol, watched: Protocol, proved: Collection[str], exercised: bool) -> Remainder:
         left = _inquiry(protocol, proved)
-        left.with_coverage_goals, left.command = watched, plans.Command(tests_vacuity=exercised)
+        left.with_coverage_goals, left.command = watched, Command(tests_vacuity=exercised)
         targets = frozenset(each.name for each in (*left.unproved, *left.unreached))
         return cls(replace(watched, invariants=left.unproved), targets)
 
     def without_search(self, sought: Collection[str]) -> Outcome | None:
         wanted = tuple(each for each in self.protocol.witnesses if each.name in self.targets)
         left = _inquiry(replace(self.protocol, witnesses=wanted))
-        left.run_plan(plans.witnesses(left))
+        left.run_plan([WITNESSES])
         return None if sought or left.unproved or left.unreached or self.protocol.progress else outcome_of(left, AUTO)
 
     def options(self, options: Options) -> Options:
@@ -78,7 +83,7 @@ class Opening(BoundedCheck):
         super().__init__(protocol, protocol, spec, options, clock)
 
     def refuted_and_seen(self) -> tuple[set[str], set[str]]:
-        self.evidence += searches.first_states(self, plans.SHORT)
+        self.evidence += searches.first_states(self, budgets.SHORT.amount)
         return {each.name for each in self.refuted}, self.taken
 
     def with_found(self, outcome: Outcome) -> Outcome:
@@ -89,7 +94,7 @@ class Opening(BoundedCheck):
         return self.after_proof(())
 
     def after_proof(self, proved: Collection[str]) -> Outcome | None:
-        if {*self.protocol.invariant_names} - {*proved} and (limit := self.run_plan(plans.refute(self)).limit):
+        if {*self.protocol.invariant_names} - {*proved} and (limit := self.run_plan(REFUTATION).limit):
             raise limit
         return outcome_of(self, QUICK) if self.refuted else None
 

@@ -48,8 +48,8 @@ from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, S
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.analyses.scenarios import failed_outcome, scenario_results
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import options_for
 from tidegauge.checker.spec import Spec

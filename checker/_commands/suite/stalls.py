@@ -47,8 +47,8 @@ def _is_unasked(spec: Spec) -> bool:
 
 
 def _look(spec: Spec, options: Options) -> str:
-    from tidegauge.checker._decide.groups.recovery import stall_in
-    from tidegauge.checker._decide.methods.findings.stalls import stall_text
+    from tidegauge.checker._decide.methods.findings.stalls import stall_in, stall_text
+    from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
 
-    found = stall_in(spec, options, options.clock(Stoppable()))
+    found = stall_in(spec, options, options.clock(Stoppable()), STALL_SEARCH)
     return stall_text(found) if found else ""

@@ -11,7 +11,7 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._decide.plans import STRETCH
+from tidegauge.checker._decide.command import STRETCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of

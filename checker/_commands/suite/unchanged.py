@@ -12,7 +12,7 @@ from tidegauge.checker._commands.suite.result_cache import Result, answer_key
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._decide.choice import sizes_for
-from tidegauge.checker._decide.plans import GATE
+from tidegauge.checker._decide.command import GATE
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.spec import Spec

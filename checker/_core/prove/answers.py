@@ -27,6 +27,10 @@ class Unknown:
     reason: str
 
 
+class Unproved(Exception):
+    """Recovery is not proved. The argument says why, as part of a sentence."""
+
+
 BUDGET_SPENT = "the budget is spent"
 
 Answer: TypeAlias = Proved | Refuted | Unknown

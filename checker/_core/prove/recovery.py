@@ -15,7 +15,7 @@ from dataclasses import InitVar, dataclass
 from typing import Final, TypeAlias
 
 from tidegauge.checker._base.cache import NO_CACHE, Cache, code_hash, key_of, version_of
-from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.answers import Proved, Unproved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Integer, Literal, constant
 from tidegauge.checker._core.prove.induction import InductionCertificate
 from tidegauge.checker._core.prove.sat import BUDGET, Hypothesis, SatSolver
@@ -23,7 +23,7 @@ from tidegauge.checker._core.prove.step_cache import Digests
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.recovery import Clause, Recovery
+from tidegauge.model.language._internal.recovery import Clause, Recovery, recovery_of
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, Step
@@ -33,10 +33,6 @@ Plan: TypeAlias = tuple[int, ...]
 Plans: TypeAlias = Mapping[tuple[int, int], Sequence[Plan]]
 _ISSUER: Final = object()
 _KIND: Final = "rungs"
-
-
-class Unproved(Exception):
-    """Recovery is not proved. The argument says why, as part of a sentence."""
 
 
 @dataclass(frozen=True)
@@ -51,10 +47,6 @@ class RecoveryCertificate:
     def __post_init__(self, issuer: object) -> None:
         if issuer is not _ISSUER:
             raise InternalError("a recovery certificate was made by something other than its checker")
-
-
-def recovery_of(protocol: Protocol) -> Recovery:
-    return next(each for each in protocol.progress if isinstance(each, Recovery))
 
 
 def rung(recovery: Recovery, clause: Clause, number: int) -> tuple[Expr, Expr]:

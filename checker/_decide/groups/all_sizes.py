@@ -2,27 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Final, TypeAlias
+from typing import Any
 
 from tidegauge.checker._base.limits import LimitReached
-from tidegauge.checker._base.notes import tell_decided, tell_so_far
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, judged
-from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.group import Command, Group, Plan
-from tidegauge.checker._decide.groups.liveness import LIMITS, LivenessCheck, resized
-from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.liveness import LivenessCheck
+from tidegauge.checker._decide.groups.other_bounds import resized, table_of, with_fewest_replicas
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.symbolic import kept_counts, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
@@ -30,16 +31,6 @@ from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model._internal.switches import OPAQUE, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._symbolic import Refused
-
-BoundedPlan: TypeAlias = Callable[[BoundedCheck], Plan]
-MOST_RECORDS: Final = 9
-#: Where the two stagings are compared, and lemmas and premises selected. Too small a size costs a proof, no more.
-SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
-
-
-def with_fewest_replicas(spec: Spec) -> Spec:
-    bounds = spec.all_bounds()
-    return spec._resized({"replicas": min(bounds["replicas"], max(2, bounds.get("min_insync", 0)))})
 
 
 @dataclass
@@ -51,15 +42,64 @@ class AllSizesCheck(Group):
     options: Options
     clock: Clock
     command: Command
-    checks: list[BoundedCheck] = field(default_factory=list, init=False)  # those whose evidence it has
-    grown: set[int] = field(default_factory=set, init=False)  # numbers of replicas with which the bounds were raised
-    has_failed_step: bool = field(default=False, init=False)  # in the induction for all sizes
+    #: The checks at fixed bounds whose evidence it has.
+    checks: list[BoundedCheck] = field(default_factory=list, init=False)
+    #: The numbers of replicas with which the growing bounds have been tried.
+    grown: set[int] = field(default_factory=set, init=False)
+    #: The last action at which the induction for all sizes has failed.
+    failed_action: str = field(default="", init=False)
+    #: Why there is no proof for all sizes, if there is none.
     obstacle: str = field(default="No counterexample was found, and the induction for all sizes fails.", init=False)
+
+    # The question
+
+    @property
+    def table(self) -> BoundsTable:
+        return table_of(self.spec)
 
     @cached_property
     def live(self) -> LivenessCheck:
         names = [name for name in self.spec.invariants if name not in self.safety]
         return LivenessCheck(self.spec, names, self.options, self.clock)
+
+    @cached_property
+    def lifted(self) -> tuple[str, ...]:
+        """The bounds that are unknown in a proof for all sizes."""
+        return lifted_bounds(self.spec, kept_counts(self.spec))
+
+    @property
+    def fixed(self) -> set[str]:
+        """The bounds that keep their values in that proof."""
+        return {*self.spec.all_bounds()} - {*self.lifted}
+
+    @cached_property
+    def constant(self) -> tuple[int, SourceLocation | None] | None:
+        """The largest number that meets an offset or an epoch in an action, and its line. None for code without a
+        symbolic form."""
+        with suppress(ModelError), self.clock.phase("staging"), prints_aside():
+            form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
+            return max((each.largest for each in form.actions()), key=lambda each: each[0])
+        return None
+
+    @property
+    def largest_number(self) -> int:
+        return self.constant[0] if self.constant else self.table.UNKNOWN_NUMBER
+
+    @cached_property
+    def opaque_line(self) -> SourceLocation | None:
+        """A line that may hide a number, as it does more with a bound, an offset or an epoch than add and compare."""
+        with switched(OPAQUE, []) as found, self.clock.phase("staging"), prints_aside():
+            try:
+                form, _ = symbolic_form(self.spec, self.fixed)
+                for each in form.action_functions:
+                    with suppress(Refused):  # one refusal must not hide the other actions
+                        replace(form, action_functions=[each]).actions()
+            except ModelError as error:  # then no action was inspected
+                is_users = error.where and Path(error.where.file).resolve() in map(Path.resolve, self.spec.code)
+                found.append(error.where if is_users else SourceLocation(str(self.spec.code[0]), 0))
+        return next(filter(None, found), None)
+
+    # What is known
 
     @property
     def last(self) -> BoundedCheck | None:
@@ -70,35 +110,11 @@ class AllSizesCheck(Group):
         """The check with which the proof begins."""
         return next((each for each in self.checks if each.options.method == AUTO), None)
 
-    @cached_property
-    def lifted(self) -> tuple[str, ...]:
-        return lifted_bounds(self.spec, kept_counts(self.spec))
-
-    @cached_property
-    def constant(self) -> tuple[int, SourceLocation | None] | None:
-        """The largest that meets an offset or an epoch in an action. None for code without a symbolic form."""
-        with suppress(ModelError), self.clock.phase("staging"), prints_aside():
-            form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
-            return max((each.largest for each in form.actions()), key=lambda each: each[0])
-        return None
-
-    @cached_property
-    def opaque_line(self) -> SourceLocation | None:
-        """Where an action does more with a bound, an offset or an epoch than add and compare, which hides numbers."""
-        with switched(OPAQUE, []) as found, self.clock.phase("staging"), prints_aside():
-            try:
-                form, _ = symbolic_form(self.spec, {*self.spec.all_bounds()} - {*self.lifted})
-                for each in form.action_functions:
-                    with suppress(Refused):  # one refusal must not hide the other actions
-                        replace(form, action_functions=[each]).actions()
-            except ModelError as error:  # then no action was inspected
-                is_users = error.where and Path(error.where.file).resolve() in map(Path.resolve, self.spec.code)
-                found.append(error.where if is_users else SourceLocation(str(self.spec.code[0]), 0))
-        return next(filter(None, found), None)
-
     @property
-    def largest_number(self) -> int:
-        return self.constant[0] if self.constant else MOST_RECORDS
+    def is_written(self) -> bool:
+        """Whether the written lemmas alone prove the invariants in that check."""
+        small = self.small
+        return small is not None and not (small.unproved or small.account.learned)
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:
@@ -116,59 +132,45 @@ class AllSizesCheck(Group):
         return not self.is_refuted and any(each.verdict is Verdict.INCONCLUSIVE for each in self.verdicts)
 
     def covered(self) -> str:
-        """What is known within bounds."""
+        """Say what is known within bounds."""
         names: dict[str, list[str]] = {}
-        for each in (each for each in self.verdicts if each._bounds):
-            names.setdefault(scope_text(each._bounds), []).append(each.name)
+        for each in self.verdicts:
+            if each._bounds:
+                names.setdefault(scope_text(each._bounds), []).append(each.name)
         how = ", by learned lemmas" if self.last and self.last.account.learned else ""
         return " ".join(f"{listed(some)} {agreeing(len(some), 'are')} proved {at}{how}." for at, some in names.items())
 
-    def announce(self, what: str = "all sizes") -> None:
-        tell_so_far(self.clock.observer, f"{self.covered()} Trying {what}.")
-        so_far = replace(unfinished((), Stopped.INTERRUPTED), invariants=tuple(self.verdicts), _advice=self.covered())
-        tell_decided(self.clock.observer, so_far)
-
-    # For methods
+    # Checks at other bounds. A method makes one with `bounded`, runs its plan, and ends with `take` or `pass_on_end`.
 
     def at(self, bounds: Mapping[str, int]) -> Spec:
+        """Give the spec at these bounds, as far as they are lifted."""
         return resized(self.spec, {name: bounds[name] for name in self.lifted}, self.safety)
 
+    def searched_at(self, bounds: Mapping[str, int]) -> Spec:
+        """The same without witnesses, for a check that only looks for a bug or a proof."""
+        return replace(self.at(bounds), reachable=())
+
     def bounded(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
+        """Stage a check at the bounds of this spec."""
         command = replace(self.command, compares_lengths=False, has_searched=False)
         check = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
-        return replace(check, limiting={*spec.all_bounds()} - {*self.lifted})
+        return replace(check, limiting=self.fixed)
 
-    def small_check(self, states: int, tests_vacuity: bool = True) -> BoundedCheck:
-        check = self.bounded(self.at(SMALL), AUTO, max_states=self.options.max_states or states, reductions=False)
-        return check if tests_vacuity else replace(check, command=replace(check.command, tests_vacuity=False))
+    def take(self, check: BoundedCheck) -> Iterator[Evidence]:
+        """Yield the evidence of a check whose plan has run, and then raise what has ended it."""
+        if self.is_refuted:  # meanwhile, at other bounds
+            return
+        self.checks.append(check)
+        yield from check.evidence
+        self.pass_on_end(check)
 
-    def run_bounded(self, check: BoundedCheck, plan: BoundedPlan) -> Iterator[Evidence]:
-        check.run_plan(plan(check))
-        if not self.is_refuted:  # meanwhile, at other bounds
-            self.checks.append(check)
-            yield from check.evidence
-            self._pass_on_end(check)
-
-    def from_fewest_replicas(self, spec: Spec, plan: BoundedPlan, method: str = QUICK) -> Iterator[Evidence]:
-        """Runs a search that is far cheaper, and counts only if its traces replay with all replicas."""
-        few = self.bounded(replace(with_fewest_replicas(spec), reachable=()), method, reductions=False)
-        if traces := list(filter(None, map(few.trace_to, few.run_plan(plan(few)).refuted))):
-            whole = self.bounded(spec)
-            lifted = filter(None, map(Replayer(whole.protocol).lifted, traces))
-            whole.account = few.account
-            for each in lifted:  # outside a plan, since Ctrl-C may have ended the shortening
-                whole.add(whole.reached(each, QUICK))
-            yield from self.run_bounded(whole, lambda _: ())
-        self._pass_on_end(few)
-
-    def _pass_on_end(self, check: BoundedCheck) -> None:
-        """Raise the limit or the model error that has ended it."""
-        if check.limit:
-            raise check.limit
-        if (counts := check.searched) and counts.fault and not check.refuted:
-            raise self.spec.rephrase(counts.fault)
-        if counts and counts.explored.stopped and counts.explored.stopped in LIMITS:
-            raise LimitReached(counts.explored.stopped)
-        if check.has_fault and not check.refuted:
+    def pass_on_end(self, check: BoundedCheck) -> None:
+        """Raise the limit or the model error that has ended a check."""
+        check.raise_limit()
+        if check.refuted:
+            return
+        if check.searched and check.searched.fault:
+            raise self.spec.rephrase(check.searched.fault)
+        if check.has_fault:
             self.obstacle = f"A reachable step leaves its domain {scope_text(check.scope.bounds)}."
             raise LimitReached(Stopped.SOME_SIZES)

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
 from math import inf
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Final, TypeVar, cast
 
 from tidegauge.checker._base.cache import code_hash, key_of
-from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._base.limits import LimitReached, resident_memory
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._core.evidence.scope import Scope
@@ -21,7 +21,8 @@ from tidegauge.checker._core.results.exercise import with_situations
 from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker._core.search import Prepared, compiled, confirmed, symmetry_report
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide.groups.group import Command, Group, Moot
+from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.group import Group, RefutedElsewhere
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import MOST_BITS
@@ -30,8 +31,11 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+    from tidegauge.checker._decide.groups.machine import MachineCheck
 
 _Shared = TypeVar("_Shared")
+#: What ends a whole check, and not only one of its searches.
+LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
 
 
 def fits_a_search(protocol: Protocol) -> bool:
@@ -68,6 +72,8 @@ class BoundedCheck(Group):
     needs_proof: bool = False
     #: The bounds that can keep a threshold out of reach, if not all.
     limiting: Collection[str] | None = None
+    #: The check of a machine whose first bounds these are.
+    machine: MachineCheck | None = field(default=None, init=False, repr=False)
     account: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
@@ -79,7 +85,7 @@ class BoundedCheck(Group):
             return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
 
     def add(self, found: Evidence) -> None:
-        if not isinstance(found, Moot):
+        if not isinstance(found, RefutedElsewhere):
             found.require_for(self.scope)
         super().add(found)
 
@@ -211,6 +217,14 @@ class BoundedCheck(Group):
     @property
     def taken(self) -> set[str]:
         return {name for each in self.evidence if isinstance(each, Ran) for name in each.actions}
+
+    def raise_limit(self) -> None:
+        """Raise the limit that has ended its plan or its last search, if one has."""
+        if self.limit:
+            raise self.limit
+        stopped = self.searched.explored.stopped if self.searched else None
+        if stopped and stopped in LIMITS:
+            raise LimitReached(stopped)
 
     # For methods
 

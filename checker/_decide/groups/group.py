@@ -1,56 +1,46 @@
-"""A group of goals, and the one loop that runs its plan."""
+"""A group of goals, and the one loop that runs a plan on it."""
 
 from __future__ import annotations
 
-import enum
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import Self, TypeAlias
+from typing import TYPE_CHECKING, Self
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.groups.log import logged
+from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker._decide.known import known
 
-#: Each item is the call of a method, which does its work only when it is iterated, and may raise `LimitReached`.
-Plan: TypeAlias = Iterable[Iterable[Evidence]]
+if TYPE_CHECKING:
+    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 
 
-class Stalls(enum.Enum):
-    """What a stuck state means in a spec that does not select `Recoverability`."""
-
-    WARN = enum.auto()
-    FAIL = enum.auto()
-
-
-@dataclass(frozen=True)
-class Command:
-    """What a command asks beyond the verdicts."""
-
-    may_stop_early: bool = False  # at the first counterexample; else a spec's `quick` means `auto`
-    compares_lengths: bool = False  # then `auto` gives a shortest counterexample or none
-    judges_idle: bool = False  # whether `never_enabled` is a claim, and not an excuse
-    tests_vacuity: bool = True  # whether a proved invariant must be exercised, and actions be seen to run
-    has_searched: bool = False  # whether the caller has looked for a counterexample already
-    replays_last: bool = False  # whether to try the project's last counterexample first
-    finds_threats: bool = False  # which invariants a mutant violates
-    finds_endings: bool = False  # all shortest counterexamples
-    stalls: Stalls | None = None  # without it, none is looked for unasked
-
-
-class Moot(Evidence):
+class RefutedElsewhere(Evidence):
     """Another group has a counterexample, so this one's goals may stay open."""
 
 
 @dataclass
 class Group:
-    """Goals that share a scope and a plan. Methods only yield evidence, and plans read it to choose the next."""
+    """Goals that share a scope and a plan. Methods yield evidence, and the conditions of later rows read it."""
 
+    #: The group of `Recoverability`, in which this one's plan may look for a stall early.
+    recovery: RecoveryCheck | None = field(default=None, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
+    #: What has ended its plan: a limit, or Ctrl-C.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
     stages: Checklist = field(default_factory=Checklist, init=False)
+    #: The rows that have been started.
+    started: list[Row] = field(default_factory=list, init=False)
+
+    @property
+    def bounds(self) -> dict[str, int]:
+        """For the log."""
+        spec = getattr(self, "spec", None)
+        return spec.used_bounds() if spec else {}
 
     @property
     def is_refuted(self) -> bool:
@@ -58,32 +48,78 @@ class Group:
 
     @property
     def is_over(self) -> bool:
+        """Whether no further method could change its result."""
         return self.is_refuted
 
     @property
-    def is_moot(self) -> bool:
-        return any(isinstance(each, Moot) for each in self.evidence)
+    def is_refuted_elsewhere(self) -> bool:
+        return any(isinstance(each, RefutedElsewhere) for each in self.evidence)
+
+    def has_run(self, method: object) -> bool:
+        return any(row.method is method for row in self.started)
 
     def add(self, found: Evidence) -> None:
         self.evidence.append(found)
 
-    def run_plan(self, plan: Plan) -> Self:
-        """Runs the methods in turn, until the group is over. A limit or Ctrl-C ends that, and leaves the evidence."""
-        methods = iter(plan)
+    def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
+        """Run the rows in turn, until the group is over. A limit or Ctrl-C ends that, and leaves the evidence."""
+        rows = self._due(plan)
         try:
-            while not (self.limit or self.is_moot or self.is_over) and (method := next(methods, None)) is not None:
+            while not self.limit and (to_the_end or not (self.is_refuted_elsewhere or self.is_over)):
+                if (row := next(rows, None)) is None:
+                    break
                 if known().is_interrupted:
                     raise KeyboardInterrupt
-                for each in method:
+                for each in self._run(row):
                     self.add(each)
         except KeyboardInterrupt as interruption:
             self.limit = interruption
             known().is_interrupted |= reason_of(interruption) is Stopped.INTERRUPTED
         return self
 
+    def evidence_of(self, plan: Plan) -> Iterator[Evidence]:
+        """Run a whole plan as a part of one of this group's methods."""
+        for row in self._due(plan):
+            yield from self._run(row)
+
     def meanwhile(self, plan: Plan) -> Iterator[Evidence]:
-        """Runs a plan as one method in the plan of another group, which ends at a limit or a counterexample too."""
+        """Run a plan as one method in the plan of another group, which ends at a limit or a counterexample too."""
         if limit := self.run_plan(plan).limit:
             raise limit
         if self.is_refuted:
-            yield Moot(Scope(None, (), None), ())
+            yield RefutedElsewhere(Scope(None, (), None), ())
+
+    def _due(self, plan: Plan) -> Iterator[Row]:
+        """Give the rows whose conditions hold. Each is tested only after the rows above it have run."""
+        for entry in plan:
+            if isinstance(entry, EndOfStage):
+                self.stages.next(entry.has_passed(self))
+            elif not all(condition(self) for condition in entry.when):
+                continue
+            elif isinstance(entry, Block):
+                yield from self._due(entry.plan)
+            else:
+                yield entry
+
+    def _run(self, row: Row) -> Iterator[Evidence]:
+        self.started.append(row)
+        budget = row.budget(self) if row.budget else None
+        arguments: list[object] = []
+        if row.budget:
+            arguments.append(budget)
+        if row.plan:
+            arguments.append(row.plan)
+        found: list[Evidence] = []
+        with logged(row.name, self.bounds, budget, found):
+            for each in self._calls(row, arguments):
+                found.append(each)
+                yield each
+
+    def _calls(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
+        if row.at is None:
+            yield from row.method(self, *arguments) or ()
+            return
+        for spec in row.at(self):
+            yield from row.method(self, spec, *arguments) or ()
+            if self.is_over:
+                return

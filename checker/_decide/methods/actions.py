@@ -19,9 +19,7 @@ from tidegauge.checker._core.restrictions.design import changes_effects
 from tidegauge.checker._core.search import by_action
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.known_runs import stored_actions
-from tidegauge.checker._decide.methods.searches import if_complete
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
@@ -78,8 +76,7 @@ def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     """Looks for those that run custom code, if anything may be proved, and for those that the user declares never
     enabled, if that is judged. The width search may take so many states."""
     spec, protocol, coverage = check.spec, check.whole, check.shared(ActionCoverage)
-    if spec is None or not check.command.tests_vacuity:
-        return
+    assert spec is not None
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
     claimed = () if check.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
     may_prove = check.needs_proof or {*check.protocol.invariant_names} - check.expected_violated
@@ -96,16 +93,6 @@ def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
     coverage.names = names
     coverage.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
-
-
-def actions_after_learning(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Learned lemmas have spared a search that would also have decided the open actions. In the gate it has no
-    budget, unless the spec states `quick` and declares none of them never enabled."""
-    spec, coverage = check.spec, check.shared(ActionCoverage)
-    if spec and check.account.learned and coverage.goals and not check.provable:
-        is_claimed = any(name in spec.never_enabled for name in coverage.unseen)
-        is_needed = check.command.judges_idle and (is_claimed or spec.method != QUICK)
-        yield from if_complete(check, check.options.max_states if is_needed else max(1, states))
 
 
 def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.notes import tell_so_far
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.actions import custom_actions
 from tidegauge.checker._decide.methods.induction import Proof
@@ -27,7 +26,7 @@ if TYPE_CHECKING:
 _MOST_CAUSES = 5
 
 
-def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
+def failed_step(check: BoundedCheck) -> None:
     """Shows at once where induction failed, since what follows may take minutes."""
     if cause := _cause(check):
         check.note(failure=_failure(check, cause))
@@ -47,7 +46,6 @@ def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
         lines = check.account.failure, *(_lines(shown) if shown else ()), *check.account.to_write
         for line in (*lines, "Looking for a bug and for lemmas."):
             tell_so_far(check.clock.observer, line)
-    yield from ()
 
 
 def is_machine(check: BoundedCheck) -> bool:
@@ -115,10 +113,10 @@ def _lines(found: InductionCounterexample) -> Iterator[str]:
         yield from by_owner(protocol, found.before, found.after)
 
 
-def diagnosis(check: BoundedCheck) -> Iterator[Evidence]:
+def diagnosis(check: BoundedCheck) -> None:
     """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
     one."""
-    if not check.account.is_reviewed and (cause := _cause(check)):
+    if cause := _cause(check):
         from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
         state = check.shared(LemmaLearning)
@@ -126,12 +124,10 @@ def diagnosis(check: BoundedCheck) -> Iterator[Evidence]:
         with check.clock.phase("minimising"):
             shown = counterexample(check.whole, nearest or cause, _as_it_is=nearest is not None)
         check.note(failure=_failure(check, nearest or cause), counterexample=shown)
-    yield from ()
 
 
 def _cause(check: BoundedCheck) -> Dropped | None:
-    will_be_searched = (not check.short_search or check.short_search.counts.explored.complete) and not check.needs_proof
-    if will_be_searched or not check.provable or (certificate := check.shared(Proof).failed()) is None:
+    if (certificate := check.shared(Proof).failed()) is None:
         return None
     from tidegauge.checker._core.results.certify.diagnosis import root_cause
 

@@ -14,6 +14,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.search import compiled
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, Faulty
+from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.methods.searches import first_states
 from tidegauge.checker._decide.store import recall, remember
@@ -39,7 +40,16 @@ def width_of(check: BoundedCheck) -> Width:
     return Width(compiled(replace(check.with_coverage_goals, progress=()), None, options, clock), options, clock)
 
 
-def with_negative_cache(check: BoundedCheck, states: int, turns: Iterator[Evidence]) -> Iterator[Evidence]:
+def unless_in_vain(check: BoundedCheck, states: int, plan: Plan) -> Iterator[Evidence]:
+    """Run a plan that samples up to so many states, unless an earlier run has done so in vain."""
+    return _with_negative_cache(check, states, check.evidence_of(plan))
+
+
+def width_unless_in_vain(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+    return _with_negative_cache(check, states, width(check, states))
+
+
+def _with_negative_cache(check: BoundedCheck, states: int, turns: Iterator[Evidence]) -> Iterator[Evidence]:
     """Takes the turns, unless an earlier run has taken them in vain. So a stored proof needs no search."""
     _count(check, 0)
     if (taken := recall(check.options.kept(), key := check.key(__name__, states), set)) is not None:
@@ -88,6 +98,10 @@ def smaller_bounds(check: BoundedCheck, states: int, most: int | None = None) ->
     for bounds in islice(check.shared(_untried), most):
         if check.refutable:
             yield from _at(check, bounds, states)
+
+
+def next_smaller_bounds(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+    return smaller_bounds(check, states, most=1)
 
 
 def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:

@@ -24,7 +24,7 @@ from tidegauge.checker.spec.protocol_source import prints_aside
 def guessing(check: BoundedCheck) -> Iterator[Evidence]:
     """Confirms only the guesses that the invariants need, and notes their source. A failure is stored too."""
     state, edits = check.shared(LemmaLearning), traits_of(check.spec.protocol_source).edits() if check.spec else None
-    if not (edits and state.goals) or (given := check.shared(Proof).failed()) is None:
+    if edits is None or (given := check.shared(Proof).failed()) is None:
         return
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.lemmas import learned

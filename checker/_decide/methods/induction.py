@@ -82,7 +82,7 @@ class Proof:
 def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Inductive]:
     """Proves the invariants, and that the actions which were not seen never run. One round uses only lemmas."""
     whole, goals = check.whole, [*check.provable, *check.shared(ActionCoverage).goals]
-    if not goals or not _can_move(whole):
+    if not _can_move(whole):
         return
     if len(goals) == 1 and (few := whole._shortcuts.get(goals[0].name)):
         yield from _stored_or_proved(check, replace(whole, lemma_sources=few), goals, 1)
@@ -104,15 +104,14 @@ def hasty_proof(check: BoundedCheck) -> Iterator[Inductive]:
 
 
 def idle_induction(check: BoundedCheck) -> Iterator[Inductive]:
-    if goals := check.shared(ActionCoverage).goals:
-        yield from _stored_or_proved(check, check.whole, goals, None)
+    return _stored_or_proved(check, check.whole, check.shared(ActionCoverage).goals, None)
 
 
 def certified(check: BoundedCheck) -> Iterator[Inductive]:
     """With a certificate that says what became of each lemma. Raises `TooWide`."""
     proof = check.shared(Proof)
     proof.goals = check.protocol.invariants
-    yield from () if proof.certificate else proof.rounds(check.whole)
+    yield from proof.rounds(check.whole)
 
 
 def _stored_or_proved(

@@ -20,6 +20,7 @@ from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model.errors import SpecError, TraceError
+from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.evaluate import Memo, enabled
 
 _MOST_CASTS: Final = 20
@@ -50,12 +51,11 @@ def along(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator
 def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """The runs that the spec's files list, also for other rules and numbers of replicas, and the shipped ones."""
     spec, depth = check.spec, check.options.depth
-    if not (goals := check.refutable):
-        return
+    goals = check.refutable
     expected = spec.document.data.get(EXPECT, {}).values() if spec else ()
     listed = [each[VIOLATED_BY] for each in expected if isinstance(each, dict) and VIOLATED_BY in each]
     own = [tuple(in_order(check.protocol, text) for text in run) for run in listed]
-    replicas = spec.all_bounds().get("replicas", 0) if spec else 0
+    replicas = spec.all_bounds().get(CROWD, 0) if spec else 0
     adapted = [each for run in own for each in islice(recast(run, replicas), _MOST_CASTS)]
     with check.clock.phase("replaying"):
         replayer = Replayer(check.protocol)
@@ -73,10 +73,10 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
 
 def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:
     """A machine's runs in which any number of followers lag. In a large cluster, sampling seldom finds those."""
-    if check.spec and (edits := traits_of(check.spec.protocol_source).edits()) and (goals := check.refutable):
-        runs = [each for run in edits.lagging for each in recast(run, check.spec.all_bounds()["replicas"])]
+    if check.spec and (edits := traits_of(check.spec.protocol_source).edits()):
+        runs = [each for run in edits.lagging for each in recast(run, check.spec.all_bounds()[CROWD])]
         with check.clock.phase("replaying"):
-            trace = next(Replayer(check.protocol).traces(runs, goals, skips=True), None)
+            trace = next(Replayer(check.protocol).traces(runs, check.refutable, skips=True), None)
         if trace:
             yield check.reached(without_needless_steps(trace), QUICK)
 
@@ -94,6 +94,11 @@ def stored_witnesses(check: BoundedCheck) -> list[Evidence]:
     with check.clock.phase("replaying"):
         traces = Replayer(check.with_coverage_goals).traces(stored_runs(), goals) if (goals := check.unreached) else ()
         return [check.reached(each, QUICK) for each in traces]
+
+
+def replayed_witnesses(check: BoundedCheck) -> list[Evidence]:
+    """The same, replayed once for a condition and for this method."""
+    return check.shared(stored_witnesses)
 
 
 def stored_actions(check: BoundedCheck) -> Evidence:

@@ -12,8 +12,8 @@ from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import compact
 from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
-from tidegauge.checker._decide.groups.group import Command
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec

@@ -92,7 +92,7 @@ class LemmaLearning:
 def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     """Those that an earlier run has learned for this very question."""
     state = check.shared(LemmaLearning)
-    stored = recall(check.options.kept(), state.exact_key, dict) if state.goals else None
+    stored = recall(check.options.kept(), state.exact_key, dict)
     if stored and (given := check.shared(Proof).failed()):
         from tidegauge.checker._heuristics.learn.lemmas import restored
 
@@ -103,7 +103,8 @@ def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
 def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     """Continues up to this much work in all. It starts again when a goal turns out to be false."""
     state, options = check.shared(LemmaLearning), check.options
-    if not (goals := state.goals) or (given := check.shared(Proof).failed()) is None:
+    goals = state.goals
+    if (given := check.shared(Proof).failed()) is None:
         return
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.learner import Learner
@@ -126,11 +127,9 @@ def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
 
 def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     """After a proof, tries to learn why each action that was not seen never runs."""
-    coverage, is_spared = check.shared(ActionCoverage), check.account.learned or not check.unproved
-    if check.provable or not is_spared or not coverage.goals:
-        return
     from tidegauge.checker._core.prove.circuit import TooWide
 
+    coverage = check.shared(ActionCoverage)
     for name in (name for name in coverage.unseen if name not in coverage.optional):
         with suppress(TooWide):
             yield from _whether_idle(check, name, work)

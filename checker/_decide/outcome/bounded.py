@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
-from typing import Final
 
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import Clock
@@ -16,21 +14,16 @@ from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.methods.actions import ActionCoverage
-from tidegauge.checker._decide.methods.deep import sampled_witnesses
-from tidegauge.checker._decide.methods.known_runs import stored_witnesses
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import QUICK
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
-_AFTER_A_STALL: Final = 500_000  # sampled states
-
 
 def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     """Raises a model error that a search has met, unless there is a counterexample too."""
     thresholds = _thresholds(check)
-    _seek_witnesses(check)
     protocol, coverage, outcome = check.protocol, check.shared(ActionCoverage), _extent(check)
     properties = (*protocol.invariants, *protocol.progress)
     has_looked = not check.limit and (check.searched or not check.refuted)
@@ -50,23 +43,12 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
         left = (replace(unsure, name=each.name) if each.name in long else each for each in outcome.invariants)
         advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
         outcome = replace(outcome, invariants=tuple(left), _advice=advice)
-    if not check.provable or check.refuted or check.is_moot:
+    if not check.provable or check.refuted or check.is_refuted_elsewhere:
         outcome = replace(outcome, _account=replace(check.account, failure="", counterexample=None, ruled_out=None))
     if not outcome.explored.complete:  # a complete search knows better
         outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
     outcome = with_thresholds(with_exercise(outcome, protocol, check.with_coverage_goals), thresholds)
     return (replace(outcome, _spec=check.spec) if check.scope.is_chosen else outcome).or_fault()
-
-
-def _seek_witnesses(check: BoundedCheck) -> None:
-    """A stall has ended the plan before their turn, but programs read them from its result."""
-    if check.is_moot and not (check.limit or check.refuted):
-        try:
-            for method in (stored_witnesses, partial(sampled_witnesses, states=_AFTER_A_STALL)):
-                for each in method(check) if not all(map(check.trace_to, check.protocol.witnesses)) else ():
-                    check.add(each)
-        except KeyboardInterrupt as interruption:
-            check.limit = interruption
 
 
 def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
@@ -88,7 +70,7 @@ def _extent(check: BoundedCheck) -> Outcome:
     if check.searched:
         return replace(check.searched, phases=check.clock.seconds)
     if not check.refuted:
-        stopped = Stopped.REFUTED if check.is_moot and check.undecided else Stopped.SETTLED
+        stopped = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided else Stopped.SETTLED
         return unfinished((), stopped, phases=check.clock.seconds)
     counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(counts.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})

@@ -13,6 +13,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, SpecError, UsageError
 from tidegauge.model.language._margins import ACTIONS, Site, margin
+from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.domains import INT, Option
 
 _LONGEST_STEP: Final = 4
@@ -37,7 +38,7 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     def nearer(*names: str, at: Site | None = None) -> Collection[tuple[str, Site]] | None:
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for more in (step, step + 1):  # a bound may have to stay odd
-            raised = {name: sizes[name] + (1 if is_kafka and name == "replicas" else more) for name in names}
+            raised = {name: sizes[name] + (1 if is_kafka and name == CROWD else more) for name in names}
             if larger := _margins(spec, lower | raised, at):
                 return {site for site, distance in own.items() if larger[0].get(site, distance) < distance}
         return None

@@ -15,9 +15,8 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._decide.groups.all_sizes import SMALL
 from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
-from tidegauge.checker._decide.plans import refute
+from tidegauge.checker._decide.plans.certify import REFUTATION
 from tidegauge.checker._decide.proofs.claims import (
     diagnosed,
     for_proof,
@@ -29,6 +28,7 @@ from tidegauge.checker._decide.proofs.claims import (
 )
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
@@ -62,7 +62,7 @@ def certify_all_sizes(
             lifted, found = widest, replace(found, any_size=widest, inherited=())
         with tuned():
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
-                found = replace(found, spec=spec.changed({name: SMALL[name] for name in lifted}))
+                found = replace(found, spec=_at_small_bounds(spec, lifted))
             attempt = attempt_at(found.spec, lifted, options, clock, Context(seed, on_refuted))
             first, scope = attempt.small[0], Scope.of_any(lifted, found.spec)
             small = updated(found, attempt.protocol, first, [Inductive.of(*attempt.small, found.spec)])
@@ -80,16 +80,22 @@ def certify_all_sizes(
             found = with_actions(found, check)
         elif check and not is_safe:
             found = found if attempt.formless_lemmas else diagnosed(found, check, first)
-            found = found if is_hopeless(found) else with_refutations(found, check.run_plan(refute(check)))
+            found = found if is_hopeless(found) else with_refutations(found, check.run_plan(REFUTATION))
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
 
 
+def _at_small_bounds(spec: Spec, lifted: Collection[str]) -> Spec:
+    """A custom protocol keeps its own. Its proof is refused later, with the line of its spec."""
+    table = traits_of(spec.protocol_source).bounds_table()
+    return spec.changed({name: table.SMALL[name] for name in lifted}) if table else spec
+
+
 def _is_inductive(spec: Spec, lifted: Collection[str], options: Options, clock: Clock) -> bool:
     """At the small bounds, with which a proof for all sizes begins."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        protocol = spec.changed({name: SMALL[name] for name in lifted}).full_protocol()
+        protocol = _at_small_bounds(spec, lifted).full_protocol()
         _, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
     *_, last = certificates(protocol, goals, options, clock)
     return all(each.name in last.names for each in goals)

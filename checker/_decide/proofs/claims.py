@@ -16,13 +16,13 @@ from tidegauge.checker._core.prove.induction import InductionCertificate, Reason
 from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.results.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, fits_a_search
 from tidegauge.checker._decide.methods import causes
 from tidegauge.checker._decide.methods.actions import ActionCoverage
 from tidegauge.checker._decide.methods.induction import Proof
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
+from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.guesses import PASTE
@@ -67,7 +67,8 @@ def certify_within_bounds(
 def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
     """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
     tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
-    if (certificate := check.run_plan(plans.certify(check, diagnose)).shared(Proof).certificate) is None:
+    first = plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT
+    if (certificate := check.run_plan(first).shared(Proof).certificate) is None:
         return with_refutations(found, check)
 
     def with_evidence() -> Certification:
@@ -78,7 +79,7 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
         failed = diagnosed(failed, check, certificate)
     if not is_hopeless(failed):
-        check.run_plan(plans.certify_further(check) if diagnose else plans.long_turns(check))
+        check.run_plan(plans.LONG_ATTEMPT_TO_DIAGNOSE if diagnose else plans.LONG_ATTEMPT)
     if check.unproved or not check.protocol.invariants:
         if not diagnose:
             return with_evidence()
@@ -148,7 +149,7 @@ def with_actions(found: Certification, check: BoundedCheck) -> Certification:
     if not check.is_searchable and spec.written_source:
         with suppress(ModelError, SpecError, UsageError):
             check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
-    coverage = check.run_plan(plans.idle_actions(check)).shared(ActionCoverage)
+    coverage = check.run_plan(plans.IDLE_ACTIONS).shared(ActionCoverage)
     idle, unseen = (coverage.idle, coverage.unseen) if is_exact else ((), coverage.idle + coverage.unseen)
     return _with_limit(replace(found, _idle=idle, _unseen=unseen), check)
 

@@ -8,10 +8,10 @@ from dataclasses import replace
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock, Observer
 from tidegauge.checker._core.results.certify.round import Round
-from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
 from tidegauge.checker._decide.methods.induction import Proof
 from tidegauge.checker._decide.methods.review import review
-from tidegauge.checker._decide.methods.sizes.growth import TOO_LARGE
+from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker._decide.proofs.claims import for_proof
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
@@ -38,7 +38,8 @@ def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool 
 def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) -> Round:
     try:
         check = for_proof(spec, options, clock)
-        if limit := check.run_plan(plans.lemma_round(check, guesses)).limit:
+        plan = plans.LEMMA_ROUND_WITH_GUESSES if guesses else plans.LEMMA_ROUND
+        if limit := check.run_plan(plan).limit:
             raise limit
         given = check.shared(Proof).certificate
         if check.refuted or given is None:

@@ -11,8 +11,9 @@ from typing import Final
 from tidegauge.checker._base.limits import LimitReached, want_time
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.answers import Unproved
 from tidegauge.checker._core.prove.induction import InductionCertificate
-from tidegauge.checker._core.prove.recovery import Effects, Unproved, recovery_of
+from tidegauge.checker._core.prove.recovery import Effects
 from tidegauge.checker._core.search import fault_after
 from tidegauge.checker._core.trace.trace import WALK, Trace, replay
 from tidegauge.checker._heuristics.learn.atoms import Atoms
@@ -28,6 +29,7 @@ from tidegauge.checker._heuristics.recovery.ladder import Ladder, NoPlan, Rung
 from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker._heuristics.recovery.stalls import Stalls
 from tidegauge.checker.options import Options
+from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
 

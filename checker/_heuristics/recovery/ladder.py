@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._core.prove.circuit import TRUE, Literal
-from tidegauge.checker._core.prove.recovery import Effects, Plan, recovery_of, rung
+from tidegauge.checker._core.prove.recovery import Effects, Plan, rung
 from tidegauge.checker._heuristics.learn.cubes import MODELS, Cubes, cloud
 from tidegauge.checker._heuristics.learn.ledger import Ledger, Lemmas, Obligations
 from tidegauge.checker._heuristics.learn.net import Array, Cone, lanes, packed
@@ -19,6 +19,7 @@ from tidegauge.checker._heuristics.learn.proof import Proof
 from tidegauge.checker._heuristics.learn.system import Lemma, Transition
 from tidegauge.checker._heuristics.learn.walks import Sample
 from tidegauge.checker._heuristics.recovery.benign import Benign, column
+from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Condition, Step
 

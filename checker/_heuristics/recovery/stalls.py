@@ -8,13 +8,13 @@ from contextlib import suppress
 from itertools import islice
 from typing import Final
 
-from tidegauge.checker._core.prove.recovery import recovery_of
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._heuristics.learn.net import LANES, WORDS, Array, lanes, packed
 from tidegauge.checker._heuristics.learn.system import System, Transition
 from tidegauge.checker._heuristics.learn.walks import Batch, Walker
 from tidegauge.checker._heuristics.recovery.benign import Benign, column
 from tidegauge.model.errors import UndecidedTraceError
+from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.protocol import State, Step

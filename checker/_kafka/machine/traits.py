@@ -14,6 +14,7 @@ from tidegauge.checker._kafka.machine.stamps import SMALL
 from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.machine.world import World
+from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Deviation, Weakening
@@ -59,6 +60,9 @@ class MachineTraits(Traits):
 
     def stretched_bounds(self) -> dict[str, str]:
         return self._kafka.stretched_bounds()
+
+    def bounds_table(self) -> KafkaBounds:
+        return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
         return self._kafka.smaller_bounds()
@@ -131,11 +135,16 @@ class MachineEdits:
         left = self._source.pair().copy.action_named.keys() - actions
         return replace(self._source, only=frozenset(left | self.world().crashes()))
 
-    def changes_assumption(self, fixed: Collection[str]) -> bool:
+    def crash_line(self) -> SourceLocation:
+        return self.line("lose_power", None)
+
+    def changed_assumption(self, fixed: Collection[str]) -> str:
         from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
 
         world = self.world()
-        return world.has_usual_assumption() and not has_original_guard(self._source, world.crashes(), fixed)
+        if world.has_usual_assumption() and not has_original_guard(self._source, world.crashes(), fixed):
+            return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
+        return ""
 
     def like_the_original(self) -> Collection[str]:
         pair = self._source.pair()

@@ -16,6 +16,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import Outcome, unfinished
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.rows import Row as PlanRow
 from tidegauge.checker._decide.methods.known_runs import along
 from tidegauge.checker._decide.outcome.bounded import replayed_outcome
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
@@ -56,7 +57,7 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
         return check(spec, options, observer)
     try:
         inquiry = BoundedCheck.of(spec, options, options.clock(observer))
-        inquiry.run_plan([_shipped_traces(inquiry)])
+        inquiry.run_plan([PlanRow("shipped traces", _shipped_traces)])
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
     if inquiry.limit or not inquiry.undecided:

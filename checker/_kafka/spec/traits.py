@@ -8,6 +8,7 @@ from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._kafka.printer import KafkaPrinter
+from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.initial import initial_text
 from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
 from tidegauge.checker._kafka.spec.offers import Offer, offers
@@ -171,6 +172,9 @@ class KafkaTraits(CustomTraits):
         if used.get("losses", 0) >= used.get("crashes", 0):
             used.pop("losses", None)  # every crash may lose records already
         return {name: partner for name, partner in _RAISED.items() if name in used}
+
+    def bounds_table(self) -> KafkaBounds:
+        return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
         """As few replicas as min ISR allows. Then one more, with one record."""

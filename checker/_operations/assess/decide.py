@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
@@ -20,11 +21,12 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._core.trace.trace_file import to_document
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import VERDICT_ONLY
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.rows import Row
 from tidegauge.checker._decide.methods.induction import induction
 from tidegauge.checker._decide.methods.replayer import Run
 from tidegauge.checker._decide.outcome.bounded import outcome_of
-from tidegauge.checker._decide.plans import VERDICT_ONLY
 from tidegauge.checker._operations.assess.replay import Loss, replayed, steps_of, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.options import AUTO, SEARCH, Options
@@ -167,7 +169,7 @@ class Decider:
         if (answer := self._replayed(spec)) or _is_unprovable(spec):
             return answer
         inquiry = BoundedCheck.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
-        if limit := inquiry.run_plan([induction(inquiry, rounds=1)]).limit:
+        if limit := inquiry.run_plan([Row("induction", partial(induction, rounds=1))]).limit:
             raise limit
         return None if inquiry.unproved else Answer(outcome_of(inquiry, AUTO).verdict, spec, PROOF)
 

@@ -75,9 +75,12 @@ class Edits(Interface):
     def without_steps_of(self, actions: Collection[str]) -> ProtocolSource:
         """The copy without the steps of these actions, unless they are crashes. It is quicker to stage."""
 
-    def changes_assumption(self, fixed: Collection[str]) -> bool:
-        """Whether it has the original's assumption on crashes at these bounds, but not in its form for any cluster.
+    def changed_assumption(self, fixed: Collection[str]) -> str:
+        """Say so if it has the original's assumption on crashes at these bounds, but not in its form for any cluster.
         The bounds in `fixed` keep their values."""
+
+    def crash_line(self) -> SourceLocation:
+        """The edit of the original's crash."""
 
     def like_the_original(self) -> Collection[str]:
         """The actions that have the steps of an original which the tests audit, at these bounds."""

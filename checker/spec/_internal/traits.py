@@ -11,6 +11,7 @@ from tidegauge.checker.spec.toml_file import Document
 from tidegauge.model.errors import SourceLocation, UsageError
 
 if TYPE_CHECKING:
+    from tidegauge.checker.spec._internal.bounds_table import BoundsTable
     from tidegauge.checker.spec._internal.edits import Edits
     from tidegauge.model.language._symbolic import Form
     from tidegauge.model.language.protocol import Protocol, State, Step
@@ -76,6 +77,10 @@ class Traits:
     def smaller_bounds(self) -> list[dict[str, int]]:
         """Changes of the bounds with which `quick` searches slices, the cheapest first."""
         return []
+
+    def bounds_table(self) -> BoundsTable | None:
+        """None unless the checker can choose the bounds."""
+        return None
 
     def has_custom_crashes(self) -> bool:
         return False

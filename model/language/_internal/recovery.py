@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tidegauge.model.language.expr import FALSE, TRUE, Expr, conjunction, negate
 from tidegauge.model.language.parts import LivenessProperty, Predicate, Step
+
+if TYPE_CHECKING:
+    from tidegauge.model.language.protocol import Protocol
 
 RECOVERABILITY: Final = "Recoverability"
 
@@ -62,3 +65,7 @@ class Recovery(LivenessProperty):
         for clause in self.clauses:
             yield from (clause.goal, clause.qualifies, clause.at_bound)
             yield from (conjunction((step.enabled, counts)) for step, counts in clause.benign)
+
+
+def recovery_of(protocol: Protocol) -> Recovery:
+    return next(each for each in protocol.progress if isinstance(each, Recovery))

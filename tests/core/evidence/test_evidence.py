@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 import pytest
+from schedule import ran
 from tiny_protocols import tiny
 
 from tidegauge.checker._base.cache import Cache
@@ -81,7 +82,7 @@ def test_evidence_about_other_runs_is_refused(change):
     with pytest.raises(InternalError):
         judged(SCOPE, GOALS[0], [other])
     with pytest.raises(InternalError):
-        inquiry_of().run_plan([[other]])
+        ran(inquiry_of(), lambda _: [other])
 
 
 def test_a_result_about_a_window_is_refused_for_unbounded_epochs():

@@ -18,10 +18,11 @@ from tidegauge.checker._core.prove.all_sizes import goals, proof
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.all_sizes.system import System
-from tidegauge.checker._decide.proofs.all_sizes import SMALL, certify_all_sizes
+from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
 from tidegauge.checker._decide.proofs.certify import certify
 from tidegauge.checker._decide.proofs.claims import certify_within_bounds
 from tidegauge.checker._decide.proofs.request import requested
+from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -234,7 +235,7 @@ def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
     monkeypatch.setattr(goals.Goals, "_follows", checked)
     monkeypatch.setattr(goals.Goals, "_premises", lambda *_: [])
     monkeypatch.setattr(goals, "ROUNDS", 15)
-    spec = spec.changed(SMALL)
+    spec = spec.changed(KafkaBounds.SMALL)
     form, _ = symbolic_form(spec, {"replicas", "min_insync"})
     finite = Finite(System(form), spec.full_protocol(), spec.all_bounds())
     lemmas = [form.predicate(each) for each in form.functions if each.role is Role.LEMMA]

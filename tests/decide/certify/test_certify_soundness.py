@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 from mutant_models import mutated
+from schedule import ran
 from shipped import ALL_SPECS
 
 from tidegauge.checker._base.observer import SILENT
@@ -88,5 +89,5 @@ def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
     planted, asked = learned(whole, [[at_rest], *([each.expr] for each in goals)]), []
     monkeypatch.setattr(Learner, "advance", lambda *_: asked.append("learner") or planted)
     monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
-    inquiry.run_plan([certified(inquiry), learning.recalled_lemmas(inquiry), learning.learning(inquiry, work=1)])
+    ran(inquiry, certified, learning.recalled_lemmas, (learning.learning, 1))
     assert (inquiry.unproved, bool(asked)) == (goals, bool(goals))

@@ -11,7 +11,7 @@ from tidegauge.checker._base.observer import Observer
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.prove.recovery import Unproved
 from tidegauge.checker._core.trace.blockage import point_of_no_return
-from tidegauge.checker._decide.groups import recovery as methods
+from tidegauge.checker._decide.methods import recovery as methods
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._heuristics.recovery import engine
 from tidegauge.checker._heuristics.recovery.stalls import Stalls

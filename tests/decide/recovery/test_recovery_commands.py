@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from schedule import with_budgets
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.outcome import unfinished
-from tidegauge.checker._decide import plans
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 TRACE = (f"tidegauge-out/mine-{NAME}.json", "--spec", "mine.toml")
@@ -73,7 +73,7 @@ def test_a_policy_that_stalls_only_warns_if_less_is_asked():
 
 def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     nothing_found = unfinished((), Stopped.SETTLED)
-    monkeypatch.setattr("tidegauge.checker._decide.driver._others", lambda *_: nothing_found)
+    monkeypatch.setattr("tidegauge.checker._decide.chosen_bounds.at_chosen_bounds", lambda *_: nothing_found)
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy)
     assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
@@ -82,7 +82,7 @@ def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
 
 
 def test_quick_limits_the_states_of_other_liveness(monkeypatch):
-    monkeypatch.setattr(plans, "LAST_SEARCH", 100)
+    with_budgets(monkeypatch, LAST_SEARCH=100)
     design(top='progress = ["ReplicasRejoin"]')
     assert checked("mine.toml", "--method", "quick")[0] == 3
     assert "skips" in tidegauge("check", "mine.toml").out

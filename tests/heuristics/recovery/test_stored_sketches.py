@@ -4,15 +4,17 @@ import json
 from dataclasses import replace
 
 import pytest
+from schedule import ran
 from sketches import planned, recovery_check, text_of
 
 from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._decide.methods.recovery import earlier_sketch, new_sketch, stuck_state
 from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, UNSTAMPED
 
 
 def by_earlier_sketch(check):
-    return check.run_plan([check.stuck_state(batches=3), check.earlier_sketch()]).result().verdict
+    return ran(check, (stuck_state, 3), earlier_sketch).result().verdict
 
 
 @pytest.mark.parametrize("original", [SMALL, MESSAGES], ids=lambda each: each.path.stem)
@@ -50,7 +52,7 @@ def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
     monkeypatch.setattr(Sketch, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
     check = recovery_check(SMALL, tmp_path)
     assert by_earlier_sketch(check) is Verdict.INCONCLUSIVE
-    assert check.run_plan([check.stuck_state(), check.new_sketch()]).result().verdict is Verdict.HOLDS
+    assert ran(check, stuck_state, new_sketch).result().verdict is Verdict.HOLDS
 
 
 @pytest.mark.slow

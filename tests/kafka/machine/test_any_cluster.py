@@ -20,9 +20,9 @@ from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.solver import tuned
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.all_sizes.trees import entry
-from tidegauge.checker._decide.groups.all_sizes import SMALL
 from tidegauge.checker._decide.methods.sizes.reach import unreached
 from tidegauge.checker._kafka.machine import original, stamps
+from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import staged_at, symbolic_form
@@ -58,7 +58,7 @@ def test_both_stagings_of_an_original_agree(name, on_fetch):
     spec = load_spec(project(name, switch, SAFETY))
     system = system_of(in_any_cluster(spec) if name == "any-cluster" else spec)
     claims = [system.form.predicate(each) for each in system.form.functions if each.name in MAIN]
-    audit = Audit(system, lambda *asked: staged_at(spec, *asked), SMALL)
+    audit = Audit(system, lambda *asked: staged_at(spec, *asked), KafkaBounds.SMALL)
     if on_fetch:  # the other actions are the same
         audit.unreached = [each.name for each in system.actions if not each.name.startswith(("fetch", "follow"))]
     with room_for_depth():

@@ -1,24 +1,28 @@
 """A design does not choose its disk or its network: a strict gate passes only what the spec declares."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from schedule import conclusion, instead_of
 from slow import slow_unless
 from typed_edits import CRASHES, JOINS, WRITES, action, after, field, net, project
 
 from tidegauge.checker._base.observer import SILENT
-from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult, strictly
-from tidegauge.checker._core.prove.recovery import Unproved
+from tidegauge.checker._core.prove.answers import Unproved
 from tidegauge.checker._core.restrictions.design import design_of
-from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.recovery import RecoveryCheck
-from tidegauge.checker._decide.methods.findings.lost_messages import after_losses, with_losses
-from tidegauge.checker._decide.methods.findings.world import blocked_crash
-from tidegauge.checker._decide.plans import CHECK
+from tidegauge.checker._decide.methods import recovery as methods
+from tidegauge.checker._decide.methods.findings import stalls
+from tidegauge.checker._decide.methods.findings.lost_messages import with_losses
+from tidegauge.checker._decide.plans.conclusion import FINDINGS, TURN_OF_RECOVERY
 from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
@@ -69,7 +73,19 @@ def gate(*options):
     return ended.code, result
 
 
+def concluded(spec):
+    """As if the invariants were proved."""
+    end = conclusion(spec, OPTIONS)
+    end.first = replace(unfinished((), Stopped.SETTLED), invariants=(InvariantOutcome("Durability", Verdict.HOLDS),))
+    return end
+
+
 # A broker that cannot crash
+
+
+def blocked_crashes(spec):
+    return concluded(spec).run_plan(FINDINGS[:1]).notes
+
 
 BLOCKED = {
     "stale-offset": ((*FLUSHES, *KEEPS_FLUSHED), True),
@@ -88,7 +104,7 @@ BLOCKED = {
 @pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(BLOCKED[name][1])) for name in BLOCKED])
 def test_own_variables_that_rule_out_every_crash(case):
     edits, is_blocked = BLOCKED[case]
-    found = [each.name for each in blocked_crash(spec_of(edits), OPTIONS, OPTIONS.clock(SILENT))]
+    found = [each.name for each in blocked_crashes(spec_of(edits))]
     assert found == (["any_crash"] if is_blocked else [])
 
 
@@ -101,7 +117,7 @@ def test_a_stronger_assumption_is_no_blocked_crash():
 def test_used_up_losses_block_no_crash():
     exact = (*FLUSHES, *LOWERS, *after(LOSSY, "require(kept == own.flushed)"))
     spec = spec_of(exact, bounds=TINY.replace("crashes = 1", "crashes = 2"))
-    assert not [*blocked_crash(spec, OPTIONS, OPTIONS.clock(SILENT))]
+    assert not [*blocked_crashes(spec)]
 
 
 @pytest.mark.slow
@@ -195,27 +211,27 @@ def test_a_stall_after_a_lost_message_is_no_violation(case):
 
 
 def test_a_right_design_needs_only_the_proof_with_losses(monkeypatch):
-    proved, prove = [], RecoveryCheck._proof
+    proved, prove = [], methods._proof
 
     def noting(check, sketch):
         found = prove(check, sketch)
         proved.append(check.spec.protocol_source.losing)
         return found
 
-    monkeypatch.setattr(RecoveryCheck, "_proof", noting)
+    monkeypatch.setattr(methods, "_proof", noting)
     assert recovery(greeting(is_resent=True)) == (Verdict.HOLDS, [])
     assert proved == [("hello",)]
 
 
 def without_a_lossy_proof(monkeypatch, failure):
-    prove = RecoveryCheck._proof
+    prove = methods._proof
 
     def failing(check, sketch):
         if check.spec.protocol_source.losing:
             raise failure
         return prove(check, sketch)
 
-    monkeypatch.setattr(RecoveryCheck, "_proof", failing)
+    monkeypatch.setattr(methods, "_proof", failing)
     return recovery(greeting(is_resent=True))
 
 
@@ -231,19 +247,21 @@ def test_a_stall_without_a_loss_is_a_violation():
 def in_longer_logs(edits):
     """What the samples with losses find, as if the first bounds were proved."""
     spec = spec_of(edits, bounds="bounds = { replicas = 2, min_insync = 1, crashes = 0, losses = 0 }")
-    check = RecoveryCheck(spec, OPTIONS, OPTIONS.clock(SILENT))
+    end = concluded(spec)
+    end.recovery = check = RecoveryCheck(spec, OPTIONS, end.clock)
     check.with_losses = with_losses(check)
-    check.with_losses._settled = InvariantOutcome("Recoverability", Verdict.HOLDS)
-    return after_losses(check)
+    check.borrowed = check.with_losses.borrowed = InvariantOutcome("Recoverability", Verdict.HOLDS)
+    return end.run_plan(TURN_OF_RECOVERY)
 
 
 def test_losses_are_sampled_in_longer_logs():
     only_when_long = "require(follower in own.greeted)", "require(follower in own.greeted or len(own.log) < 4)"
-    assert in_longer_logs((*greeting(), *only_when_long)).kind is CaveatKind.UNDECLARED
+    assert [each.kind for each in in_longer_logs((*greeting(), *only_when_long)).notes] == [CaveatKind.UNDECLARED]
 
 
-def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation():
-    found = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "require(len(own.log) < 3)")))
+def test_a_stall_that_is_found_there_and_needs_no_loss_is_a_violation(monkeypatch):
+    instead_of(monkeypatch, stalls.in_longer_logs, lambda *_: None)  # as if the samples without losses had missed it
+    found = in_longer_logs((*greeting(is_resent=True), *after(WRITES, "require(len(own.log) < 3)"))).on_recovery
     assert found.verdict is Verdict.VIOLATED
     assert [step.action for step in found.trace.steps if step.action.startswith("lose ")] == []
 

@@ -11,18 +11,21 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._core.prove.recovery import Unproved, recovery_of
+from tidegauge.checker._core.prove.answers import Unproved
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace, compact
-from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.groups.group import Command
-from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck, stall_in_longer_logs
+from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.findings.stalls import stall_above_the_edit
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RELIABLE
 from tidegauge.model.errors import TraceError
+from tidegauge.model.language._internal.recovery import recovery_of
 
 #: The actions that `Edits.losing` adds begin with this.
 _LOSES: Final = "lose "
@@ -43,30 +46,40 @@ def _unlisted(spec: Spec) -> list[str]:
     return [name for name in edits.world().lossless() if name not in spec.document.data.get(RELIABLE, [])]
 
 
-def after_losses(check: RecoveryCheck) -> InvariantOutcome | Caveat | None:
-    """Say what the losses mean for a check that holds without them.
+def lossy_check(check: Conclusion) -> RecoveryCheck:
+    assert check.recovery is not None
+    assert check.recovery.with_losses is not None
+    return check.recovery.with_losses
 
-    That is a caveat, unless the stall that they have led to turns out to need none."""
-    if (lossy := check.with_losses) is None:
-        return None
-    caveat, trace = None, None
+
+def at_first_bounds(check: Conclusion, plan: Plan) -> None:
+    """Note what the plan finds with losses, for a design that recovers without them."""
     names = listed(_unlisted(check.spec))
     try:
-        trace = lossy.settled(plans.recovery).trace
+        _note_stall(check, lossy_check(check).settled(plan))
     except Unproved as failure:
         what = f"Recovery is neither proved nor refuted if {names} can be lost: {failure}."
-        caveat = Caveat(CaveatKind.LOSSES_OPEN, what, RELIABLE)
+        check.notes.append(Caveat(CaveatKind.LOSSES_OPEN, what, RELIABLE))
     except FAILURES as error:
         what = f"No search was made for a stall after a lost {names} ({error}). Make them lossy."
-        return Caveat(CaveatKind.UNDECLARED, what, RELIABLE)
-    if trace is None and (stall := stall_in_longer_logs(lossy)):
-        trace = stall.trace
-    if trace is None:
-        return caveat
-    return _without_losses(check, trace) or _undeclared(check.spec, trace)
+        check.notes.append(Caveat(CaveatKind.UNDECLARED, what, RELIABLE))
 
 
-def _without_losses(check: RecoveryCheck, trace: Trace) -> InvariantOutcome | None:
+def in_longer_logs(check: Conclusion, plan: Plan) -> None:
+    _note_stall(check, stall_above_the_edit(lossy_check(check).spec, check.options, check.clock, plan))
+
+
+def _note_stall(check: Conclusion, found: InvariantOutcome | None) -> None:
+    """A stall is an undeclared assumption, unless it turns out to need no loss."""
+    if found is None or found.trace is None:
+        return
+    if violation := _without_losses(check, found.trace):
+        check.on_recovery = violation
+    else:
+        check.notes.append(_undeclared(check.spec, found.trace))
+
+
+def _without_losses(check: Conclusion, trace: Trace) -> InvariantOutcome | None:
     """Give the violation, if the trace still ends in a stuck state when every message arrives."""
     sized = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
     steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSES)]

@@ -1,127 +1,135 @@
-"""Joins the result for `Recoverability` with the outcome of a spec's other properties."""
+"""The turn of `Recoverability`, after the other properties, and further searches for a stuck state."""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.notes import tell_decided, tell_so_far
 from tidegauge.checker._base.observer import Clock
-from tidegauge.checker._base.processes import Team
 from tidegauge.checker._base.text import listed, steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._core.prove.answers import Unproved
 from tidegauge.checker._core.prove.circuit import TooWide
-from tidegauge.checker._core.prove.recovery import Unproved
-from tidegauge.checker._core.results.exercise import with_thresholds
-from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
-from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.background import proof_from
-from tidegauge.checker._decide.choice import needing_search
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.command import Stalls
 from tidegauge.checker._decide.groups.checklist import announce_last
-from tidegauge.checker._decide.groups.group import Stalls
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck, stall_in, stall_in_longer_logs, with_chosen_bounds
-from tidegauge.checker._decide.known import known
-from tidegauge.checker._decide.methods.findings.lost_messages import after_losses
-from tidegauge.checker._decide.methods.known_runs import listed_runs
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.other_bounds import table_of
+from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
-from tidegauge.model._internal.seen import warn
-from tidegauge.model.errors import ModelFault, UsageError
+from tidegauge.checker.spec._internal.symbolic import kept_counts
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
-_ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)
-_AT_FIRST_TRACE: Final = (Stopped.FIRST_FOUND, Stopped.FAIL_FAST, Stopped.REFUTED)
-_OPEN: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
+NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")
 
 
-def without_recovery(spec: Spec, options: Options, clock: Clock) -> tuple[Spec, Options]:
-    """Gives the rest of the check. If that is only witnesses and actions, they need no complete search."""
-    if spec.unbounded:
-        what = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
-        raise UsageError(what, instead="Give a number, or check invariants alone with --invariant")
-    others = tuple(name for name in spec.invariants if name != RECOVERABILITY)
-    rest = replace(spec, invariants=others, expect={name: spec.expect[name] for name in others if name in spec.expect})
-    if others or spec.queries or spec.counts or needing_search(options):
-        return rest, options
-    return with_chosen_bounds(rest, options, clock), replace(options, method=AUTO)
-
-
-def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
-    with check.clock.phase("proving recovery"):
-        warn(check.roomy._cautions if team.busy else ())  # the worker's
-        if team.busy and check.command.tests_vacuity:
-            out_of_reach(check.own.spec or check.spec)  # its staging is kept, and the wait is idle
-        return proof_from(team)
-
-
-def with_recovery(outcome: Outcome, check: RecoveryCheck) -> Outcome:
-    """Runs the group after the rest, whose `outcome` it completes."""
-    spec, clock, command, ends = check.spec, check.clock, check.command, {each.stopped for each in outcome.reasons}
-    if check.is_refuted:
-        return _joined(spec, replace(outcome, _account=check.own.account), check.result())
-    if ends.intersection(_ENDS_ALL) or (command.may_stop_early and ends.intersection(_AT_FIRST_TRACE)):
-        return _joined(spec, outcome, check.proof or _OPEN)
-    if so_far := [f"{each.name}: {each.verdict.value}." for each in outcome.invariants]:
-        tell_so_far(clock.observer, " ".join((*so_far, f"Checking {RECOVERABILITY}.")))
-    announce_last(RECOVERABILITY, outcome, clock.observer)
-    tell_decided(clock.observer, outcome)
-    is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not check.options.method
+def decide_recovery(check: Conclusion, plan: Plan) -> None:
+    """Run the plan in the group of `Recoverability`, and note its verdict or why it has none."""
+    assert check.recovery is not None
+    _announce(check)
     try:
-        own = check.own.spec or spec
-        found = check.run_plan([listed_runs(check.own)]).result() if is_listed else check.settled(plans.recovery)
-        known().outcome = _joined(spec, outcome, found)
-        if found.verdict is Verdict.HOLDS:
-            further = stall_in_longer_logs(check) or after_losses(check)
-            if isinstance(further, Caveat):
-                outcome = outcome._noting(further)
-            elif further:
-                found = further
-        known().outcome = _joined(spec, outcome, found)
-        with clock.phase("staging", to_the_end=found.trace is not None):
-            missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}
-        if missing and outcome.invariants and all(is_for_all_sizes(each._bounds) for each in outcome.invariants):
-            places = listed([*{each._threshold: None for each in missing.values()}])
-            found = replace(
-                found, _provisos=(*found._provisos, f"These bounds do not reach the threshold at {places}.")
-            )
-            missing = {}
-        return with_thresholds(_joined(spec, replace(outcome, phases=clock.seconds), found), missing)
+        check.on_recovery = check.recovery.settled(plan)
     except ModelFault as fault:
-        return replace(_joined(spec, outcome, _OPEN), fault=spec.rephrase(fault)).or_fault()
+        check.fault = check.spec.rephrase(fault)
+        check.outcome().or_fault()
     except KeyboardInterrupt as interruption:
-        if known().outcome:
-            raise
-        stopped, why = reason_of(interruption), reason_of(interruption).text
-    except (Unproved, TooWide) as error:
-        stopped, why = None, error.what if isinstance(error, TooWide) else str(error)
-    reason = InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {why}.", stopped)
-    return _joined(spec, outcome, replace(_OPEN, remark="neither proved nor refuted")).with_reason(reason)
+        stopped = reason_of(interruption)
+        _leave_open(check, stopped.text, stopped)
+        raise
+    except TooWide as error:
+        _leave_open(check, error.what)
+    except Unproved as error:
+        _leave_open(check, str(error))
+
+
+def _announce(check: Conclusion) -> None:
+    assert check.first is not None
+    observer = check.clock.observer
+    if so_far := [f"{each.name}: {each.verdict.value}." for each in check.first.invariants]:
+        tell_so_far(observer, " ".join((*so_far, f"Checking {RECOVERABILITY}.")))
+    announce_last(RECOVERABILITY, check.first, observer)
+    tell_decided(observer, check.first)
+
+
+def _leave_open(check: Conclusion, why: str, stopped: Stopped | None = None) -> None:
+    check.on_recovery = replace(NOT_CHECKED, remark="neither proved nor refuted")
+    check.reasons.append(InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {why}.", stopped))
+
+
+def thresholds(check: Conclusion) -> None:
+    """Note the thresholds that the bounds of the proof do not reach.
+
+    If the invariants are proved for all sizes, those only qualify the verdict. Otherwise it is not exercised."""
+    assert check.recovery is not None
+    assert check.first is not None
+    assert check.on_recovery is not None
+    with check.clock.phase("staging"):
+        missing = out_of_reach(check.recovery.own.spec or check.spec)
+    others = check.first.invariants
+    if missing and others and all(is_for_all_sizes(each._bounds) for each in others):
+        places = listed([*dict.fromkeys(each._threshold for each in missing.values())])
+        provisos = (*check.on_recovery._provisos, f"These bounds do not reach the threshold at {places}.")
+        check.on_recovery = replace(check.on_recovery, _provisos=provisos)
+    else:
+        check.thresholds = missing
+
+
+def above_the_edit(spec: Spec) -> Spec | None:
+    """Give a machine with longer logs and more crashes, if its edit has a number that calls for them."""
+    edits = traits_of(spec.protocol_source).edits()
+    if not edits or spec.method != SIZELESS:
+        return None
+    bounds = table_of(spec).for_stalls(edits.largest_number())
+    grown = {name: size for name, size in bounds.items() if name not in kept_counts(spec)}
+    return replace(spec._resized(grown), method=AUTO) if grown else None
+
+
+def in_longer_logs(check: Conclusion, plan: Plan) -> None:
+    """Run the plan with longer logs and more crashes.
+
+    A full log excuses the final write, which would hide a machine that stops writing at just that length. And a counter
+    may run out at the next crash."""
+    check.on_recovery = stall_above_the_edit(check.spec, check.options, check.clock, plan) or check.on_recovery
+
+
+def stall_above_the_edit(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
+    with suppress(*FAILURES):
+        if longer := above_the_edit(spec):
+            found = RecoveryCheck(longer, options, clock).run_plan(plan).result()
+            return found if found.trace else None
+    return None
+
+
+def unasked(check: Conclusion, plan: Plan) -> None:
+    """Run the plan although `Recoverability` is not selected. A stuck state is a violation, or else a warning."""
+    announce_last("No stuck state", check.outcome(), check.clock.observer)
+    found = stall_in(check.spec, check.options, check.clock, plan)
+    if found and check.command.stalls is Stalls.FAIL:
+        check.on_recovery = found
+    elif found:
+        check.notes.append(Caveat(CaveatKind.STALL, f"{stall_text(found)} --invariant {RECOVERABILITY} shows how."))
+
+
+def stall_in(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
+    """Run the plan on a spec that has not asked for it. Whatever cuts it short, a limit too, is no finding."""
+    with suppress(*FAILURES):
+        if RECOVERABILITY in spec.vocabulary()._on_request:
+            check = RecoveryCheck(spec.window(), options, clock).run_plan(plan)
+            return check.result() if check.is_refuted else None
+    return None
 
 
 def stall_text(found: InvariantOutcome) -> str:
     assert found.trace is not None
     return f"The partition can be stuck after {steps_text(len(found.trace.steps))}. {found.trace.ending}"
-
-
-def with_look(spec: Spec, outcome: Outcome, options: Options, clock: Clock, stalls: Stalls) -> Outcome:
-    """Searches for a stuck state unasked, and adds it as a violation, or else as a warning."""
-    is_over = outcome.verdict is Verdict.VIOLATED or any(each.stopped in _ENDS_ALL for each in outcome.reasons)
-    announce_last("No stuck state", outcome, clock.observer)
-    if is_over or (found := stall_in(spec, options, clock)) is None:
-        return outcome
-    if stalls is Stalls.FAIL:
-        return _joined(replace(spec, invariants=(*spec.invariants, RECOVERABILITY)), outcome, found)
-    warning = f"{stall_text(found)} --invariant {RECOVERABILITY} shows how."
-    return outcome._noting(Caveat(CaveatKind.STALL, warning))
-
-
-def _joined(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> Outcome:
-    """Where the checker has chosen the bounds, a report shows those of its counterexample."""
-    shown = outcome._spec and replace(outcome._spec, invariants=spec.invariants, expect=spec.expect)
-    if shown and found.trace and not any(each.trace for each in outcome.invariants):
-        shown = shown._resized(dict(found.trace.bounds))
-    return replace(outcome, invariants=(*outcome.invariants, found), _spec=shown)

@@ -6,10 +6,11 @@ from tidegauge.checker._base.limits import optional_work
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.account import LISTED
-from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._core.trace.compact import in_order, run_of
 from tidegauge.checker._decide.choice import needing_search
+from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -19,15 +20,17 @@ from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def with_unused_runs(spec: Spec, outcome: Outcome, options: Options, clock: Clock) -> Outcome:
+def unused_runs(check: Conclusion) -> None:
+    """Note each listed run that is not the counterexample of its property, and why."""
+    spec = check.spec
+    outcome = check.outcome()
     runs = {name: each._run for name, each in spec.expect.items() if each._run}
     for found in (each for each in outcome.invariants if each.name in runs):
         is_replayed = outcome._account.replayed == LISTED and found.name != RECOVERABILITY
         if not (found.trace and (is_replayed or _takes(found.trace, runs[found.name]))):
-            why = _flaw(spec, found, clock) or _obstacle(spec, found, options)
+            why = _flaw(spec, found, check.clock) or _obstacle(spec, found, check.options)
             text = f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}."
-            outcome = outcome._noting(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
-    return outcome
+            check.notes.append(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
 
 
 def _takes(trace: Trace, run: tuple[str, ...]) -> bool:

@@ -10,35 +10,32 @@ from typing import TYPE_CHECKING, Final
 from tidegauge.checker._base.sliced import flags_text
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
-from tidegauge.checker._decide.groups.all_sizes import SMALL, BoundedPlan
-from tidegauge.checker._decide.groups.liveness import resized
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized
+from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.sizes import growth
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.meaning import cluster_text, is_for_any_cluster
-from tidegauge.checker.spec.proof import CLUSTER, COUNTS
+from tidegauge.checker.spec._internal.meaning import cluster_text
+from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.wording import checking
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
-    from tidegauge.checker._decide.groups.machine import MachineCheck
 
-#: For when no failed proof leads to a loss. `len(isr) >= 2` fails in the first, and a leader that waits for two
-#: followers in the second.
-PROBES: Final = ({"replicas": 3, "min_insync": 3}, {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2})
-_ONE: Final = "The proof is for one cluster"
+ONE_CLUSTER: Final = "The proof is for one cluster"
 
 
 def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
-    """Makes the proof, or notes why there is none."""
+    """Make the proof, or note why there is none. It counts only if the edit assumes no more in other clusters."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
     from tidegauge.checker._decide.methods.sizes.assumptions import further_assumption
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
-    spec, (replicas, quorum) = check.at(SMALL), (check.spec.all_bounds()[name] for name in CLUSTER)
+    spec = check.at(check.table.SMALL)
     edits = traits_of(spec.protocol_source).edits()
-    if not (edits and (crowd := edits.in_any_cluster()) and quorum <= replicas):
-        check.one_cluster = f"{_ONE}, as it always is for this machine." if quorum <= replicas else ""
+    crowd = edits.in_any_cluster() if edits else None
+    if crowd is None or not check.is_in_a_cluster:  # the proof would not cover the spec's own cluster
         return
     try:
         with tuned():
@@ -48,11 +45,11 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
                 _note_failure(check, attempt)
                 return
         if attempt.certificate and (assumed := further_assumption(check, attempt.system, attempt.unreached)):
-            check.one_cluster = f"{_ONE}: {assumed}"
+            check.one_cluster = f"{ONE_CLUSTER}: {assumed}"
             return
-    except growth.TOO_LARGE as error:
+    except TOO_LARGE as error:
         place = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
-        check.one_cluster = f"{_ONE}, because of {place}{error.what}."
+        check.one_cluster = f"{ONE_CLUSTER}, because of {place}{error.what}."
         return
     left = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
     check.one_cluster = " ".join(f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in left)
@@ -61,57 +58,55 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
 
 
 def _note_failure(check: MachineCheck, attempt: Attempt) -> None:
+    """Note the failed step, and the smallest cluster in which it fails."""
     from tidegauge.checker._core.prove.all_sizes.audit import MOST_REPLICAS
     from tidegauge.checker._core.prove.induction import IN_DOMAINS
 
-    claim, action = attempt.failure.name, attempt.failure.step.partition("(")[0]
+    claim = attempt.failure.name
+    action = attempt.failure.step.partition("(")[0]
     harm = "meet a model error" if claim == IN_DOMAINS else f"break {claim}, which the proof needs"
     with check.clock.phase("trying other clusters"):
         cluster = attempt.induction.smallest_cluster(attempt.failure, MOST_REPLICAS)
     if cluster is None:
-        check.one_cluster = f"{_ONE}: in others, {action} might {harm}."
-    else:
-        check.suspect = None if claim == IN_DOMAINS else _searched(check, *cluster)
-        check.one_cluster = f"{_ONE}: with {cluster_text(*cluster)}, {action} may {harm}."
+        check.one_cluster = f"{ONE_CLUSTER}: in others, {action} might {harm}."
+        return
+    check.one_cluster = f"{ONE_CLUSTER}: with {cluster_text(*cluster)}, {action} may {harm}."
+    if claim != IN_DOMAINS:
+        check.suspect = check.table.in_cluster(*cluster, check.lifted)
 
 
-def _searched(check: MachineCheck, replicas: int, quorum: int) -> dict[str, int]:
-    """Enough crashes to lose every copy, and the shorter logs the more replicas there are."""
-    bounds = {"replicas": replicas, "min_insync": quorum}
-    bounds |= {name: quorum - 1 for name in COUNTS if name in check.lifted and quorum - 1 > SMALL[name]}
-    if replicas > 5:
-        return bounds | {"log_size": 1, "records": 1, "epochs": 2}
-    return bounds | ({"log_size": 2, "records": 2} if replicas > 3 else {})
+def in_suspect_cluster(check: MachineCheck, plan: Plan) -> None:
+    """Run the plan where the proof for any cluster has failed."""
+    assert check.suspect is not None
+    with suppress(*TOO_LARGE):
+        if _is_fruitless(check, check.suspect, plan):
+            check.one_cluster += " A short search there found no loss."
 
 
-def other_clusters(check: MachineCheck, plan: BoundedPlan) -> Iterator[Evidence]:
-    """Runs the plan where the proof has failed. Without a loss there, it tries each probe at which an edited action
-    breaks a written lemma. If the proof needed learned ones, that is every probe."""
+def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
+    """Run the plan at each probe at which an edited action breaks a written lemma, until it finds a loss.
+
+    If the proof needed learned lemmas, that is every probe."""
     from tidegauge.checker._core.prove.all_sizes.goals import TINY
 
-    if check.has_own_cluster or all(is_for_any_cluster(each._bounds) for each in check.verdicts):
-        return
-    with suppress(*growth.TOO_LARGE):
-        if check.suspect and _is_fruitless(check, check.suspect, plan):
-            check.one_cluster += " A short search there found no loss."
-    for bounds in PROBES if (edited := check.edits.actions()) else ():
-        with suppress(*growth.TOO_LARGE):
-            tiny = resized(check.spec, bounds | TINY, check.safety)
-            if not check.warnings and (not check.is_written or growth.fails(check, tiny, edited)):
+    for bounds in check.table.PROBES:
+        with suppress(*TOO_LARGE):
+            tiny = resized(check.spec, {**bounds, **TINY}, check.safety)
+            if not check.is_written or growth.fails(check, tiny, check.edits.actions()):
                 _is_fruitless(check, bounds, plan)
-    yield from ()
+        if check.warnings:
+            return
 
 
-def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: BoundedPlan) -> bool:
-    """Runs the plan. Only a counterexample gives a warning."""
+def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: Plan) -> bool:
+    """Run the plan in another cluster. A counterexample there is no evidence, and gives a warning."""
     spec = resized(check.spec, bounds, check.safety)
     bare = traits_of(spec.protocol_source).for_induction(None)  # no trace is shown, so the original is not needed
-    other = check.bounded(replace(spec, protocol_source=bare, reachable=()))
-    for trace in filter(None, map(other.trace_to, other.run_plan(plan(other)).refuted[:1])):
+    other = check.bounded(replace(spec, protocol_source=bare, reachable=())).run_plan(plan)
+    if trace := next(map(other.trace_to, other.refuted), None):
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
         cluster = cluster_text(*(bounds[name] for name in CLUSTER))
         check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {found}: `{command}`."))
-    if other.limit:
-        raise other.limit
+    other.raise_limit()
     return not (other.refuted or other.has_fault)

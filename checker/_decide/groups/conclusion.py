@@ -1,0 +1,78 @@
+"""The last group of a check. It collects what follows the verdicts on the invariants, and builds the outcome."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._core.restrictions.design import Findings, findings_of
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.exercise import with_thresholds
+from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome
+from tidegauge.checker._decide.command import Command
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.known import known
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat
+from tidegauge.model.errors import ModelFault
+
+
+@dataclass
+class Conclusion(Group):
+    """Its methods fill in the fields below, and none of them changes an outcome."""
+
+    spec: Spec
+    options: Options
+    clock: Clock
+    command: Command
+    #: The outcome of every property but `Recoverability`. None until their plans have ended.
+    first: Outcome | None = field(default=None, init=False)
+    #: Whether their plan was one for all sizes, however far it got.
+    is_sizeless: bool = field(default=False, init=False)
+    on_recovery: InvariantOutcome | None = field(default=None, init=False)
+    #: The thresholds that the bounds of that verdict do not reach.
+    thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
+    fault: ModelFault | None = field(default=None, init=False)
+    reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
+    notes: list[Caveat | Difference] = field(default_factory=list, init=False)
+    #: The spec's own caveats, and how its code differs from the original.
+    findings: Findings | None = field(default=None, init=False)
+
+    @property
+    def is_refuted(self) -> bool:
+        return False  # a counterexample has findings too
+
+    def outcome(self) -> Outcome:
+        """Build the outcome of what is known now. After a limit it is never `holds`, so no gate reuses it."""
+        first = self.first or known().outcome(self.spec, reason_of(self.limit or KeyboardInterrupt()))
+        outcome = replace(
+            self._with_recovery(first),
+            fault=self.fault or first.fault,
+            reservations=(*first.reservations, *self.reasons),
+            _noted=(*first._noted, *self.notes),
+            _found=self.findings,
+            _is_sizeless=self.is_sizeless,
+        )
+        if self.limit is None:
+            return outcome
+        stopped = reason_of(self.limit)
+        if all(each.stopped is not stopped for each in outcome.reasons):
+            why = f"The check did not finish: {stopped.text}."
+            outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
+        return replace(outcome, _found=self.findings or findings_of(outcome._spec or self.spec, stopped))
+
+    def _with_recovery(self, first: Outcome) -> Outcome:
+        """Where the checker has chosen the bounds, a report shows those of the counterexample."""
+        if (found := self.on_recovery) is None:
+            return first
+        shown = first._spec
+        if shown:
+            names = tuple(dict.fromkeys((*self.spec.invariants, found.name)))
+            shown = replace(shown, invariants=names, expect=self.spec.expect)
+        if shown and found.trace and not any(each.trace for each in first.invariants):
+            shown = shown._resized(dict(found.trace.bounds))
+        joined = replace(first, invariants=(*first.invariants, found), phases=self.clock.seconds, _spec=shown)
+        return with_thresholds(joined, self.thresholds)

@@ -1,0 +1,33 @@
+"""A spec at other bounds than its own."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.bounds_table import BoundsTable
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.model.errors import ModelError, SpecError, UsageError
+
+#: The code, a search or the solver does not take the bounds.
+TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
+
+
+def table_of(spec: Spec) -> BoundsTable:
+    """Only for a spec of a shipped protocol, or of a copy of one."""
+    table = traits_of(spec.protocol_source).bounds_table()
+    assert table is not None
+    return table
+
+
+def resized(spec: Spec, bounds: Mapping[str, int], names: Sequence[str]) -> Spec:
+    """Give the spec with these bounds and properties. It expects nothing, since that must not steer a check there."""
+    spec = spec._resized({name: value for name, value in bounds.items() if name in spec.used_bounds()})
+    return replace(spec, invariants=tuple(names), expect={}, counts=None, proof=None)
+
+
+def with_fewest_replicas(spec: Spec) -> Spec:
+    return spec._resized(table_of(spec).fewest_replicas(spec.all_bounds()))

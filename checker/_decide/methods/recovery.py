@@ -1,0 +1,161 @@
+"""Methods for `Recoverability`. They look for a stuck state, or for a *sketch*: lemmas, and plans that recover."""
+
+from __future__ import annotations
+
+import gc
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._base.cache import key_of
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Reached, Recovers
+from tidegauge.checker._core.prove.answers import Unproved
+from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.known_runs import listed_runs
+from tidegauge.checker._decide.methods.last_counterexample import last_counterexample
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.model.errors import TraceError
+from tidegauge.model.language._internal.recovery import recovery_of
+
+if TYPE_CHECKING:
+    from tidegauge.checker._heuristics.recovery.sketch import Sketch
+
+
+def early(check: Group, plan: Plan) -> Iterator[Evidence]:
+    """Run a plan of recovery among the methods of the invariants. After a stuck state, those stay open."""
+    assert check.recovery is not None
+    return check.recovery.early(plan)
+
+
+# Stuck states
+
+
+def listed_stall(check: RecoveryCheck) -> Iterator[Evidence]:
+    return listed_runs(check.own)
+
+
+def last_stall(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Decide anew whether the project's last stuck state is one."""
+    return last_counterexample(check.own)
+
+
+def stuck_state(check: RecoveryCheck, batches: int | None = None) -> Iterator[Evidence]:
+    """Continue the search among sampled states, by default to its end."""
+    if trace := check.engine.stall(batches):
+        yield from _refutation(check, trace)
+
+
+def whole_search(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Continue that search to its end, and store whether it was in vain."""
+    yield from stuck_state(check)
+    remember(check.options.kept(), key_of(check.exact_key, "look"), not check.is_over)
+
+
+def _refutation(check: RecoveryCheck, trace: Trace) -> Iterator[Evidence]:
+    """Find a stuck state of the roomy protocol within the spec's own bounds too, if possible."""
+    from tidegauge.checker._heuristics.recovery.engine import Engine
+
+    check.beyond = Reached(Scope.of(trace.protocol, check.roomy_spec), (trace.predicate,), trace, QUICK)
+    own = check.own.protocol
+    within = None
+    run = {"start": check.roomy.initial.index(trace.states[0]), "steps": list(compact.run_of(trace))}
+    with suppress(TraceError), check.clock.phase("replaying"):
+        within = compact.replayed(run, own, recovery_of(own))
+    if within := within or Engine(own, check.options, check.clock).stall():
+        check.beyond = None
+        yield check.own.reached(within, QUICK)
+
+
+# Proofs
+
+
+def proof_with_losses(check: RecoveryCheck, plan: Plan) -> None:
+    """Run the plan on a network that loses messages, and take its proof, if it finds one.
+
+    Losses only add reachable states, and no recovery may use one. So that proof also covers this protocol."""
+    assert check.with_losses is not None
+    with suppress(*FAILURES):
+        check.with_losses.settled(plan)
+    check.borrowed = check.with_losses.proof
+
+
+def workers_proof(check: RecoveryCheck) -> None:
+    assert check.workers_proof is not None
+    check.borrowed = check.workers_proof()
+
+
+def stored_proof(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Check the sketch that an earlier run has found for this very protocol."""
+    from tidegauge.checker._heuristics.recovery.sketch import Sketch
+
+    if sketch := recall(check.options.kept(), check.exact_key, Sketch):
+        with suppress(Unproved):
+            yield _proof(check, sketch)
+
+
+def earlier_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Check the sketch of a machine's original, and then that of the project's last version."""
+    from tidegauge.checker._heuristics.learn.lemmas import restored
+
+    for earlier in _earlier(check):
+        # A run without the store would then stop at the refusal, and this one must give the same verdict.
+        if check.is_over or (restored(check.roomy, earlier.lemmas).lemmas and check.refusal):
+            continue
+        with suppress(Unproved):
+            yield _proof(check, replace(earlier, has_qualifying=True))
+
+
+def require_coverage(check: RecoveryCheck) -> None:
+    """Raise `Unproved` if no sketch could be accepted."""
+    if check.refusal:
+        raise Unproved(check.refusal)
+
+
+def new_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Search for one, starting from the earlier one. This may also find a stuck state that the samples missed."""
+    from tidegauge.checker._heuristics.recovery.sketch import Sketch
+
+    has_qualifying = check.engine.has_qualifying
+    found = check.engine.sketch(check.lemmas, [Sketch(), *_earlier(check)][-1])
+    del check.engine
+    gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
+    if isinstance(found, Trace):
+        yield from _refutation(check, found)
+    else:
+        yield _proof(check, replace(found, has_qualifying=has_qualifying))
+
+
+def _earlier(check: RecoveryCheck) -> list[Sketch]:
+    """The original's comes first. The last version's may use steps that are no longer needed, which the verdict would
+    name."""
+    from tidegauge.checker._heuristics.recovery.sketch import Sketch
+
+    edits = traits_of(check.spec.protocol_source).edits()
+    original = Sketch.read(edits.sketch) if edits else None
+    last = recall(check.options.kept(), check.lasting_key, Sketch)
+    return [*filter(None, (original, None if last == original else last))]
+
+
+def _proof(check: RecoveryCheck, sketch: Sketch) -> Recovers:
+    """Have the trusted checker certify a sketch, and store it. Raises `Unproved`."""
+    from tidegauge.checker._core.prove.recovery import certify
+    from tidegauge.checker._core.prove.rounds import confirmed
+    from tidegauge.checker._heuristics.learn.lemmas import restored
+
+    roomy = check.roomy
+    lemmas = check.lemmas
+    cache = check.options.kept()
+    if learned := restored(roomy, sketch.lemmas).lemmas:
+        lemmas = confirmed(roomy, (), lemmas, learned, check.options, check.clock)
+    with check.clock.phase("proving recovery"):
+        certificate = certify(check.own.protocol, roomy, lemmas, sketch.plans_in(roomy), cache)
+    for key in (check.exact_key, check.lasting_key):
+        remember(cache, key, sketch)
+    return Recovers.of(certificate, check.own.spec, sketch.has_qualifying)

@@ -1,0 +1,98 @@
+"""Methods that run a plan at fixed bounds for a check of all sizes. They differ in what they make of the result."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_fewest_replicas
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.actions import ActionCoverage
+from tidegauge.checker._decide.methods.replayer import Replayer
+from tidegauge.checker.options import AUTO, QUICK, SEARCH
+from tidegauge.checker.spec import Spec
+
+
+def with_all_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan at these bounds, and take its evidence."""
+    yield from check.take(check.bounded(spec).run_plan(plan))
+
+
+def search_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
+    """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
+    few = check.bounded(replace(with_fewest_replicas(spec), reachable=()), method, reductions=False).run_plan(plan)
+    if traces := list(filter(None, map(few.trace_to, few.refuted))):
+        whole = check.bounded(spec)
+        whole.account = few.account
+        for trace in filter(None, map(Replayer(whole.protocol).lifted, traces)):
+            whole.add(whole.reached(trace, QUICK))
+        yield from check.take(whole)
+    check.pass_on_end(few)
+
+
+def sample_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """The same under `quick`. Bounds that turn out to be too large are passed over."""
+    with suppress(*TOO_LARGE):
+        yield from search_with_fewest(check, spec, plan, QUICK)
+
+
+def at_small_bounds(check: AllSizesCheck, states: int, plan: Plan, tests_vacuity: bool = True) -> Iterator[Evidence]:
+    """Run the plan at the bounds with which a proof for all sizes begins. Its searches may take so many states."""
+    most = check.options.max_states or states
+    small = check.bounded(check.at(check.table.SMALL), AUTO, max_states=most, reductions=False)
+    if not tests_vacuity:
+        small.command = replace(small.command, tests_vacuity=False)
+    yield from check.take(small.run_plan(plan))
+
+
+def again_at_small_bounds(check: AllSizesCheck, states: int, plan: Plan) -> Iterator[Evidence]:
+    """The same without the witnesses and actions, which the first check there has looked for."""
+    return at_small_bounds(check, states, plan, tests_vacuity=False)
+
+
+# Only for a machine
+
+
+def at_first_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
+    yield from check.take(check.own.run_plan(plan))
+
+
+def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
+    """Run a part of the machine's plan early. The first bounds go on after a model error that only others have."""
+    assert check.machine is not None
+    try:
+        yield from check.machine.meanwhile(plan)
+    except LimitReached as limit:
+        if limit.stopped is not Stopped.SOME_SIZES:
+            raise
+
+
+def wider_proof(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan as the proof whose bounds the verdict states."""
+    if spec.all_bounds() == check.spec.all_bounds():
+        check.wider = check.own
+        return
+    with suppress(*TOO_LARGE):
+        check.wider = replace(check.bounded(spec), needs_proof=True, limiting=None)
+        yield from check.take(check.wider.run_plan(plan))
+
+
+def idle_actions_of(check: MachineCheck) -> set[str]:
+    """Give the actions that should run, but were not seen to at the first bounds."""
+    coverage = check.own.shared(ActionCoverage)
+    return {*coverage.idle, *coverage.unseen} - {*check.spec.never_enabled}
+
+
+def later_actions(check: MachineCheck, spec: Spec, plan: Plan) -> None:
+    """Note which of those actions the plan sees run at these bounds."""
+    with suppress(*TOO_LARGE):
+        later = check.bounded(spec).run_plan(plan)
+        check.run_later = idle_actions_of(check) & later.taken
+        check.pass_on_end(later)

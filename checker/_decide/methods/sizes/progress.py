@@ -1,0 +1,36 @@
+"""Methods that show what a check of all sizes knows so far. They yield no evidence of their own."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._base.notes import tell_decided, tell_so_far
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.recovery import FAILURES
+from tidegauge.checker._decide.groups.rows import Plan
+
+
+def announce(check: AllSizesCheck) -> None:
+    _show(check, f"{check.covered()} Trying {'all sizes' if check.is_written else 'larger bounds'}.")
+
+
+def provisional_verdict(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
+    """Decide `Recoverability` before its turn, and show what is known. Only a stuck state ends the check."""
+    assert check.recovery is not None
+    with suppress(*FAILURES):  # which its own turn reports
+        check.recovery.settled(plan)
+    yield from check.recovery.early(())
+    if found := check.recovery.proof:
+        said = f"Provisional verdict: HOLDS. {check.covered()} So is {found.name}."
+        _show(check, f"{said} The exit code waits for larger bounds.", found)
+
+
+def _show(check: AllSizesCheck, text: str, *further: InvariantOutcome) -> None:
+    tell_so_far(check.clock.observer, text)
+    so_far = unfinished((), Stopped.INTERRUPTED)
+    tell_decided(check.clock.observer, replace(so_far, invariants=(*check.verdicts, *further), _advice=check.covered()))

@@ -1,0 +1,96 @@
+"""How much each method may do. A budget counts states or work, so that no result depends on the computer."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Final
+
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods import induction
+from tidegauge.checker._decide.methods.actions import ActionCoverage
+from tidegauge.checker.options import QUICK
+
+
+@dataclass
+class Fixed:
+    """A budget that is the same in every check."""
+
+    amount: int
+
+    def __call__(self, _check: object) -> int:
+        return self.amount
+
+
+# States of a breadth-first search
+SHORT: Final = Fixed(50_000)  # a model is *large* if it has more
+SECOND_SEARCH: Final = Fixed(1_000_000)  # after a failed proof, cheaper than anything else
+FIRST_STATES: Final = Fixed(1_500_000)  # nearly every wrong policy fails within these
+LAST_SEARCH: Final = Fixed(5_000_000)
+FAULT_SEARCH: Final = Fixed(10_000_000)  # for a model error that a sample has met
+MOST_AFFORDABLE: Final = Fixed(30_000_000)
+
+# States of the width search, which samples. In one check, each turn continues the last, up to so many in all.
+FIRST_TURN: Final = Fixed(500_000)
+SIDE_TURN: Final = Fixed(1_000_000)  # for a claim beside the verdict
+HUGE_TURN: Final = Fixed(2_000_000)
+BRIEFLY: Final = Fixed(3_000_000)
+SHORT_TURN: Final = Fixed(4_000_000)  # after a failed proof, most bugs are found within these
+LONG_TURN: Final = Fixed(10_000_000)
+MOST_SAMPLED: Final = Fixed(20_000_000)  # no method goes further, so a witness is found whatever the cache has spared
+
+# The learner's work, in questions to the solver. Each lesson continues the last too.
+FIRST_LESSON: Final = Fixed(6_000)
+SECOND_LESSON: Final = Fixed(20_000)
+THIRD_LESSON: Final = Fixed(60_000)
+LAST_LESSON: Final = Fixed(120_000)
+IDLE_LESSON: Final = Fixed(6_000)
+
+# Batches of samples, in the search for a stuck state
+FIRST_BATCHES: Final = Fixed(3)
+
+#: A proof takes as long as sampling the square of a model's size, divided by this.
+PROOF_SCALE: Final = 640
+#: A long lesson takes as long as a search of this many states, divided by a model's size.
+_LESSON_SCALE: Final = 200_000_000_000
+
+
+def as_a_proof(check: BoundedCheck) -> int:
+    """The samples that take as long as a proof. If the expected proof has failed, they are at least a short turn."""
+    states = int(check.size**2 / PROOF_SCALE)
+    if check.provable and check.has_run(induction.expected_proof):
+        return max(states, SHORT_TURN.amount)
+    return states
+
+
+def affordable(check: BoundedCheck) -> int:
+    """The states of a search that take as long as a long lesson."""
+    most = MOST_AFFORDABLE.amount
+    return min(_LESSON_SCALE // max(1, check.size), check.options.max_states or most, most)
+
+
+def capped(budget: Fixed) -> Callable[[BoundedCheck], int]:
+    """The same budget, unless `--max-states` is less."""
+    return lambda check: min(budget.amount, check.options.max_states or budget.amount)
+
+
+def for_refutation(check: BoundedCheck) -> int:
+    return check.options.max_states or LAST_SEARCH.amount
+
+
+def for_actions(check: BoundedCheck) -> int | None:
+    """A gate must decide the open actions, so it has no budget. That is unless the spec states `quick`, and declares
+    none of them never enabled."""
+    assert check.spec is not None
+    is_claimed = any(name in check.spec.never_enabled for name in check.shared(ActionCoverage).unseen)
+    if check.command.judges_idle and (is_claimed or check.spec.method != QUICK):
+        return check.options.max_states
+    return max(1, affordable(check))
+
+
+def for_remainder(check: BoundedCheck) -> int | None:
+    """Only `quick` has a budget. A spec that states it is content with any trace, so even a gate does not fill the
+    memory to shorten one."""
+    is_content = check.spec is not None and check.spec.method == QUICK and not check.needs_shortest
+    is_sampled = not check.undecided and any(check.verdict(each).method == QUICK for each in check.refuted)
+    return LAST_SEARCH.amount if check.is_quick or (is_content and is_sampled) else None

@@ -1,0 +1,69 @@
+"""The plans of `certify` and `lemmas`, which accept only a proof."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.rows import Block, Plan, Row
+from tidegauge.checker._decide.methods import induction, searches
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans import conditions as c
+from tidegauge.checker._decide.plans.bounded import (
+    DIAGNOSIS,
+    FAILED_STEP,
+    HUGE_MODEL_FIRST,
+    IDLE_LEARNER,
+    LONG_TURNS,
+    SHORT_TURNS,
+    SMALLER_BOUNDS,
+)
+from tidegauge.checker._decide.plans.conditions import unless
+from tidegauge.checker._decide.plans.shared_rows import (
+    ACTIONS,
+    GUESSES,
+    KNOWN_RUNS,
+    RECALLED_LEMMAS,
+    SHORT_SEARCH,
+    sampling,
+)
+
+
+def has_code(check: BoundedCheck) -> bool:
+    return check.has_code
+
+
+def has_certificate(check: BoundedCheck) -> bool:
+    return check.shared(induction.Proof).certificate is not None
+
+
+_CERTIFICATE: Final = Row("induction", induction.certified, when=[unless(has_certificate)])
+_BRIEF_REFUTATION: Final[Plan] = [KNOWN_RUNS, Block([SHORT_SEARCH], when=[c.is_undecided, c.fits_a_search])]
+_LAST_REFUTATION: Final = Row(
+    "last search", searches.first_states, when=[c.is_large, c.is_undecided], budget=budgets.for_refutation
+)
+
+#: The attempt that comes before the diagnosis.
+SHORT_ATTEMPT: Final[Plan] = [_CERTIFICATE, RECALLED_LEMMAS, *_BRIEF_REFUTATION, FAILED_STEP, *SHORT_TURNS]
+#: In a huge design, a bug is found sooner than what is left of the lemmas once one has failed.
+SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
+    Block(
+        [Row("hasty proof", induction.hasty_proof), Block([KNOWN_RUNS, HUGE_MODEL_FIRST], when=[unless(c.is_proved)])],
+        when=[c.is_huge, has_code, c.fits_a_search],
+    ),
+    *SHORT_ATTEMPT,
+]
+LONG_ATTEMPT: Final[Plan] = LONG_TURNS
+LONG_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [*LONG_TURNS, DIAGNOSIS, _LAST_REFUTATION]
+
+#: Follows a failed proof for all sizes, which has no use for learned lemmas.
+REFUTATION: Final[Plan] = [*_BRIEF_REFUTATION, sampling(budgets.MOST_SAMPLED), SMALLER_BOUNDS, _LAST_REFUTATION]
+#: Follows a proof of a design.
+IDLE_ACTIONS: Final[Plan] = [
+    ACTIONS,
+    Row("induction for actions", induction.idle_induction, when=[c.has_unseen_actions]),
+    IDLE_LEARNER,
+]
+
+LEMMA_ROUND: Final[Plan] = [KNOWN_RUNS, _CERTIFICATE]
+LEMMA_ROUND_WITH_GUESSES: Final[Plan] = [*LEMMA_ROUND, GUESSES]

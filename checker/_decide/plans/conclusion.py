@@ -1,0 +1,139 @@
+"""What follows the plan of the invariants in every check: `Recoverability`, and then what may qualify the verdicts."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.rows import Block, Plan, Row
+from tidegauge.checker._decide.methods.findings import lost_messages, stalls, unused_runs, world
+from tidegauge.checker._decide.plans.conditions import is_large, unless
+from tidegauge.checker._decide.plans.recovery import LISTED_STALL, RECOVERY, STALL_SEARCH
+from tidegauge.checker._decide.plans.shared_rows import SHORT_SEARCH, SIDE_SAMPLING
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+_ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)
+_AT_FIRST_TRACE: Final = (Stopped.FIRST_FOUND, Stopped.FAIL_FAST, Stopped.REFUTED)
+
+
+def is_cut_short(check: Conclusion) -> bool:
+    """The time limit, Ctrl-C or a model error has ended a plan."""
+    return any(each.stopped in _ENDS_ALL for each in check.outcome().reasons)
+
+
+def is_violated(check: Conclusion) -> bool:
+    return check.outcome().verdict is Verdict.VIOLATED
+
+
+def has_stopped_early(check: Conclusion) -> bool:
+    """A counterexample has ended the check, as in `check` and in the gate of a machine."""
+    if check.recovery and check.recovery.is_refuted:
+        return True
+    return check.command.may_stop_early and any(each.stopped in _AT_FIRST_TRACE for each in check.outcome().reasons)
+
+
+def lists_a_stall(check: Conclusion) -> bool:
+    expected = check.spec.expect.get(RECOVERABILITY)
+    return bool(expected and expected._run) and not check.options.method
+
+
+def recovers(check: Conclusion) -> bool:
+    """`Recoverability` holds so far."""
+    return check.on_recovery is not None and check.on_recovery.verdict is Verdict.HOLDS
+
+
+def has_number_for_stalls(check: Conclusion) -> bool:
+    """A machine's edit has a number of 2 or more, and the spec leaves its bounds open."""
+    return stalls.above_the_edit(check.spec) is not None
+
+
+def has_unlisted_kinds(check: Conclusion) -> bool:
+    """Some kind of message is neither lossy nor listed under `reliable`."""
+    return check.recovery is not None and check.recovery.with_losses is not None
+
+
+def stalls_with_losses(check: Conclusion) -> bool:
+    return lost_messages.lossy_check(check).is_refuted
+
+
+def tests_vacuity(check: Conclusion) -> bool:
+    """True of `check` and `gate`."""
+    return check.command.tests_vacuity
+
+
+def is_machine(check: Conclusion) -> bool:
+    return traits_of(check.spec.protocol_source).edits() is not None
+
+
+def has_good_verdict(check: Conclusion) -> bool:
+    """Every property holds, or at least one does and the spec expects a violation of another."""
+    outcome = check.outcome()
+    some_hold = any(each.verdict is Verdict.HOLDS for each in outcome.invariants)
+    return some_hold and (outcome.verdict is Verdict.HOLDS or not check.spec._is_hopeful)
+
+
+def crash_reads_new_variable(check: Conclusion) -> bool:
+    edits = traits_of(check.spec.protocol_source).edits()
+    return bool(edits and edits.world().without_crash())
+
+
+def has_wider_verdict(check: Conclusion) -> bool:
+    """An invariant holds at larger bounds than those that the report shows, as after a wider proof."""
+    return bool(world.wider_scopes(check))
+
+
+def looks_for_stalls(check: Conclusion) -> bool:
+    """`check --policy` does, although `Recoverability` is not selected."""
+    return check.command.stalls is not None
+
+
+def lists_runs(check: Conclusion) -> bool:
+    return any(each._run for each in check.spec.expect.values())
+
+
+#: For a spec that selects `Recoverability`.
+TURN_OF_RECOVERY: Final[Plan] = [
+    Block(
+        [
+            Row("listed stall", stalls.decide_recovery, when=[lists_a_stall], plan=LISTED_STALL),
+            Row("recovery", stalls.decide_recovery, when=[unless(lists_a_stall)], plan=RECOVERY),
+            Row("longer logs", stalls.in_longer_logs, when=[recovers, has_number_for_stalls], plan=STALL_SEARCH),
+            # Its plan has run in the row "with losses", so this only reads the result.
+            Row("after losses", lost_messages.at_first_bounds, when=[recovers, has_unlisted_kinds], plan=RECOVERY),
+            Row(
+                "longer logs with losses",
+                lost_messages.in_longer_logs,
+                when=[recovers, has_unlisted_kinds, has_number_for_stalls, unless(stalls_with_losses)],
+                plan=STALL_SEARCH,
+            ),
+            Row("thresholds", stalls.thresholds, when=[recovers, tests_vacuity]),
+        ],
+        when=[unless(is_cut_short), unless(has_stopped_early)],
+    )
+]
+
+#: For every spec.
+FINDINGS: Final[Plan] = [
+    Block(
+        [
+            Row(
+                "blocked crash",
+                world.blocked_crash,
+                when=[crash_reads_new_variable],
+                plan=[SHORT_SEARCH, Block(SIDE_SAMPLING, when=[is_large])],
+            ),
+            Row("comparison at the verdict's bounds", world.at_larger_bounds, when=[has_wider_verdict]),
+        ],
+        when=[tests_vacuity, is_machine, has_good_verdict],
+    ),
+    Row(
+        "unasked stall search",
+        stalls.unasked,
+        when=[looks_for_stalls, unless(is_violated), unless(is_cut_short)],
+        plan=STALL_SEARCH,
+    ),
+    Row("unused runs", unused_runs.unused_runs, when=[lists_runs]),
+    Row("comparison with the original", world.with_the_original, when=[tests_vacuity]),
+]

@@ -1,0 +1,246 @@
+"""The conditions of the plans at fixed bounds. The other plans have theirs at the top of their files.
+
+A condition only saves time, or keeps to what was asked. Whatever soundness needs is tested by the method or the judge.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, Final
+
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.methods import causes, deep, known_runs, searches
+from tidegauge.checker._decide.methods.actions import ActionCoverage
+from tidegauge.checker._decide.methods.last_counterexample import last_run
+from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker.options import SEARCH
+
+# A model's size is its steps times its cells. The small machine's is about 15,000, and the one with messages is larger.
+TINY: Final = 10_000  # below this, a search takes less time than a proof
+VAST: Final = 300_000  # as with five replicas
+#: Fewer samples than this take less time than their compilation.
+WORTH_COMPILING: Final = 20_000
+#: A counterexample of at most so many steps is within reach of the short search.
+SHALLOW: Final = 5
+
+
+def unless(condition: Callable[[Any], object]) -> Callable[[Any], bool]:
+    return lambda check: not condition(check)
+
+
+# What is asked
+
+
+def asks_for_search(check: BoundedCheck) -> bool:
+    return check.options.method == SEARCH
+
+
+def is_quick(check: BoundedCheck) -> bool:
+    return check.is_quick
+
+
+def looks_for_bugs(check: BoundedCheck) -> bool:
+    """Only `assess` does not, since it has searched already."""
+    return check.is_quick or not check.command.has_searched
+
+
+def watches_actions(check: BoundedCheck) -> bool:
+    return check.spec is not None and check.command.tests_vacuity
+
+
+def has_no_depth_limit(check: BoundedCheck) -> bool:
+    return check.options.depth is None
+
+
+def allows_short_search(check: BoundedCheck) -> bool:
+    """`--max-states` asks for no less."""
+    return check.options.max_states is None or check.options.max_states >= budgets.SHORT.amount
+
+
+def has_last_trace(check: BoundedCheck) -> bool:
+    """The project's last check found a loss, and a file has been edited since."""
+    last = last_run(check.spec, check.options, check.command) if check.spec else None
+    return last is not None and not last.is_stall
+
+
+def stall_ends_check(check: Group) -> bool:
+    """`Recoverability` is selected, and a stuck state would spare the check of the other properties."""
+    later = check.recovery
+    return later is not None and later.command.may_stop_early and later.spec._is_hopeful and not later.spec.queries
+
+
+def has_last_stall(check: Group) -> bool:
+    """The project's last check found a stuck state, and a file has been edited since."""
+    later = check.recovery
+    last = last_run(later.spec, later.options, later.command) if later else None
+    return last is not None and last.is_stall
+
+
+# The model
+
+
+def is_machine(check: BoundedCheck) -> bool:
+    return causes.is_machine(check)
+
+
+def is_huge(check: BoundedCheck) -> bool:
+    return check.size >= deep.HUGE
+
+
+def is_vast(check: BoundedCheck) -> bool:
+    return check.size >= VAST
+
+
+def is_large(check: BoundedCheck) -> bool:
+    """The short search has run, and could not see every state. That is so for a machine at its usual bounds."""
+    return check.is_large
+
+
+def fits_a_search(check: BoundedCheck) -> bool:
+    return check.is_searchable
+
+
+def expects_cheap_proof(check: BoundedCheck) -> bool:
+    """Every invariant is expected to hold, and a proof is cheaper than a search, as for a machine."""
+    is_huge_design = is_huge(check) and check.has_code  # in which a bug is likely, and found sooner
+    return check.expects_proof and check.size >= TINY and not is_huge_design
+
+
+def stored_runs_reach_witnesses(check: BoundedCheck) -> bool:
+    """Then a proof needs no search beside it, and no compiler."""
+    return known_runs.reach_witnesses(check)
+
+
+def is_worth_compiling(check: BoundedCheck) -> bool:
+    """True of a machine."""
+    return budgets.as_a_proof(check) >= WORTH_COMPILING
+
+
+# The invariants
+
+
+def is_undecided(check: BoundedCheck) -> bool:
+    """Some invariant has neither a proof nor a counterexample."""
+    return bool(check.undecided)
+
+
+def is_provable(check: BoundedCheck) -> bool:
+    """Some invariant is undecided, and is not expected to be violated."""
+    return bool(check.provable)
+
+
+def is_refutable(check: BoundedCheck) -> bool:
+    """Some invariant is undecided, and any counterexample to it would be of use."""
+    return bool(check.refutable)
+
+
+def is_unrefuted(check: BoundedCheck) -> bool:
+    return not check.refuted
+
+
+def is_proved(check: BoundedCheck) -> bool:
+    """Induction has proved every invariant."""
+    return not check.unproved
+
+
+def has_learned(check: BoundedCheck) -> bool:
+    """The proof uses guessed or learned lemmas."""
+    return bool(check.account.learned)
+
+
+def has_fault(check: BoundedCheck) -> bool:
+    """A sampled state has a model error."""
+    return check.has_fault
+
+
+def needs_short_search(check: BoundedCheck) -> bool:
+    return is_undecided(check) if check.is_quick else is_provable(check)
+
+
+def can_sample(check: BoundedCheck) -> bool:
+    """The model is large, and a sampled counterexample would be of use."""
+    return check.is_large and is_refutable(check) and not check.has_fault
+
+
+def has_shallow_trace(check: BoundedCheck) -> bool:
+    return any(trace and len(trace.steps) <= SHALLOW for trace in map(check.trace_to, check.refuted))
+
+
+def has_failed_proof(check: BoundedCheck) -> bool:
+    """Some invariant is left to prove, and the model is not small enough to be searched instead."""
+    short = check.short_search
+    is_too_large = short is not None and not short.counts.explored.complete
+    return is_provable(check) and (is_too_large or check.needs_proof)
+
+
+def is_reviewed(check: BoundedCheck) -> bool:
+    """A machine's failed proof has been explained."""
+    return check.account.is_reviewed
+
+
+def needs_lemmas(check: BoundedCheck) -> bool:
+    """Some invariant is left to prove, and the model is large or a proof is asked for."""
+    return bool(check.shared(LemmaLearning).goals)
+
+
+def is_forecast_affordable(check: BoundedCheck) -> bool:
+    """The levels of the last search lead one to expect that a longer one is complete."""
+    states = budgets.affordable(check)
+    return states > budgets.SECOND_SEARCH.amount and states >= searches.forecast(check)
+
+
+def is_worth_a_long_search(check: BoundedCheck) -> bool:
+    """The budget is well above that of the trial search, as for a machine."""
+    is_spared = has_learned(check) and not check.is_quick
+    return not is_spared and budgets.affordable(check) > 2 * budgets.SECOND_SEARCH.amount
+
+
+def may_fail_at_larger_bounds(check: BoundedCheck) -> bool:
+    """These are a machine's first bounds, and nothing wrong is known or expected there."""
+    is_wrong = check.expected_violated or check.refuted or check.has_fault
+    return check.machine is not None and not is_wrong
+
+
+# Actions and witnesses
+
+
+def has_unseen_actions(check: BoundedCheck) -> bool:
+    """An action that should run was neither seen to, nor shown to be never enabled."""
+    return bool(check.shared(ActionCoverage).goals)
+
+
+def has_goals(check: BoundedCheck) -> bool:
+    return is_provable(check) or has_unseen_actions(check)
+
+
+def has_spared_the_search(check: BoundedCheck) -> bool:
+    """A proof has replaced the search that would have decided the actions too."""
+    return not check.provable and (has_learned(check) or is_proved(check))
+
+
+def has_unreached_witnesses(check: BoundedCheck) -> bool:
+    return bool(check.unreached)
+
+
+def needs_only_witnesses(check: BoundedCheck) -> bool:
+    """Nothing else needs a search. A query does, since it asks for a shortest trace."""
+    return not (check.unproved or check.protocol.progress or check.sought)
+
+
+def stored_runs_reach_the_rest(check: BoundedCheck) -> bool:
+    return len(check.shared(known_runs.stored_witnesses)) == len(check.unreached)
+
+
+def has_remainder(check: BoundedCheck) -> bool:
+    return bool(check.unproved or check.unreached or check.protocol.progress)
+
+
+def has_stalled(check: BoundedCheck) -> bool:
+    """A counterexample in another group has ended the plan, before the turn of the witnesses."""
+    return check.is_refuted_elsewhere and not check.refuted
+
+
+def lacks_own_witnesses(check: BoundedCheck) -> bool:
+    return not all(map(check.trace_to, check.protocol.witnesses))

@@ -1,0 +1,103 @@
+"""Searches for a bug beyond the first bounds, for policies and machines. `BoundsTable` has the bounds themselves."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.other_bounds import with_fewest_replicas
+from tidegauge.checker._decide.groups.rows import Block, Plan, Row
+from tidegauge.checker._decide.methods.last_counterexample import last_counterexample, last_run
+from tidegauge.checker._decide.methods.sizes import elsewhere, growth
+from tidegauge.checker._decide.plans.shared_rows import BRIEF_SAMPLING, LONG_SAMPLING
+from tidegauge.checker.spec import Spec
+
+
+def is_open(check: AllSizesCheck) -> bool:
+    """Some invariant has neither a proof for all sizes nor a counterexample."""
+    return check.is_open
+
+
+def is_written(check: AllSizesCheck) -> bool:
+    """The written lemmas prove the invariants at the first bounds, with no guessed or learned ones."""
+    return check.is_written
+
+
+def has_large_number(check: AllSizesCheck) -> bool:
+    """A number above 2 meets an offset or an epoch, or the code has no symbolic form, which could show that."""
+    return check.largest_number > 2
+
+
+def fewest_are_untried(check: AllSizesCheck) -> bool:
+    return growth.replicas_of(with_fewest_replicas(check.spec)) not in check.grown
+
+
+def all_are_untried(check: AllSizesCheck) -> bool:
+    return growth.replicas_of(check.spec) not in check.grown
+
+
+def has_last_trace(check: AllSizesCheck) -> bool:
+    """The project's last check found a loss, and a file has been edited since."""
+    last = last_run(check.spec, check.options, check.command)
+    return last is not None and not last.is_stall and bool(last.bounds)
+
+
+def bounds_of_last_trace(check: AllSizesCheck) -> Iterator[Spec]:
+    if last := last_run(check.spec, check.options, check.command):
+        yield check.at({**check.table.SMALL, **last.bounds})
+
+
+def more_elections(check: MachineCheck) -> Iterator[Spec]:
+    """Five and six epochs, if an edited action holds an election. Else none."""
+    return map(check.searched_at, check.table.more_elections(check.edits))
+
+
+def long_runs(check: MachineCheck) -> Iterator[Spec]:
+    """Every bound above the numbers of the edit, and then the longest logs."""
+    return map(check.searched_at, check.table.long_runs(check.edits, check.number_of_edit))
+
+
+def one_larger(check: MachineCheck) -> Iterator[Spec]:
+    """Longer logs, more crashes and more epochs, one at a time."""
+    specs = map(check.searched_at, check.table.one_larger(check.edits, check.number_of_edit))
+    return (each for each in specs if each.all_bounds() != check.spec.all_bounds())
+
+
+LAST_TRACE: Final = Row(
+    "last trace's bounds",
+    elsewhere.with_all_replicas,
+    when=[has_last_trace],
+    at=bounds_of_last_trace,
+    plan=[Row("last trace", last_counterexample)],
+)
+
+# These two sample only at those of the growing bounds at which induction fails.
+GROWING_WITH_FEWEST: Final = Row(
+    "growing bounds, fewest replicas",
+    elsewhere.sample_with_fewest,
+    when=[fewest_are_untried, is_open],
+    at=growth.not_inductive_with_fewest,
+    plan=BRIEF_SAMPLING,
+)
+_GROWING_WITH_ALL: Final = Row(
+    "growing bounds",
+    elsewhere.with_all_replicas,
+    when=[all_are_untried, is_open],
+    at=growth.not_inductive_with_all,
+    plan=BRIEF_SAMPLING,
+)
+GROWING: Final[Plan] = [GROWING_WITH_FEWEST, _GROWING_WITH_ALL]
+
+#: A bug may hide behind a number in the code, and the proof would take far longer to fail.
+BEHIND_A_NUMBER: Final = Block([GROWING_WITH_FEWEST], when=[has_large_number])
+#: Its plan runs if a step fails.
+ALL_SIZES_PROOF: Final = Row("proof for all sizes", growth.all_sizes_induction, when=[is_open], plan=GROWING)
+
+#: Where the written lemmas fail at every size, induction cannot say at which bounds a bug may be.
+WITHOUT_WRITTEN_LEMMAS: Final[Plan] = [
+    Row("more elections", elsewhere.with_all_replicas, at=more_elections, plan=LONG_SAMPLING),
+    Row("long runs, fewest replicas", elsewhere.sample_with_fewest, at=long_runs, plan=BRIEF_SAMPLING),
+    Row("one larger bound", elsewhere.with_all_replicas, at=one_larger, plan=BRIEF_SAMPLING),
+]

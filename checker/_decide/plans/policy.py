@@ -1,0 +1,98 @@
+"""The plans for a truncation policy, or another spec of the full model, that leaves its bounds to the checker."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.liveness import LivenessCheck
+from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
+from tidegauge.checker._decide.methods import searches
+from tidegauge.checker._decide.methods.sizes import elsewhere, liveness, progress
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.bounded import BOUNDED, REMAINDER, WITNESSES
+from tidegauge.checker._decide.plans.conditions import is_proved, unless
+from tidegauge.checker._decide.plans.larger_bounds import (
+    ALL_SIZES_PROOF,
+    BEHIND_A_NUMBER,
+    GROWING,
+    GROWING_WITH_FEWEST,
+    LAST_TRACE,
+    is_open,
+    is_written,
+)
+from tidegauge.checker._decide.plans.recovery import EARLY_LAST_STALL, EARLY_STALL_SEARCH
+from tidegauge.checker._decide.plans.shared_rows import ACTIONS, COMPLETE_SEARCH, INDUCTION
+from tidegauge.checker.spec import Spec
+
+
+def is_unrefuted(check: AllSizesCheck) -> bool:
+    return not check.is_refuted
+
+
+def has_liveness(check: AllSizesCheck) -> bool:
+    return bool(check.live.names)
+
+
+def liveness_holds(check: AllSizesCheck) -> bool:
+    return check.live.holds
+
+
+def may_have_threshold(check: LivenessCheck) -> bool:
+    return check.largest_number > 2
+
+
+def bounds_of_first_look(check: AllSizesCheck) -> Iterator[Spec]:
+    yield check.at(check.table.FIRST_LOOK)
+
+
+def given_bounds(check: AllSizesCheck) -> Iterator[Spec]:
+    yield check.spec
+
+
+_FIRST_STATES: Final[Plan] = [Row("first states", searches.first_look, budget=budgets.FIRST_STATES)]
+_FIRST_LOOK: Final = Row("first look", elsewhere.search_with_fewest, at=bounds_of_first_look, plan=_FIRST_STATES)
+
+LIVENESS: Final = Row(
+    "liveness",
+    liveness.in_own_group,
+    when=[has_liveness],
+    plan=[
+        Row("small bounds", liveness.search, at=liveness.small_enough, plan=[COMPLETE_SEARCH]),
+        Row("thresholds", liveness.thresholds, when=[may_have_threshold]),
+    ],
+)
+
+#: Decides the invariants for any number of records and epochs. Only the proof for all sizes makes them hold.
+POLICY: Final[Plan] = [
+    LAST_TRACE,
+    _FIRST_LOOK,
+    EARLY_LAST_STALL,
+    BEHIND_A_NUMBER,
+    EndOfStage(is_unrefuted),
+    Block([LIVENESS, EndOfStage(liveness_holds)], when=[has_liveness]),
+    Row(
+        "small bounds",
+        elsewhere.at_small_bounds,
+        budget=budgets.FIRST_STATES,
+        plan=[ACTIONS, INDUCTION, WITNESSES, Block([REMAINDER], when=[is_proved])],
+    ),
+    EndOfStage(is_written),
+    Block([Row("announcement", progress.announce), ALL_SIZES_PROOF], when=[is_written]),
+    Block([EARLY_STALL_SEARCH, *GROWING], when=[is_open]),
+    # Learned lemmas are for one size, so this only adds to an inconclusive result.
+    Row(
+        "small bounds again",
+        elsewhere.again_at_small_bounds,
+        when=[unless(is_written)],
+        budget=budgets.FIRST_STATES,
+        plan=BOUNDED,
+    ),
+]
+
+# These two look for a bug before a verdict within given bounds.
+
+#: If the user has limited no log.
+LONGER_LOGS: Final[Plan] = [_FIRST_LOOK, GROWING_WITH_FEWEST]
+FEWER_REPLICAS: Final[Plan] = [Row("first look", elsewhere.search_with_fewest, at=given_bounds, plan=_FIRST_STATES)]

@@ -1,0 +1,46 @@
+"""Rows at fixed bounds that several plans have."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.checker._decide.groups.rows import Plan, Row
+from tidegauge.checker._decide.methods import actions, deep, guessing, induction, known_runs, learning, searches
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans import conditions as c
+from tidegauge.checker._decide.plans.budgets import Fixed
+
+#: Replays the shipped counterexamples, and those that the spec lists.
+KNOWN_RUNS: Final = Row("known runs", known_runs.known_runs, when=[c.is_refutable])
+SHORT_SEARCH: Final = Row("short search", searches.first_states, budget=budgets.SHORT)
+TRIAL_SEARCH: Final = Row("trial search", searches.trial_search, budget=budgets.SECOND_SEARCH)
+COMPLETE_SEARCH: Final = Row("complete search", searches.full_search)
+#: Sees which actions run. Induction may then show that the others never do.
+ACTIONS: Final = Row("actions", actions.actions, when=[c.watches_actions], budget=budgets.BRIEFLY)
+#: With the written lemmas. It drops those that fail, and tries other readings of them.
+INDUCTION: Final = Row("induction", induction.induction, when=[c.has_goals])
+#: Looks in the cache for what an earlier run has learned.
+RECALLED_LEMMAS: Final = Row("recalled lemmas", learning.recalled_lemmas, when=[c.needs_lemmas])
+#: Finds easy lemmas about a new message or variable.
+GUESSES: Final = Row("guesses", guessing.guessing, when=[c.is_machine, c.needs_lemmas])
+
+
+def sampling(budget: Fixed) -> Row:
+    return Row("sampling", deep.width, when=[c.can_sample], budget=budget)
+
+
+def learner(budget: Fixed) -> Row:
+    return Row("learner", learning.learning, when=[c.needs_lemmas], budget=budget)
+
+
+def _search_for_a_bug(budget: Fixed) -> Plan:
+    """For bounds at which induction fails. The width search has no trace to a model error, so that needs another."""
+    return [
+        Row("sampling", deep.width_unless_in_vain, budget=budgets.capped(budget)),
+        Row("search for the model error", searches.trial_search, when=[c.has_fault], budget=budgets.FAULT_SEARCH),
+    ]
+
+
+SIDE_SAMPLING: Final = _search_for_a_bug(budgets.SIDE_TURN)
+BRIEF_SAMPLING: Final = _search_for_a_bug(budgets.BRIEFLY)
+LONG_SAMPLING: Final = _search_for_a_bug(budgets.LONG_TURN)

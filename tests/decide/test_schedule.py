@@ -1,0 +1,65 @@
+"""The order of the methods is pinned, since it decides how long a check takes, and sometimes its verdict."""
+
+import pytest
+from command_line import HOLDS, own_cache, tidegauge
+from schedule import logged_rows
+from source_tree import ROOT
+from typed_edits import COMMITS, project, redesign
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+#: Each machine's edits, with its exit code.
+MACHINES = {
+    "pass": (lambda: (), 0),
+    "shallow-loss": (lambda: (COMMITS, COMMITS.replace("all(", "any(")), 1),
+    "deep-loss": (lambda: redesign("wrong-lag-3"), 1),
+    "stall": (lambda: redesign("witness-fix-stalls"), 1),
+    "learned-lemmas": (lambda: redesign("right-joinable"), 0),
+}
+
+
+@pytest.fixture
+def schedule_of(tmp_path, monkeypatch):
+    """Gives the exit code of a first check, and a line for each row that has run."""
+    own_cache(tmp_path, monkeypatch)
+    monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
+
+    def run(*arguments):
+        ended = tidegauge("check", *arguments, "--workers=1", "--memory-limit=5G")
+        rows = logged_rows(ended.err)
+        sizes = (" ".join(each.partition("=")[2] for each in bounds.split()) for _, bounds, *_ in rows)
+        return ended.code, "\n".join(f"{row[0]} | {size} | {row[2]}" for row, size in zip(rows, sizes, strict=True))
+
+    return run
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", MACHINES)
+def test_the_methods_for_a_machine(name, schedule_of, snapshot):
+    edits, expected = MACHINES[name]
+    code, schedule = schedule_of(str(project("", edits())))
+    assert code == expected
+    assert schedule == snapshot
+
+
+@pytest.mark.slow
+def test_the_methods_for_a_policy(schedule_of, snapshot):
+    code, schedule = schedule_of("--policy", str(ROOT / "tests/data/policies/rewritten.py"))
+    assert code == 0
+    assert schedule == snapshot
+
+
+def test_a_line_has_bounds_budget_time_and_evidence(tmp_path, monkeypatch):
+    own_cache(tmp_path, monkeypatch)
+    monkeypatch.setenv("TIDEGAUGE_DEBUG", "1")
+    rows = {name: rest for name, *rest in logged_rows(tidegauge(*HOLDS, "--method=auto", "--workers=1").err)}
+    bounds, budget, time, evidence = rows["short search"]
+    assert "replicas=2" in bounds.split()
+    assert budget == "budget 50,000"
+    assert float(time.removesuffix(" s")) >= 0
+    assert "Counted" in evidence
+
+
+def test_nothing_is_logged_unasked(monkeypatch):
+    monkeypatch.delenv("TIDEGAUGE_DEBUG", raising=False)
+    assert logged_rows(tidegauge(*HOLDS, "--workers=1").err) == []

@@ -1,0 +1,41 @@
+"""Runs single methods of a plan, changes its budgets and methods, and reads the log of what has run."""
+
+from dataclasses import replace
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._decide.command import CHECK
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.rows import Row
+from tidegauge.checker._decide.plans import budgets
+
+
+def ran(check, *methods):
+    """Each is a function of the check, or a pair of one and its budget."""
+    pairs = (each if isinstance(each, tuple) else (each, None) for each in methods)
+    return check.run_plan([Row("test", method, budget=budget and budgets.Fixed(budget)) for method, budget in pairs])
+
+
+def with_budgets(monkeypatch, **amounts):
+    for name, amount in amounts.items():
+        monkeypatch.setattr(getattr(budgets, name), "amount", amount)
+
+
+def instead_of(monkeypatch, method, other):
+    """In every plan."""
+    calls = Group._calls
+
+    def changed(check, row, arguments):
+        return calls(check, replace(row, method=other) if row.method is method else row, arguments)
+
+    monkeypatch.setattr(Group, "_calls", changed)
+
+
+def conclusion(spec, options):
+    return Conclusion(spec, options, options.clock(SILENT), CHECK)
+
+
+def logged_rows(errors):
+    """The path, the bounds, the budget, the time and the evidence of each line."""
+    lines = (each.removeprefix("tidegauge: method: ") for each in errors.splitlines() if " method: " in each)
+    return [each.split(" | ") for each in lines]
