@@ -20,7 +20,7 @@ from tidegauge.checker._heuristics.width.program import LANES, Program
 from tidegauge.checker._heuristics.width.tables import (
     DROPPED,
     FALSE_LEMMAS,
-    FAULTS,
+    FAULTY,
     INDEX,
     KEPT,
     ROWS,
@@ -87,9 +87,10 @@ class Attempt:
         self.expanded = 0
         self.saw_everything = False
 
-    @property
-    def met_fault(self) -> bool:
-        return bool(self._counts[FAULTS])
+    def path_to_fault(self) -> tuple[State, list[Step]] | None:
+        """Give the path to the first state in which a step has failed."""
+        index = int(self._counts[FAULTY]) - 1
+        return self._path(index) if index >= 0 else None
 
     @property
     def is_scattered(self) -> bool:

@@ -12,7 +12,7 @@ from tidegauge.checker._heuristics.width.intrinsics import execute, get, put
 from tidegauge.checker._heuristics.width.program import LANES
 from tidegauge.checker._heuristics.width.tables import (
     DROPPED,
-    FAULTS,
+    FAULTY,
     INDEX,
     KEPT,
     ROWS,
@@ -38,7 +38,8 @@ def generate(at: Any, parents: Any) -> Any:
     for place in range(parents):
         parent = get(at.parents, place)
         count = call_expand(at.expand, at.states + 8 * at.words * parent, at.successors, at.steps)
-        put(at.counts, FAULTS, get(at.counts, FAULTS) + (count < 0))
+        if count < 0 and get(at.counts, FAULTY) == 0:
+            put(at.counts, FAULTY, parent + 1)
         for each in range(count):
             step = np.int64(read_16(at.steps, each))
             if get(at.allowed, step):

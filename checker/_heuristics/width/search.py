@@ -22,15 +22,19 @@ from tidegauge.checker._base.limits import LimitReached, optional_work, want_tim
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.compile.packing import Packing, individual, named_by
-from tidegauge.checker._core.search import Prepared, confirmed
+from tidegauge.checker._core.search import Prepared, confirmed, fault_after
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._heuristics.simulate.walks import without_idle
 from tidegauge.checker._heuristics.width.attempt import Attempt, Plan, kernels
 from tidegauge.checker._heuristics.width.program import Program
 from tidegauge.checker.options import Options
+from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
-from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.expr import conjunction
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 SEARCHING: Final = "searching deeper"
 _REPORT_EVERY: Final = 50_000
@@ -43,19 +47,23 @@ _STRIDE: Final = 4  # steps between the states from which another ending is soug
 
 
 class Width:
-    """`states` counts the evaluated states, `taken` has the actions that were seen to run, and `met_fault` says whether
-    a step left its domain. Symmetry is not used."""
+    """`states` counts the evaluated states, `taken` has the actions that were seen to run, and `fault` is the first
+    model error that a step has caused, with a run. Symmetry is not used."""
 
     def __init__(self, prepared: Prepared, options: Options, clock: Clock, seed: int = 0) -> None:
         self.states = self._recorded = 0
         self.taken: set[str] = set()
-        self.met_fault = False
+        self.fault: ModelFault | None = None
         self._prepared, self._options, self._clock, self._seed = prepared, options, clock, seed
         self._protocol = protocol = prepared.protocol
         self._predicates = (*protocol.invariants, *protocol.witnesses)
         self._numbers = {each.name: number for number, each in enumerate(self._predicates)}
         self._met: dict[int, tuple[State, list[Step]]] = {}
         self._steps = np.zeros(len(protocol.steps) + 1, np.int64)
+
+    @property
+    def met_fault(self) -> bool:
+        return self.fault is not None
 
     def advance(self, until: int, targets: Collection[str] = (), actions: Collection[str] = ()) -> Trace | None:
         """Continue until `states` reaches `until` or nothing is left. Returns a trace as soon as one of the `targets`
@@ -109,7 +117,9 @@ class Width:
 
     def _record(self, attempt: Attempt, count: int) -> None:
         self.states, self._recorded = self.states + count, self._recorded + 1
-        self.met_fault |= attempt.met_fault
+        if self.fault is None and (path := attempt.path_to_fault()):
+            self.fault = _fault_after(self._protocol, *path)
+            _warn_of_sending(self._protocol, self.fault)
         self._met = attempt.met | self._met
         self.taken.update(self._protocol.steps[number].action for number in (attempt.taken > self._steps).nonzero()[0])
         self._steps |= attempt.taken
@@ -158,6 +168,21 @@ class Width:
                 break
         path = (trace.states[0], [*trace.steps[:kept], *met[1]]) if (met := attempt.met.get(number)) else None
         return attempt.expanded, confirmed(replay(trace.protocol, trace.predicate, *path)) if path else None
+
+
+def _fault_after(protocol: Protocol, start: State, steps: Sequence[Step]) -> ModelFault:
+    """Give the model error at the end of a path, with a run that has no idle steps."""
+    from tidegauge.checker._heuristics.learn.learner import within_domains
+
+    no_failure = Predicate("no step fails", Formula(Shape.STEPS, conjunction(within_domains(protocol))), None, "")
+    trace = replay(protocol, no_failure, start, steps)
+    return fault_after(replay(protocol, no_failure, start, without_idle(trace, steps)))
+
+
+def _warn_of_sending(protocol: Protocol, fault: ModelFault) -> None:
+    """Name an error of sending at once, since a check goes on until it knows what comes first."""
+    if fault.where and fault.cell and fault.cell[0] in networks(protocol.variables):
+        warn([Caution(fault.where, fault.message)])
 
 
 def _without_detours(trace: Trace) -> Trace:

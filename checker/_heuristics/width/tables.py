@@ -8,7 +8,8 @@ from typing import Final, NamedTuple
 SEEN: Final = 2**20
 INDEX: Final = 2**22
 #: The places in `counts`. `UNMET` is a mask of predicates, and `DROPPED` counts the states that were not novel.
-KEPT, ROWS, UNMET, DROPPED, FAULTS = range(5)
+#: `FAULTY` is one more than the index of the first state in which a step has failed, or 0.
+KEPT, ROWS, UNMET, DROPPED, FAULTY = range(5)
 #: The low bits of a partition are its number of false lemmas, and the others a hash of which they are.
 FALSE_LEMMAS: Final = 2**16 - 1
 #: A link is the index of a state's parent, followed by these bits for the step.

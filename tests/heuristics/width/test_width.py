@@ -20,6 +20,7 @@ from tidegauge.checker._heuristics.width.search import Width
 from tidegauge.checker._heuristics.width.tables import FALSE_LEMMAS
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import load_spec
+from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.expr import walk
@@ -78,6 +79,24 @@ def test_in_the_end_it_meets_what_a_complete_search_meets(protocol, data):
             assert len(short.steps) <= len(trace.steps)
     assert search.advance(ENDLESS, actions=["absent"]) is None
     assert (search.taken, search.met_fault) == (taken, has_fault)
+
+
+def test_a_second_payload_is_named_with_its_line_and_a_run(caplog):
+    @tg.action
+    def tick(state):
+        tg.require(state.clock < 9)
+        state.clock += 1
+
+    @tg.action
+    def tell(state):
+        state.net.time.send(now=state.clock)
+
+    net = tg.Messages(time=tg.Record(payload=tg.Record(now=tg.Range(0, 9))))
+    search = width(tg.protocol("p", variables={"net": net, "clock": tg.Range(0, 9)}, actions=[tick, tell]))
+    search.advance(ENDLESS, actions=["absent"])
+    assert search.fault.where.source() == "state.net.time.send(now=state.clock)"
+    assert search.fault.why.endswith("3 steps: tell(), tick(), tell()")
+    assert search.fault.why in caplog.text
 
 
 def assert_partitioned_as_by_the_evaluator(protocol, conditions, states):
