@@ -149,7 +149,10 @@ def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:
             names = edits.world().broker_variables()
             top.names(key, [*names, *(each.partition(".")[2] for each in names)], "new variable of a broker", [])
         else:
-            top.names(key, edits.world().message_kinds(), "message kind", [])
+            kinds = top.names(key, edits.world().message_kinds(), "message kind", [])
+            for kind in filter(edits.world().per_pair().__contains__, kinds):
+                what = f"{kind} cannot be reliable, since per_pair loses messages"
+                raise top.error(what, key, instead="Remove it from the list, and let its sender send it again")
 
 
 def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:

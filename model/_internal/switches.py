@@ -11,6 +11,8 @@ AS_IN_0_4: Final = ContextVar("as_in_0_4", default=False)
 AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
 #: While a machine's file runs with unknown bounds, what `protocol` makes of its parts in place of staging them.
 UNSTAGED: Final = ContextVar[Any]("unstaged", default=None)
+#: While a machine's file runs, what is added to the limit of each `per_pair` kind of message.
+MORE_PER_PAIR: Final = ContextVar("more_per_pair", default=0)
 #: Collects the lines at which symbolic staging loses track of the numbers that code is about.
 OPAQUE: Final = ContextVar[Any]("opaque", default=None)
 

@@ -14,6 +14,7 @@ from functools import cached_property
 
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
+from tidegauge.model.language._internal.messages import without_defaults
 from tidegauge.model.language._internal.network import Network
 from tidegauge.model.language._internal.records import Whereabouts
 from tidegauge.model.language._internal.recovery import Recovery
@@ -200,8 +201,9 @@ class Protocol:
 
     def arguments(self, step: Step) -> dict[str, str]:
         """A step's parameters as readers see them."""
-        parameters = self.action_named[step.action].parameters
-        return {p.name: p.domain.show(code) for p, code in zip(parameters, step.arguments, strict=True)}
+        action = self.action_named[step.action]
+        shown = {p.name: p.domain.show(code) for p, code in zip(action.parameters, step.arguments, strict=True)}
+        return without_defaults(shown, action._messages)
 
     def expressions(self) -> Iterator[Expr]:
         """The expressions of the guards, updates and properties."""

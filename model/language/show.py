@@ -199,7 +199,10 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     if found.fault:
         return f"The network {found.fault}s {_letters(found.received)}."
     dropped = list((Counter(found.removed) - Counter([*found.received, *found.read])).elements())
+    evicted = [each for each in dropped if each.kind.per_pair and any(e.region == each.region for e in found.sent)]
+    dropped = [each for each in dropped if each not in evicted]
     parts = {"receives": found.received, "reads": found.read, "discards": dropped, "sends": found.sent}
+    parts["the network loses"] = evicted
     text = "; ".join(f"{verb} {_letters(letters)}" for verb, letters in parts.items() if letters)
     return said if not text else f"{said} {text.capitalize()[0]}{text[1:]}." if said.endswith(".") else f"{said} {text}"
 

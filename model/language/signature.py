@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language._internal.annotations import declared_by, flattened
+from tidegauge.model.language._internal.annotations import declared_by, flat_parameters
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.marks import Function
@@ -32,11 +32,7 @@ def as_given(parameters: tuple[Parameter, ...], arguments: tuple[int, ...]) -> l
 def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Parameter, ...]:
     """The positional parameters after the state, with the domains that their annotations name: one of `domains`, or one
     that the function can see. A message gives one for each key field. Raises `ModelError` for any other."""
-    found = [each for pair in declared_by(function, domains).items() for each in flattened(*pair)]
-    for name in (each.name for each in found if [other.name for other in found].count(each.name) > 1):
-        what = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
-        raise ModelError(what, where=definition(function), instead="Rename it")
-    return tuple(found)
+    return flat_parameters(function, declared_by(function, domains, {}))
 
 
 def compares_states(function: Function) -> bool:

@@ -20,19 +20,26 @@ from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model._internal.switches import UNSTAGED
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.annotations import declared_by, flat_names, messages_of, with_messages
+from tidegauge.model.language._internal.annotations import (
+    declared_by,
+    fair_names,
+    flat_parameters,
+    messages_of,
+    with_messages,
+)
 from tidegauge.model.language._internal.clashes import error_text
 from tidegauge.model.language._internal.containers import view
 from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, drafts, located
 from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
+from tidegauge.model.language._internal.messages import without_defaults
 from tidegauge.model.language._internal.restated import terms_and_lemmas
 from tidegauge.model.language._internal.source_location import definition, returned_at
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._internal.typed import Struct
 from tidegauge.model.language._internal.updates import check_reliances, possible_errors, step_of, want_no_gap
-from tidegauge.model.language._internal.variables import listable
+from tidegauge.model.language._internal.variables import listable, wide_kinds
 from tidegauge.model.language._margins import ACTIONS, Margins, recorded
 from tidegauge.model.language.asking import Staged
 from tidegauge.model.language.domains import Domain, Record, Scalar
@@ -65,7 +72,6 @@ from tidegauge.model.language.signature import (
     compares_states,
     every_choice,
     mechanisms_for,
-    parameters_of,
     want_no_parameters,
 )
 
@@ -180,7 +186,10 @@ def _new_stage(
     only: Container[str] | None,
 ) -> _Stage:
     ex.forget()
-    return _Stage(record := Record(**variables), domains, mechanisms, Staged(cells_of(record)), only=only)
+    record = Record(**variables)
+    cautions = dict.fromkeys(wide_kinds(variables))
+    warn(cautions)  # before the staging that they slow down
+    return _Stage(record, domains, mechanisms, Staged(cells_of(record)), cautions=cautions, only=only)
 
 
 def _checked(made: Protocol) -> Protocol:
@@ -246,7 +255,8 @@ def _stage_actions(stage: _Stage, actions: Iterable[ActionFunction]) -> None:
 
 def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list[Step]]:
     name = function.function.__name__
-    parameters = parameters_of(function.function, stage.domains)
+    declared = declared_by(function.function, stage.domains, stage.record.fields)
+    parameters = flat_parameters(function.function, declared)
     choices = math.prod(parameter.domain.size for parameter in parameters)
     if choices > STEP_LIMIT:
         raise ModelError(
@@ -255,10 +265,12 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
             instead="Use smaller domains",
         )
     steps: list[Step] = []
-    body, messages = with_messages(function.function, stage.domains), messages_of(function.function, stage.domains)
+    body = with_messages(function.function, declared)
+    messages = messages_of(declared)
     possible = assigns = False
     for arguments in every_choice(parameters):
-        shown = (f"{each.name}={each.domain.show(code)}" for each, code in zip(parameters, arguments, strict=True))
+        given = {each.name: each.domain.show(code) for each, code in zip(parameters, arguments, strict=True)}
+        shown = map("=".join, without_defaults(given, messages).items())
         if stage.only is not None and f"{name}({', '.join(shown)})" not in stage.only:
             continue
         if _runs(stage, draft := stage.draft(), body, parameters, arguments):
@@ -272,7 +284,7 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
         what = f"{name} is marked as fair but never changes the state"
         raise ModelError(what, where=definition(function.function), instead="Leave out fair=…")
     summary = inspect.getdoc(function.function) or ""
-    marks = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, messages))
+    marks = (function.describe, function.draws, function.fairness, fair_names(function.fair_each, declared))
     parts = name, parameters, possible, definition(function.function), summary, *marks
     return Action(*parts, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
 
@@ -284,14 +296,15 @@ def _fair_where(
     function = marked.fair_where
     if function is None:
         return ex.TRUE
-    names = ["state", *declared_by(marked.function, stage.domains)]
+    declared = declared_by(marked.function, stage.domains, stage.record.fields)
+    names = ["state", *declared]
     try:
         inspect.signature(function).bind(*names, **mechanisms_for(function, stage.mechanisms))
     except TypeError as error:
         what = f"fair_where of {marked.function.__name__} is called with {', '.join(names)}"
         instead = f"Write def {function.__name__}({', '.join(names)})"
         raise ModelError(what, where=definition(function), instead=instead) from error
-    given = with_messages(marked.function, stage.domains, function)
+    given = with_messages(function, declared, is_action=False)
     return _condition(stage, given, as_given(parameters, arguments)).expr
 
 
@@ -480,7 +493,9 @@ def _condition(stage: _Stage, function: Function, chosen: Iterable[object] = (),
 def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...]:
     if function is None:
         return (tuple(leaf.domain.low for leaf in leaves_of(stage.record)),)
-    parameters, function = parameters_of(function, stage.domains), with_messages(function, stage.domains)
+    declared = declared_by(function, stage.domains, stage.record.fields)
+    parameters = flat_parameters(function, declared)
+    function = with_messages(function, declared)
     choices = math.prod(parameter.domain.size for parameter in parameters)
     if choices > MOST_INITIAL:
         what = f"{function.__name__} has {choices:,} choices of parameters; the limit is {MOST_INITIAL:,}"

@@ -7,7 +7,8 @@
     Option                      the value; none is "none", or the number below the lowest, as it is in the language
     Map                         {"#map": [[key, value], …]}
     Set, Sequence, Record       {"#set": […]}, […], {"field": …}
-    Messages                    a set of records for each kind; with copies, a map from records to their numbers
+    Messages                    a set of records for each kind; with copies, a map from records to their numbers;
+                                under `per_pair`, a list of records, with each pair's oldest first
 
 None is no variant, as Quint would have it, since not every reader takes variants of numbers: `itf-py` does not. With
 `mbt` a trace is written as Quint's own are: options are `Some` and `None`, and every state records the action that led
@@ -113,6 +114,8 @@ class _Writer:
 
     def _messages(self, kind: Kind, codes: Iterator[int]) -> Any:
         held = [(self._value(kind.record, iter(m.codes)), _integer(m.copies)) for m in kind.slots(codes) if m.copies]
+        if kind.per_pair:
+            return [message for message, _ in held]
         return {"#map": list(map(list, held))} if kind.most > 1 else {"#set": [message for message, _ in held]}
 
     def _elements(self, element: Domain, length: int, codes: list[int]) -> list[Any]:
@@ -139,8 +142,7 @@ class _Writer:
     def _type(self, domain: Domain) -> str:
         match domain:
             case Messages(_kinds=kinds):
-                forms = ((name, "({} -> Int)" if kind.most > 1 else "Set({})", kind) for name, kind in kinds.items())
-                return "{ " + ", ".join(f"{n}: {form.format(self._type(k.record))}" for n, form, k in forms) + " }"
+                return "{ " + ", ".join(f"{name}: {self._kind_type(kind)}" for name, kind in kinds.items()) + " }"
             case Record(fields=fields):
                 return "{ " + ", ".join(f"{name}: {self._type(part)}" for name, part in fields.items()) + " }"
             case Map(key, value):
@@ -153,6 +155,12 @@ class _Writer:
                 return self._option_type(inner)
             case Scalar():
                 return {"bool": "Bool", "int": "Int"}.get(domain.sort, "Str")
+
+    def _kind_type(self, kind: Kind) -> str:
+        message = self._type(kind.record)
+        if kind.per_pair:
+            return f"Seq({message})"
+        return f"({message} -> Int)" if kind.most > 1 else f"Set({message})"
 
     def _option_type(self, inner: Scalar) -> str:
         return f"(Some({self._type(inner)}) | None(UNIT))"

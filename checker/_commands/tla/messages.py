@@ -15,9 +15,12 @@ from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import Action, Op, Predicate, Term, every, term_of
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.draft import Draft, Presumed
-from tidegauge.model.language._symbolic.messages import discarded, sent
+from tidegauge.model.language._symbolic.messages import appended, discarded, dropped, sent
 from tidegauge.model.language._symbolic.scalars import member, wrap
 from tidegauge.model.language.domains import Domain, Record, Scalar
+
+#: A verb, a summary, the parameters after the table, and a body.
+_Operator = tuple[str, str, list[Term], Term]
 
 
 def kinds_of(variables: Mapping[str, Domain]) -> list[tuple[str, Kind]]:
@@ -36,7 +39,8 @@ def any_message(variables: Mapping[str, Domain], variable: str, kind: Kind) -> t
     """A variable for each key field, the slot under these keys, and the message in it."""
     keys = _variables(kind.keys)
     slot = _slot(t.field(t.node(Op.STATE, variables[variable], value=variable), kind.name), keys)
-    return keys, slot, t.node(Op.RECORD, kind.record, *keys, *(t.field(slot, name) for name in kind.payload))
+    fields = (*keys[: len(kind.address)], *(t.field(slot, name) for name in kind.payload))
+    return keys, slot, t.node(Op.RECORD, kind.record, *fields)
 
 
 def operators(variables: Mapping[str, Domain]) -> list[Helper]:
@@ -50,12 +54,23 @@ def _operators(kinds: Iterable[Kind]) -> Iterator[Helper]:
     for kind in kinds:
         (table,), keys = _variables({f"{kind.name}s": kind.table}), _variables(kind.keys)
         payload = _variables({name: kind.slot.fields[name] for name in kind.payload})
-        for verb, summary, more, body in (
-            ("send", "With this message added.", payload, sent(kind, table, keys, payload)),
-            ("discard", "With one copy less of the message with this key.", [], discarded(kind, table, keys)),
-            ("has", "A message has this key.", [], term_of(is_held(kind, wrap(_slot(table, keys))))),
-        ):
-            yield Helper(f"{verb}_{kind.name}", summary, (table, *keys, *more), replaced(body, {}), operations(body))
+        changes = _on_pairs if kind.per_pair else _on_slots
+        has = "has", "A message has this key.", keys, term_of(is_held(kind, wrap(_slot(table, keys))))
+        for verb, summary, parameters, body in (*changes(kind, table, keys, payload), has):
+            yield Helper(f"{verb}_{kind.name}", summary, (table, *parameters), replaced(body, {}), operations(body))
+
+
+def _on_slots(kind: Kind, table: Term, keys: list[Term], payload: list[Term]) -> Iterator[_Operator]:
+    yield "send", "With this message added.", [*keys, *payload], sent(kind, table, keys, payload)
+    yield "discard", "With one copy less of the message with this key.", keys, discarded(kind, table, keys)
+
+
+def _on_pairs(kind: Kind, table: Term, keys: list[Term], payload: list[Term]) -> Iterator[_Operator]:
+    *pair, older = keys
+    summary = "With this message added after the others of its pair. A full pair loses its oldest."
+    yield "send", summary, [*pair, *payload], appended(kind, table, pair, payload)
+    is_chosen = [t.equal(older, t.constant(at)) for at in range(kind.per_pair)]
+    yield "discard", "Without the message that has so many older ones.", keys, dropped(kind, table, pair, is_chosen)
 
 
 def send_checks(actions: Sequence[Action], taken: set[str]) -> list[Predicate]:

@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from tidegauge.checker._core.trace.trace import Trace, replay
 from tidegauge.model.errors import StaleTraceError, TraceError, UsageError, nearest
+from tidegauge.model.language._internal.messages import OVERTAKES
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
@@ -56,6 +57,8 @@ def step_named(protocol: Protocol, text: str) -> Step:
     action = text.partition("(")[0].strip()
     alike = [name for name, step in steps.items() if step.action == action]
     instead = f"No state allows any step of {action}" if action in protocol.action_named and not alike else ""
+    if default := re.search(rf"\w+_{OVERTAKES}=0\b", text):
+        instead = f"Leave out {default[0]}"
     given = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
     fitting = [name for name in alike if given.intersection(re.findall(_ARGUMENT, name))]  # so none has two swapped
     raise UsageError(

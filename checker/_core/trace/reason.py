@@ -120,6 +120,9 @@ def _missing(protocol: Protocol, state: State) -> Iterator[str]:
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
     unmet = _unmet(step, state)
+    kinds = protocol.action_named[step.action]._messages.values()
+    if unmet.place is None and any(each.per_pair for each in kinds):
+        return "No such message is in flight"
     comparison = _comparison(protocol, unmet.expr, state)
     parts = []
     if unmet.place:

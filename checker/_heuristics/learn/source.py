@@ -123,8 +123,10 @@ class _Writer:
         keys = [self._constant(constant(each.code, each.domain.sort)) for each in path.parts if isinstance(each, Key)]
         for part in path.parts:
             if isinstance(domain, Messages) and isinstance(part, Field) and path.names[-1] == COPIES:
-                fields = map("=".join, zip(domain._kinds[part.name].keys, keys, strict=False))
-                return f"{text}.{part.name}.count({', '.join(fields)})"
+                kind = domain._kinds[part.name]
+                fields = map("=".join, zip(kind.address, keys, strict=False))
+                total = f"{text}.{part.name}.count({', '.join(fields)})"
+                return f"where({total} > {keys[-1]}, 1, 0)" if kind.per_pair else total
             if isinstance(part, Key):
                 if "[" not in text and isinstance(part.domain, Scalarset):
                     self._ranges[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text

@@ -56,12 +56,14 @@ def effect(step: Step | None) -> dict[int, ex.Expr]:
 @dataclass(frozen=True, eq=False)
 class Place:
     """Room for one message. `ends` says where an actor is its sender or its receiver. `shipped` are the cells that the
-    original has, and none for a `Messages` variable, whose first cell counts the copies."""
+    original has, and none for a `Messages` variable, whose first cell counts the copies. Under `per_pair`, `slots` has
+    the cells of each place of its pair."""
 
     cells: Sequence[Cell]
     ends: Mapping[tuple[str, str], ex.Expr]
     shipped: Sequence[Cell] = ()
     is_remembered: bool = False
+    slots: Sequence[Sequence[Cell]] = ()
 
     @property
     def is_there(self) -> ex.Expr:
@@ -96,7 +98,8 @@ def places(pair: Pair, actors: Sequence[str]) -> Iterator[Place]:
         if variable in nets:
             kind = nets[variable]._kinds[first]
             named = dict(zip(kind.keys, rest, strict=True)) | dict(kind.ends)
-            yield Place(cells, {(e, at): _names(named, cells, e, at) for e in (SENDER, RECEIVER) for at in actors})
+            ends = {(e, at): _names(named, cells, e, at) for e in (SENDER, RECEIVER) for at in actors}
+            yield Place(cells, ends, slots=[slots[variable, first, *rest[:-1], str(at)] for at in range(kind.per_pair)])
         elif shipped := [each for each in cells if each.number in shared]:
             stored = _STORED.get(variable) or _STORED[declared_as(cells[0])]
             who = {CONTROLLER: [CONTROLLER], _HOLDER: [first], _BROKERS: {*actors} - {CONTROLLER}}

@@ -18,8 +18,8 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
 
 FUNCTION = "replication"
-#: The method of `Messages` that adds the actions with each prefix.
-_FAULTS = {"lose": "lossy", "duplicate": "duplicating"}
+#: The methods of `Messages` that add the actions with each prefix.
+_FAULTS = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
 
 
 class _Statement(NamedTuple):
@@ -136,7 +136,7 @@ class Lines:
             edits = edits or self._used_by(names)
         if edits or not own:
             edits = edits or [each for each in self._own if each.owner == action]
-            if method := _FAULTS.get(action.partition("_")[0]):
+            for method in _FAULTS.get(action.partition("_")[0], ()):
                 edits = edits or [each for each in self._own if repr(method) in each.text]
             edits = edits or self._used_by({"actions"})
             return edits[0].places[0] if edits else SourceLocation(self._file, 0)

@@ -18,6 +18,7 @@ from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import CONTROLLER, owner
+from tidegauge.checker._kafka.machine.channels import consumes, may_change_pair
 from tidegauge.checker._kafka.machine.in_flight import (
     Place,
     apart_from_outdating,
@@ -103,6 +104,10 @@ class _Locality:
             elif at in self._places and at in self._matter:
                 given = (*self._queue(at), *(each[at] for each in usual if at in each))
                 claims.append((value, self._circuit.implies(self._same(given), self._same([value]))))
+        for place in dict.fromkeys(self._places.get(at) for at in effect(step) if at in self._matter):
+            if place and place.slots:  # whether it leaves a message must not show that no other is on its way
+                takes = consumes(place, step, self._pair.parties(step))
+                claims.append((takes, self._same([takes])))
         unsure = [(foreign, claim) for source, claim in claims if (foreign := _read([source]) - private)]
         known = self._circuit.all_of(self._premises(step, private, twin, peers) if unsure else ())
         for foreign, claim in (each for each in unsure if not self._holds(each[1], known)):
@@ -113,6 +118,8 @@ class _Locality:
 
     def _queue(self, at: int) -> Iterator[ex.Expr]:
         """What decides where a message is put, and whether it is there already."""
+        if slots := self._places[at].slots:
+            return (each.read() for cells in slots for each in cells)
         start = self._cells[at].path.names[:2]
         is_log = start[0] == "unread" and self._places[at].shipped
         cells = (e for e in self._cells if e.path.names[:2] == start) if is_log else self._places[at].cells
@@ -155,6 +162,8 @@ class _Locality:
 
         @cache
         def is_allowed(place: Place) -> ex.Expr:
+            if place.slots:
+                return may_change_pair(place, step, parties)
             return ex.disjunction(ex.conjunction((at, may_change(place, e, parties, twin, peers))) for at, e in ways)
 
         for update in (
@@ -163,6 +172,8 @@ class _Locality:
             old, place = self._cells[update.cell].read(), self._places.get(update.cell)
             is_usual = (ex.equal(update.value, each) for each in (old, usual.get(update.cell, old)))
             allowed = ex.disjunction((*is_usual, is_allowed(place) if place else ex.FALSE))
+            if place and place.slots:  # to leave a list as it is may be to hold back a message
+                allowed = is_allowed(place)
             if not self._holds(*map(self._one.holds, (allowed, step.enabled, _works(step)))):
                 what = "change {name} where it is not {who}'s own, or is a message in flight"
                 yield self._found(step, declared_as(self._cells[update.cell]), what, [update.place])

@@ -24,7 +24,7 @@ from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.machine.world import with_losses
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
-from tidegauge.checker.spec.user_protocol import UserSource, called
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
@@ -89,6 +89,8 @@ class MachineSource(UserSource):
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
         Bounds(**{name: value for name, value in changes.items() if name in BOUNDS})  # refuses 0 replicas
+        if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():
+            return replace(self, sizes=(*self.sizes, (EXTRA_PER_PAIR, 0))).with_bounds(changes, owner)
         return super().with_bounds(changes, owner)
 
     def _parts(self) -> tuple[Pair, Protocol]:

@@ -93,8 +93,8 @@ class Subjects:
     def _of_messages(self, variable: str, kind: Kind) -> Subject:
         distinct, instances = networks(self._variables)[variable]._kinds[kind.name], []
         for key in kind.every_key():
-            codes = dict(zip(kind.keys, key, strict=True))
-            slot = (variable, kind.name, *(kind.keys[name].show(code) for name, code in codes.items()))
+            codes = dict(zip(kind.address, key, strict=False))
+            slot = (variable, kind.name, *(each.show(code) for each, code in zip(kind.keys.values(), key, strict=True)))
             parties = {
                 f"m.{name}": self._replica.show(codes[name]) for name in codes if kind.keys[name] == self._replica
             }

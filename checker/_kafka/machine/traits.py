@@ -23,6 +23,7 @@ from tidegauge.checker.spec._internal.traits import Place, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
+from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
@@ -180,6 +181,10 @@ class MachineEdits:
 
     def losing(self, kinds: Collection[str]) -> MachineSource:
         return replace(self._source, losing=tuple(kinds))
+
+    def with_one_more_per_pair(self) -> UserSource:
+        extra = self._source.bounds().get(EXTRA_PER_PAIR, 0)
+        return self._source.with_bounds({EXTRA_PER_PAIR: extra + 1}, self._source.name)
 
     def subjects(self) -> list[Subject]:
         from tidegauge.checker._kafka.machine.subjects import DISTINCT, Subjects

@@ -120,6 +120,10 @@ class World:
     def message_kinds(self) -> list[str]:
         return [name for each in networks(self._copy.variables).values() for name in each._kinds]
 
+    def per_pair(self) -> dict[str, int]:
+        kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
+        return {kind.name: kind.per_pair for kind in kinds if kind.per_pair}
+
 
 def with_losses(copy: Protocol, kinds: Collection[str]) -> Protocol:
     """The copy with an action that loses messages of each of these kinds. Its name has a space, unlike any other's."""

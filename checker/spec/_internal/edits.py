@@ -59,6 +59,9 @@ class Assumptions(Interface):
     def lossless(self) -> list[str]:
         """The kinds of message that always arrive."""
 
+    def per_pair(self) -> dict[str, int]:
+        """By kind, for those that have such a limit, the most messages in flight from one sender to one receiver."""
+
 
 class Edits(Interface):
     #: The file with the original's plans of recovery. They are checked like any others.
@@ -103,6 +106,9 @@ class Edits(Interface):
 
     def losing(self, kinds: Collection[str]) -> ProtocolSource:
         """The copy on a network that loses these kinds of message."""
+
+    def with_one_more_per_pair(self) -> ProtocolSource:
+        """The copy with each `per_pair` raised by one. It has a further bound, by which its traces are reopened."""
 
     def subjects(self) -> list[Subject]:
         """What lemmas may be guessed about."""

@@ -49,9 +49,12 @@ def domain_text(domain: Domain | Kind) -> str:
             words = ["lossy"] if domain.is_lossy else []
             if domain.is_duplicating:
                 words.append("duplicating")
-            words += [f"bag (up to {domain.bound} copies)" if domain.bound else "set", "of messages"]
+            if domain.per_pair:
+                words.append(f"list (up to {domain.per_pair} for each pair) of messages")
+            else:
+                words += [f"bag (up to {domain.bound} copies)" if domain.bound else "set", "of messages"]
             words += [f"{'from' if role == SENDER else 'to'} {name}" for role, name in domain.ends.items()]
-            words += [f"with key {domain_text(Record(**domain.keys))}"]
+            words += [f"with key {domain_text(Record(**domain.address))}"]
             if domain.payload:
                 words.append(f"and payload {domain_text(Record(**domain.payload))}")
             return " ".join(words)

@@ -7,61 +7,75 @@ import re
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import wraps
-from typing import cast
+from typing import TypeAlias, cast
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language._internal.message_values import received
-from tidegauge.model.language._internal.messages import Kind, Messages
+from tidegauge.model.language._internal.messages import Kind, Messages, as_held
 from tidegauge.model.language._internal.sets import MOST_SUBSETS
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._internal.typed import as_domain, is_struct
-from tidegauge.model.language.domains import Map, Record, Scalar, Sequence, Set
+from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Parameter
 
 _NAME_A_DOMAIN = (
     "Annotate it with a scalar domain of its module or a Set of one, or name the domain in protocol(domains={...})"
 )
+#: The parameters of a function after the state, as it declares them.
+Declared: TypeAlias = Mapping[str, Scalar | Kind]
 
 
-def flattened(name: str, domain: Scalar | Kind) -> list[Parameter]:
+def flat_parameters(function: Function, declared: Declared) -> tuple[Parameter, ...]:
+    """List one parameter for each scalar, and for each key field of a message."""
+    found = [each for pair in declared.items() for each in _flattened(*pair)]
+    for name in (each.name for each in found if [other.name for other in found].count(each.name) > 1):
+        what = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
+        raise ModelError(what, where=definition(function), instead="Rename it")
+    return tuple(found)
+
+
+def _flattened(name: str, domain: Scalar | Kind) -> list[Parameter]:
     if isinstance(domain, Kind):
         return [Parameter(f"{name}_{key}", each) for key, each in domain.keys.items()]
     return [Parameter(name, domain)]
 
 
-def messages_of(function: Function, domains: Mapping[str, Scalar]) -> dict[str, Kind]:
-    return {name: each for name, each in declared_by(function, domains).items() if isinstance(each, Kind)}
+def messages_of(declared: Declared) -> dict[str, Kind]:
+    return {name: each for name, each in declared.items() if isinstance(each, Kind)}
 
 
-def flat_names(names: tuple[str, ...] | None, messages: Mapping[str, Kind]) -> tuple[str, ...] | None:
-    """With the parameters for its key fields in place of each message."""
-    keys = {name: [each.name for each in flattened(name, kind)] for name, kind in messages.items()}
+def fair_names(names: tuple[str, ...] | None, declared: Declared) -> tuple[str, ...] | None:
+    """Give `fair_each` with the parameters for its key fields in place of each message. Under `per_pair`, fairness is
+    for the pair. Fairness for each slot would rule out the runs that deliver in order."""
+    messages = messages_of(declared)
+    if names is None and any(kind.per_pair for kind in messages.values()):
+        names = tuple(declared)
+    keys = {name: [f"{name}_{key}" for key in kind.address] for name, kind in messages.items()}
     return names and tuple(each for name in names for each in keys.get(name, [name]))
 
 
-def with_messages(action: Function, domains: Mapping[str, Scalar], condition: Function | None = None) -> Function:
-    """The action as a function of `parameters_of`, which requires that its messages are there. Or likewise a
-    `condition` with the action's parameters, which requires nothing."""
-    declared, function = declared_by(action, domains).values(), condition or action
+def with_messages(function: Function, declared: Declared, is_action: bool = True) -> Function:
+    """Make it a function of the flattened parameters. An action then requires that its messages are there. A condition
+    with an action's parameters requires nothing."""
 
     @wraps(function)
     def regrouped(state: object, *arguments: object, **rules: object) -> object:
         rest = iter(arguments)
         given = [
-            received(state, each, tuple(next(rest) for _ in each.keys), condition is None)
+            received(state, each, tuple(next(rest) for _ in each.keys), is_action)
             if isinstance(each, Kind)
             else next(rest)
-            for each in declared
+            for each in declared.values()
         ]
         return function(state, *given, **rules)
 
     vars(regrouped)["takes_messages"] = True
-    return regrouped if any(isinstance(each, Kind) for each in declared) else function
+    return regrouped if messages_of(declared) else function
 
 
-def declared_by(function: Function, domains: Mapping[str, Scalar]) -> dict[str, Scalar | Kind]:
+def declared_by(function: Function, domains: Mapping[str, Scalar], variables: Mapping[str, Domain]) -> Declared:
     declared = list(inspect.signature(function).parameters.values())
     positional = [p for p in declared if p.kind is not inspect.Parameter.KEYWORD_ONLY]
     if not positional:
@@ -70,7 +84,8 @@ def declared_by(function: Function, domains: Mapping[str, Scalar]) -> dict[str, 
             where=definition(function),
             instead=f"Write def {function.__name__}(state, ...)",
         )
-    return {p.name: _domain(function, p, domains) for p in positional[1:]}
+    found = {p.name: _domain(function, p, domains) for p in positional[1:]}
+    return found | {name: as_held(kind, variables) for name, kind in messages_of(found).items()}
 
 
 def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]) -> Scalar | Kind:

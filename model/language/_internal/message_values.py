@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from copy import copy
 from dataclasses import replace
 from functools import reduce
-from itertools import product
+from itertools import chain, product
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal import pairs
 from tidegauge.model.language._internal.clashes import Clash, Effect, Misuse
 from tidegauge.model.language._internal.composites import Composite, Value, load
 from tidegauge.model.language._internal.conditional import only_if
@@ -20,12 +21,14 @@ from tidegauge.model.language._internal.draft import Reliance, draft_of, require
 from tidegauge.model.language._internal.messages import COPIES, RECEIVER, Kind, Messages, holder_of, networks
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language.domains import Domain, Map, Record, Scalarset
+from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Scalarset
 from tidegauge.model.language.formula import Binding
+from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.lacking import lacks
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.quantifiers import all_of, any_of, count, implies, maximum
 from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, none
+from tidegauge.model.language.shapes import leaves_of
 
 Fields = Mapping[str, Value]
 Keys = tuple[Value, ...]
@@ -33,16 +36,18 @@ Test = Callable[["MessageValue"], Any]
 
 
 class MessageValue:
-    """One message, read only. It keeps its fields when it is discarded."""
+    """One message, read only. It keeps its fields when it is discarded. It was read from the slot at `_keys`."""
 
     _kind: Kind
     _fields: Fields
+    _keys: Keys
+    _as_read: Value  # a copy of that slot
     __hash__ = None  # type: ignore[assignment]  # equality is symbolic
     __setattr__ = lacks("assignment to a message", "Discard it, and send another")
     __bool__ = lacks("truth of a message", "Compare one of its fields")
 
-    def __init__(self, kind: Kind, fields: Fields) -> None:
-        vars(self).update(_kind=kind, _fields=fields)
+    def __init__(self, kind: Kind, fields: Fields, keys: Keys, as_read: Value) -> None:
+        vars(self).update(_kind=kind, _fields=fields, _keys=keys, _as_read=as_read)
 
     def __getattr__(self, name: str) -> Value:
         if name.startswith("_"):
@@ -69,24 +74,12 @@ class KindValue(StrictMethods):
 
     def send(self, /, **fields: Value) -> None:
         """Add a message. A set that has it is unchanged. It is a model error if its key has another payload, or if a
-        bag is full."""
+        bag is full. Under `per_pair` it is always added, and a full pair loses its oldest."""
         kind = self._kind
         _want_known(kind, fields)
         if missing := [name for name in kind.record.fields if name not in fields]:
             raise ModelError(f"{kind.name} lacks {', '.join(missing)}", where=here(), instead="Give each field a value")
-        keys, payload = tuple(fields[name] for name in kind.keys), {name: fields[name] for name in kind.payload}
-        old = copy_of(self._slot(keys))
-        self._put(keys, payload)
-        new = self._slot(keys)
-        for name, domain in kind.payload.items():
-            advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
-            self._fail(keys, ~_is_named(getattr(new, name), domain), advice)
-            instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
-            advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
-            self._fail(keys, is_held(kind, old) & (getattr(old, name) != getattr(new, name)), advice)
-        if kind.bound:
-            instead = "Raise the bound in bag(...), or send under `if` or `with when(...):` while count(...) is less"
-            self._fail(keys, old.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
+        self._add(tuple(fields[name] for name in kind.address), {name: fields[name] for name in kind.payload})
 
     def broadcast(self, receivers: Value = None, /, **fields: Value) -> None:
         """Send to each member of a set: by default to every `receiver`, even the sender."""
@@ -127,6 +120,26 @@ class KindValue(StrictMethods):
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
         return ~(self == other)
 
+    def _add(self, keys: Keys, payload: Fields) -> None:
+        kind = self._kind
+        old = copy_of(self._slot(keys))
+        self._put(keys, payload)
+        new = self._slot(keys)
+        for name in kind.payload:
+            self._want_named(keys, new, name)
+            instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
+            if not kind.lacking_ends:
+                instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…)'
+            advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
+            self._fail(keys, is_held(kind, old) & (getattr(old, name) != getattr(new, name)), advice)
+        if kind.bound:
+            instead = "Raise the bound in bag(...), or send under `if` or `with when(...):` while count(...) is less"
+            self._fail(keys, old.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
+
+    def _want_named(self, keys: Keys, new: Value, name: str) -> None:
+        advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
+        self._fail(keys, ~_is_named(getattr(new, name), self._kind.payload[name]), advice)
+
     def _copy_of(self) -> KindValue:
         return type(self)(self._kind, copy(self._net))
 
@@ -136,7 +149,8 @@ class KindValue(StrictMethods):
     def _message(self, keys: Keys) -> MessageValue:
         slot, kind = self._slot(keys), self._kind
         payload = {name: copy_of(getattr(slot, name)) for name in kind.payload}
-        return MessageValue(kind, dict(zip(kind.keys, keys, strict=True)) | payload)
+        as_read = copy_of(slot) if kind.per_pair else None
+        return MessageValue(kind, dict(zip(kind.address, keys, strict=False)) | payload, keys, as_read)
 
     def _has(self, keys: Keys, fields: Fields) -> Truth:
         return is_held(self._kind, self._slot(keys)) & self._carries(keys, fields)
@@ -166,25 +180,25 @@ class KindValue(StrictMethods):
 
     # On cells
 
-    def _selected(self, fields: Fields) -> Iterator[tuple[Keys, Truth]]:
+    def _selected(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
         """The keys that may have the given values, each with the condition that it does."""
         _want_known(self._kind, fields)
         choices = []
-        for name, domain in self._kind.keys.items():
-            pairs = [(each, as_truth(name not in fields or each == fields[name])) for each in domain]
-            choices.append([(each, same) for each, same in pairs if same.expr is not ex.FALSE])
+        for name, domain in domains.items():
+            cases = [(each, as_truth(name not in fields or each == fields[name])) for each in domain]
+            choices.append([(each, same) for each, same in cases if same.expr is not ex.FALSE])
         for chosen in product(*choices):
             yield tuple(each for each, _ in chosen), all_of([same for _, same in chosen])
 
     def _quantified(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Truth:
         parts = []
-        for keys, same in self._selected(fields):
+        for keys, same in self._selected(fields, self._kind.keys):
             formula = (implies(same, body(keys)) if is_all else same & body(keys)).formula
-            parts.append(Truth(replace(formula, bindings=tuple(map(Binding, self._kind.keys, map(repr, keys))))))
+            parts.append(Truth(replace(formula, bindings=tuple(map(Binding, self._kind.address, map(repr, keys))))))
         return all_of(parts) if is_all else any_of(parts)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Number:
-        return count([same & body(keys) for keys, same in self._selected(fields)])
+        return count([same & body(keys) for keys, same in self._selected(fields, self._kind.keys)])
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
         for (name, domain), key in zip(self._kind.keys.items(), keys, strict=True):
@@ -196,17 +210,75 @@ class KindValue(StrictMethods):
         slot._assign(slot._domain, 0, {COPIES: copies or after_sending(self._kind, slot), **payload})
 
     def _remove(self, fields: Fields) -> None:
-        for keys, same in self._selected(fields):
+        for keys, same in self._selected(fields, self._kind.keys):
             slot, test = self._slot(keys), (same & self._carries(keys, fields)).expr
             old = load(slot)
             is_last = ex.less(old[0], ex.constant(2))
-            for at, (each, lowest) in enumerate(zip(old, self._kind.empty, strict=True)):
-                new = ex.choose(is_last, ex.constant(lowest, each.sort), each if at else ex.add(each, ex.constant(-1)))
+            for at, (each, low) in enumerate(zip(old, self._kind.empty, strict=True)):
+                new = ex.choose(is_last, ex.constant(low, each.sort), each if at else ex.add(each, ex.constant(-1)))
                 slot._source.store(slot._base + at, ex.choose(test, new, each))
 
     def _fail(self, keys: Keys, condition: Truth, what: Misuse) -> None:
         slot = self._slot(keys)
         slot._source.forbid(slot._base, Clash(condition.expr, 1, what, _effect=Effect.STOPS))
+
+
+class PairsValue(KindValue):
+    """The messages of a `per_pair` kind. A `pair` is the keys of one list."""
+
+    def discard(self, message: Any = ..., /, **fields: Value) -> None:
+        """Remove the message, or every message that the keywords select."""
+        if message is ... or fields:
+            super().discard(message, **fields)
+        else:
+            self._drop(_fields_of(message, self._kind), lambda pair: self._where_is(message, pair))
+
+    def _where_is(self, message: MessageValue, pair: Keys) -> list[Truth]:
+        """For each slot, that it has the message. If the step has moved it, the oldest equal one stands for it."""
+        has_stayed = self._slot(message._keys) == message._as_read
+        is_equal = [self._slot(keys) == message._as_read for keys in self._keys_of(pair)]
+        found = []
+        for at, each in enumerate(is_equal):
+            is_oldest = each & ~any_of(is_equal[:at])
+            found.append((has_stayed & (message._keys[-1] == at)) | (~has_stayed & is_oldest))
+        return found
+
+    def _add(self, keys: Keys, payload: Fields) -> None:
+        new = self._append(keys, payload)
+        for name in payload:
+            self._want_named(self._keys_of(keys)[-1], new, name)
+
+    def _remove(self, fields: Fields) -> None:
+        self._drop(fields, lambda pair: [self._carries(keys, fields) for keys in self._keys_of(pair)])
+
+    def _keys_of(self, pair: Keys) -> list[Keys]:
+        return [(*pair, at) for at in range(self._kind.per_pair)]
+
+    # On cells
+
+    def _append(self, pair: Keys, payload: Fields) -> Value:
+        """Add a message, and return a slot that has it."""
+        old = self._cells(pair)
+        last = self._keys_of(pair)[-1]
+        self._put(last, payload)  # an assignment converts and checks the fields
+        new = copy_of(self._slot(last))
+        self._store(pair, pairs.appended(old, [*map(pairs.has_message, old)], load(new), pairs.choose_cells))
+        return new
+
+    def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Truth]]) -> None:
+        """Remove the chosen messages of each pair that the fields select."""
+        empty = [lowest(leaf.domain) for leaf in leaves_of(self._kind.slot)]
+        for pair, same in self._selected(fields, self._kind.address):
+            tests = [(same & each).expr for each in chosen(pair)]
+            self._store(pair, pairs.without(self._cells(pair), tests, empty, pairs.choose_cells))
+
+    def _cells(self, pair: Keys) -> list[Sequence[ex.Expr]]:
+        return [load(self._slot(keys)) for keys in self._keys_of(pair)]
+
+    def _store(self, pair: Keys, slots: Sequence[Sequence[ex.Expr]]) -> None:
+        row = self._slot(pair)
+        for at, value in enumerate(chain(*slots)):
+            row._source.store(row._base + at, value)
 
 
 class MessagesValue(RecordValue):
@@ -215,7 +287,8 @@ class MessagesValue(RecordValue):
 
     def __getattr__(self, name: str) -> Value:
         self._table(name)
-        return KindValue(self._domain._kinds[name], self)
+        kind = self._domain._kinds[name]
+        return PairsValue(kind, self) if kind.per_pair else KindValue(kind, self)
 
     def __setattr__(self, name: str, value: object) -> None:
         if not isinstance(value, Composite):
@@ -285,12 +358,12 @@ def network_actions(variables: Mapping[str, Domain]) -> Iterator[ActionFunction]
 
 def _network_action(variable: str, kind: Kind, verb: str) -> ActionFunction:
     def act(state: Value, m: MessageValue) -> None:
-        messages, keys = getattr(getattr(state, variable), kind.name), tuple(m._fields[name] for name in kind.keys)
+        messages = getattr(getattr(state, variable), kind.name)
         if verb == "lose":
             messages.discard(m)
         else:  # two copies are enough for any number of deliveries, and leave the rest of a bag to senders
-            _require(messages._slot(keys).copies == 1)
-            messages._put(keys, {name: m._fields[name] for name in kind.payload}, copies=2)
+            _require(messages._slot(m._keys).copies == 1)
+            messages._put(m._keys, {name: m._fields[name] for name in kind.payload}, copies=2)
 
     act.__name__, act.__annotations__ = f"{verb}_{kind.name}", {"m": kind}
     act.__doc__ = f"The network {verb}s a message."

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import operator
 import sys
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from functools import cached_property, reduce
+from functools import cached_property, partial, reduce
 from itertools import product
 from typing import Any, Final, NamedTuple
 
@@ -17,6 +17,8 @@ from tidegauge.model.language._syntax.sites import drops_result
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set, leaves, slot_domain
 
 COPIES, PAYLOAD, SENDER, RECEIVER = "copies", "payload", "sender", "receiver"
+#: The last key of a `per_pair` kind: how many older messages the pair has.
+OVERTAKES: Final = "overtakes"
 _EXAMPLE: Final = "Write Messages(vote=Record(sender=Node, payload=Record(term=Term)))"
 
 
@@ -26,12 +28,13 @@ class Held(NamedTuple):
     cells: range
     codes: tuple[int, ...]
     copies: int
+    key: tuple[int, ...]
 
 
 @dataclass(frozen=True, eq=False)
 class Kind:
     """`ends` names a sender or receiver that is the same for all messages. `bound` is 0 for a set. `origin` stays the
-    same when the kind becomes a bag, lossy or duplicating."""
+    same when a method of `Messages` changes the kind. With `per_pair`, the keys are the ends and `OVERTAKES`."""
 
     name: str
     keys: Mapping[str, Scalar]
@@ -41,10 +44,24 @@ class Kind:
     is_lossy: bool = False
     is_duplicating: bool = False
     origin: object = field(default_factory=object)
+    per_pair: int = 0
 
     @property
     def most(self) -> int:
         return self.bound or 1 + self.is_duplicating
+
+    @cached_property
+    def address(self) -> Mapping[str, Scalar]:
+        """The keys that are fields of a message."""
+        return {name: each for name, each in self.keys.items() if not (self.per_pair and name == OVERTAKES)}
+
+    @property
+    def lacking_ends(self) -> list[str]:
+        """The roles, of sender and receiver, for which it has neither a fixed name nor a scalar field."""
+        fields = self.record.fields
+        return [
+            each for each in (SENDER, RECEIVER) if each not in self.ends and not isinstance(fields.get(each), Scalar)
+        ]
 
     @property
     def faults(self) -> list[str]:
@@ -66,7 +83,7 @@ class Kind:
     @cached_property
     def record(self) -> Record:
         """One message."""
-        return Record(**self.keys, **{name: self.slot.fields[name] for name in self.payload})
+        return Record(**self.address, **{name: self.slot.fields[name] for name in self.payload})
 
     @cached_property
     def empty(self) -> tuple[int, ...]:
@@ -80,7 +97,8 @@ class Kind:
         size = len(self.empty)
         for at, key in enumerate(self.every_key()):
             copies, *payload = (next(codes) for _ in range(size))
-            yield Held(range(start + at * size, start + (at + 1) * size), (*key, *payload), copies)
+            cells = range(start + at * size, start + (at + 1) * size)
+            yield Held(cells, (*key[: len(self.address)], *payload), copies, key)
 
     def unpacked(self, codes: Iterator[int]) -> list[tuple[int, ...]]:
         """The messages of a table, each as often as it has copies."""
@@ -89,7 +107,12 @@ class Kind:
     def packed(self, messages: list[tuple[int, ...]], name: str) -> Iterator[int]:
         """The inverse of `unpacked`. Raises `ValueError` for messages that no table holds."""
         for key in self.every_key():
-            found = [each[len(key) :] for each in messages if each[: len(key)] == key]
+            address = key[: len(self.address)]
+            found = [each[len(address) :] for each in messages if each[: len(address)] == address]
+            if self.per_pair and len(found) > self.per_pair:
+                raise ValueError(f"{name} has too many messages for one pair")
+            if self.per_pair:
+                found = found[key[-1] :][:1]
             if len(set(found)) > 1 or len(found) > self.most:
                 raise ValueError(f"{name} has too many messages with the same key")
             yield from (len(found), *found[0]) if found else self.empty
@@ -122,17 +145,25 @@ class Messages(Record):
         """The same domain, in which these kinds, by default all, count up to `copies` equal messages."""
         if isinstance(copies, str) or operator.index(copies) < 1:
             raise ModelError(f"a bag cannot hold {copies!r} copies", where=here(), instead='Write bag(2, "kind", …)')
-        return self._changed(kinds, bound=operator.index(copies))
+        return self._changed(kinds, partial(replace, bound=operator.index(copies)))
+
+    def per_pair(self, most: Any, *kinds: str) -> Messages:
+        """The same domain, in which these kinds, by default all, keep up to `most` messages for each sender and
+        receiver, whatever their fields. They are lossy, and a send to a full pair loses its oldest message."""
+        if isinstance(most, str) or operator.index(most) < 1:
+            instead = 'Write per_pair(2), or per_pair(2, "kind", …)'
+            raise ModelError(f"a pair cannot hold {most!r} messages", where=here(), instead=instead)
+        return self._changed(kinds, partial(_in_pairs, most=operator.index(most)))
 
     def lossy(self, *kinds: str) -> Messages:
         """The same domain, with an action `lose_KIND` for these kinds, by default all."""
-        return self._changed(kinds, is_lossy=True)
+        return self._changed(kinds, partial(replace, is_lossy=True))
 
     def duplicating(self, *kinds: str) -> Messages:
         """The same domain, with an action `duplicate_KIND`, which doubles the only copy of a message."""
-        return self._changed(kinds, is_duplicating=True)
+        return self._changed(kinds, partial(replace, is_duplicating=True))
 
-    def _changed(self, names: Iterable[object], **changes: Any) -> Messages:
+    def _changed(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Messages:
         if drops_result(sys._getframe(2)):
             instead = f"Write Net = Net.{sys._getframe(1).f_code.co_name}(...) before Net is given to a variable"
             raise ModelError("this returns a new domain, which is not used", where=here(), instead=instead)
@@ -140,10 +171,38 @@ class Messages(Record):
         for name in names or self._kinds:
             if not isinstance(name, str) or name not in kinds:
                 raise ModelError(f"there is no kind {name!r}", where=here(), instead=nearest(str(name), kinds))
-            kinds[name] = replace(kinds[name], **changes)
-            if kinds[name].is_duplicating and kinds[name].most < 2:
-                raise ModelError(f"a bag of one {name} has no room for a duplicate", where=here(), instead="Allow 2")
+            kinds[name] = change(kinds[name])
+            _want_consistent(kinds[name])
         return Messages()._hold(kinds, self._place)
+
+
+def _want_consistent(kind: Kind) -> None:
+    if kind.per_pair and (kind.bound or kind.is_duplicating):
+        what = f"{kind.name} is per_pair, and so can be neither a bag nor duplicating"
+        raise ModelError(what, where=here(), instead="For a second copy, send it again or do not discard it")
+    if kind.is_duplicating and kind.most < 2:
+        raise ModelError(f"a bag of one {kind.name} has no room for a duplicate", where=here(), instead="Allow 2")
+
+
+def _in_pairs(kind: Kind, most: int) -> Kind:
+    """Make the ends its keys, and all other fields its payload."""
+    for role in kind.lacking_ends:
+        instead = f'Give it a field such as {role}: Replica, or a fixed name such as {role}: Literal["Controller"]'
+        raise ModelError(f"per_pair needs the {role} of {kind.name}", where=here(), instead=instead)
+    fields: dict[str, Any] = {**kind.address, **kind.payload}
+    if OVERTAKES in fields:
+        raise ModelError(
+            f"per_pair takes the name {OVERTAKES!r} in {kind.name}", where=here(), instead="Rename the field"
+        )
+    keys = {name: each for name, each in fields.items() if name in (SENDER, RECEIVER)}
+    payload = {name: each for name, each in fields.items() if name not in keys}
+    return replace(kind, keys={**keys, OVERTAKES: Range(0, most - 1)}, payload=payload, is_lossy=True, per_pair=most)
+
+
+def with_more_per_pair(domain: Messages, more: int) -> Messages:
+    """Raise the limit of each `per_pair` kind."""
+    raised = {name: _in_pairs(kind, kind.per_pair + more) for name, kind in domain._kinds.items() if kind.per_pair}
+    return Messages()._hold({**domain._kinds, **raised}, domain._place)
 
 
 def _kind(name: str, declared: Any) -> Kind:
@@ -181,6 +240,18 @@ def holder_of(kind: Kind, variables: Mapping[str, Domain]) -> str:
         what = f"{len(found)} variables hold this parameter's kind of message, {kind.name}"
         raise ModelError(what, instead="Give each Messages(...) to exactly one variable")
     return found[0]
+
+
+def as_held(kind: Kind, variables: Mapping[str, Domain]) -> Kind:
+    """Find a kind in the variables. An annotation may name it as it was before `per_pair` changed its keys."""
+    kinds = (other for each in networks(variables).values() for other in each._kinds.values())
+    return next((other for other in kinds if other.origin is kind.origin), kind)
+
+
+def without_defaults(arguments: dict[str, str], messages: Mapping[str, Kind]) -> dict[str, str]:
+    """Leave out that a message parameter overtakes nothing, so that a pair alone names its oldest message."""
+    defaults = [(f"{name}_{OVERTAKES}", "0") for name, kind in messages.items() if kind.per_pair]
+    return {name: text for name, text in arguments.items() if (name, text) not in defaults}
 
 
 def want_outermost(domain: Domain, is_variable: bool = True) -> None:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.arguments import individuals_of, node_names
@@ -16,12 +17,21 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 
 @dataclass(frozen=True)
 class Letter:
-    """One message in a variable, without its number of copies."""
+    """One message in a variable, without its number of copies. Equal messages of one pair are one letter."""
 
     variable: str
     kind: Kind
-    cells: range
+    cells: range = field(compare=False)
     codes: tuple[int, ...]
+    key: tuple[int, ...] = field(default=(), compare=False)
+
+    @property
+    def region(self) -> range:
+        """The cells of its slot, or of all slots of its pair."""
+        if not self.kind.per_pair:
+            return self.cells
+        start = self.cells.start - self.key[-1] * len(self.cells)
+        return range(start, start + self.kind.per_pair * len(self.cells))
 
 
 @dataclass(frozen=True)
@@ -42,11 +52,11 @@ def _slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
         for name, kind in domain._kinds.items():
             start = places[variable][1] + domain.places[name][1]
             for each in kind.slots(iter(state[start:]), start):
-                yield Letter(variable, kind, each.cells, each.codes), each.copies
+                yield Letter(variable, kind, each.cells, each.codes, each.key), each.copies
 
 
 def contents(protocol: Protocol, state: State) -> dict[Letter, int]:
-    return {letter: copies for letter, copies in _slots(protocol, state) if copies}
+    return Counter(letter for letter, copies in _slots(protocol, state) for _ in range(copies))
 
 
 def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Letter]:
@@ -56,7 +66,7 @@ def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Lette
     for name, wanted in action._messages.items():
         key = tuple(given[f"{name}_{each}"] for each in wanted.keys)
         letters = (each for each, _ in _slots(protocol, before) if each.kind.origin is wanted.origin)
-        found[name] = next(each for each in letters if each.codes[: len(key)] == key)
+        found[name] = next(each for each in letters if each.key == key)
     return found
 
 
@@ -66,10 +76,12 @@ def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traf
     sent = [each for each, copies in new.items() for _ in range(copies - old.get(each, 0))]
     removed = [each for each, copies in old.items() for _ in range(copies - new.get(each, 0))]
     state, read, emptied = before, list[Letter](), set[int]()
-    for each in (each for each in reversed(old) if each not in received):  # as few as will do, such as one quorum
+    others = [each for each, copies in _slots(protocol, before) if copies and each not in received]
+    for each in reversed(others):  # as few as will do, such as one quorum
         without = (*state[: each.cells.start], *each.kind.empty, *state[each.cells.stop :])
-        if _has_effect(protocol, step, without, after, emptied.union(each.cells)):
-            state, emptied = without, emptied.union(each.cells)
+        if _has_effect(protocol, step, without, after, emptied.union(each.region)):
+            state = without
+            emptied.update(each.region)
         else:
             read.insert(0, each)
     faults = (verb for each in received for verb in each.kind.faults if step.action == f"{verb}_{each.kind.name}")

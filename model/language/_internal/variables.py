@@ -2,17 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import math
+from collections.abc import Iterator, Mapping
+from typing import Final
 
+from tidegauge.model._internal.seen import Caution
+from tidegauge.model._internal.switches import MORE_PER_PAIR
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._internal.messages import want_outermost
+from tidegauge.model.language._internal.messages import (
+    RECEIVER,
+    SENDER,
+    Kind,
+    networks,
+    want_outermost,
+    with_more_per_pair,
+)
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.typed import Struct, domain_of
 from tidegauge.model.language.domains import Domain, leaf_count
 
+#: From here on, a kind of message slows every step of a check.
+_MANY_KEYS: Final = 200
+
 
 def variables_of(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, Domain]:
     variables: Mapping[str, Domain] = domain_of(declared).fields if isinstance(declared, type) else declared
+    if more := MORE_PER_PAIR.get():
+        return {**variables, **{name: with_more_per_pair(each, more) for name, each in networks(variables).items()}}
     return variables
 
 
@@ -24,3 +40,21 @@ def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mappin
             what = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"
             raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or elements")
     return variables
+
+
+def wide_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
+    """Warn of each variable's widest kind of message, if it has hundreds of keys and could do with fewer."""
+    for domain in networks(variables).values():
+        kinds = [each for each in domain._kinds.values() if each.address.keys() - {SENDER, RECEIVER}]
+        kind = max(kinds, key=_key_count, default=None)
+        if kind is None or _key_count(kind) < _MANY_KEYS or domain._place is None or domain._place.is_ours:
+            continue
+        what = f"{kind.name} has a slot for each of its {_key_count(kind):,} keys, which makes a check slow."
+        instead = f'To keep two messages for each pair, write .per_pair(2, "{kind.name}") after Messages(…).'
+        if kind.lacking_ends:
+            instead = "Move fields into its payload. Or give it a sender and a receiver, and write .per_pair(2)."
+        yield Caution(domain._place, f"{what} {instead}")
+
+
+def _key_count(kind: Kind) -> int:
+    return math.prod(each.size for each in kind.keys.values())

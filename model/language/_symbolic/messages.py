@@ -7,6 +7,7 @@ from itertools import product
 from typing import Any
 
 from tidegauge.model.language._internal import message_values as cells
+from tidegauge.model.language._internal import pairs
 from tidegauge.model.language._internal.clashes import Misuse
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.message_values import Fields, Keys, after_sending
@@ -36,6 +37,40 @@ def discarded(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
         )
 
     return _changed(table, keys, less)
+
+
+def appended(kind: Kind, table: Term, pair: Sequence[Term], payload: Sequence[Term]) -> Term:
+    """Add a message to the list of a pair."""
+
+    def longer(row: Term) -> Term:
+        slots = _slots(kind, row)
+        is_held = [term_of(wrap(each).copies > 0) for each in slots]
+        return _with_slots(row, pairs.appended(slots, is_held, _one_copy(kind, payload), t.choose))
+
+    return _changed(table, pair, longer)
+
+
+def dropped(kind: Kind, table: Term, pair: Sequence[Term], is_chosen: Sequence[Term]) -> Term:
+    """Remove the chosen messages from the list of a pair."""
+
+    def shorter(row: Term) -> Term:
+        return _with_slots(row, pairs.without(_slots(kind, row), is_chosen, t.lowest(kind.slot), t.choose))
+
+    return _changed(table, pair, shorter)
+
+
+def _one_copy(kind: Kind, payload: Sequence[Term]) -> Term:
+    return t.node(Op.RECORD, kind.slot, t.constant(1), *payload)
+
+
+def _slots(kind: Kind, row: Term) -> list[Term]:
+    return [t.entry(row, t.constant(at)) for at in range(kind.per_pair)]
+
+
+def _with_slots(row: Term, slots: Sequence[Term]) -> Term:
+    for at, slot in enumerate(slots):
+        row = t.node(Op.PUT, row.domain, row, t.constant(at), slot)
+    return row
 
 
 def _changed(table: Term, keys: Sequence[Term], change: Callable[[Term], Term]) -> Term:
@@ -99,12 +134,27 @@ class KindValue(cells.KindValue):
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
         kind = self._kind
-        symbolic_draft().check(self._given(dict(zip(kind.keys, keys, strict=True))), "sends a key outside its domain")
-        terms = [term_of(each, kind.slot.fields[name]) for name, each in payload.items()]
+        terms = self._checked_payload(keys, payload)
         setattr(self._net, kind.name, wrap(sent(kind, self._slot(())._term, self._terms(keys), terms, copies)))
 
+    def _checked_payload(self, keys: Keys, payload: Fields) -> list[Term]:
+        """Check the keys of a new message, and give the terms of its payload."""
+        kind = self._kind
+        symbolic_draft().check(
+            self._given(dict(zip(kind.address, keys, strict=True))), "sends a key outside its domain"
+        )
+        return [term_of(each, kind.slot.fields[name]) for name, each in payload.items()]
+
     def _remove(self, fields: Fields) -> None:
-        kind, names = self._kind, list(self._kind.keys)
+        def less(table: Term, inner: list[Term], keys: Keys) -> tuple[Term, Term]:
+            return discarded(self._kind, table, inner), term_of(self._carries(keys, fields))
+
+        self._change(fields, less)
+
+    def _change(self, fields: Fields, change: Callable[[Term, list[Term], Keys], tuple[Term, Term]]) -> None:
+        """Change each address that the fields select. `change` takes a part of the table, the keys into that part and
+        the whole address. It gives the new part, and the condition under which that replaces the old one."""
+        names = list(self._kind.address)
 
         def rest(keys: Keys) -> Any:
             old, left = self._slot(keys), names[len(keys) :]
@@ -114,19 +164,34 @@ class KindValue(cells.KindValue):
                     lambda key, row: loops.where(is_free or key == fields[left[0]], rest((*keys, key)), row)
                 )
             whole = (*keys, *(self._key(name, fields) for name in left))
-            new = discarded(kind, old._term, self._terms(whole)[len(keys) :])
-            return wrap(t.choose(t.both(self._given(fields), term_of(self._carries(whole, fields))), new, old._term))
+            new, applies = change(old._term, self._terms(whole)[len(keys) :], whole)
+            return wrap(t.choose(t.both(self._given(fields), applies), new, old._term))
 
-        setattr(self._net, kind.name, rest(()))
+        setattr(self._net, self._kind.name, rest(()))
 
     def _fail(self, keys: Keys, condition: Any, what: Misuse) -> None:  # noqa: ARG002  # a check has no cell
         symbolic_draft().check(t.negate(term_of(condition)), what)
 
 
+class PairsValue(cells.PairsValue, KindValue):
+    def _append(self, pair: Keys, payload: Fields) -> Any:
+        kind = self._kind
+        terms = self._checked_payload(pair, payload)
+        setattr(self._net, kind.name, wrap(appended(kind, self._slot(())._term, self._terms(pair), terms)))
+        return wrap(_one_copy(kind, terms))
+
+    def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Any]]) -> None:
+        def less(table: Term, inner: list[Term], pair: Keys) -> tuple[Term, Term]:
+            return dropped(self._kind, table, inner, [*map(term_of, chosen(pair))]), t.TRUE
+
+        self._change(fields, less)
+
+
 class MessagesValue(RecordValue):
     def __getattr__(self, name: str) -> Any:
         self._table(name)
-        return KindValue(self._domain._kinds[name], self)
+        kind = self._domain._kinds[name]
+        return PairsValue(kind, self) if kind.per_pair else KindValue(kind, self)
 
     def _table(self, name: str) -> Any:
         return super().__getattr__(name)

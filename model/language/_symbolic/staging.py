@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.language._internal.annotations import with_messages
+from tidegauge.model.language._internal.annotations import declared_by, flat_parameters, with_messages
 from tidegauge.model.language._internal.draft import Impossible, being_staged, located
 from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.source_location import definition
@@ -27,7 +27,7 @@ from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 from tidegauge.model.language.parts import Parameter
-from tidegauge.model.language.signature import compares_states, mechanisms_for, parameters_of
+from tidegauge.model.language.signature import compares_states, mechanisms_for
 
 
 def bound(name: str, least: int) -> Any:
@@ -132,7 +132,9 @@ class Form:
         return t.node(Op.RECORD, self._record, *parts)
 
     def _action(self, function: Function, state: Term) -> Action:
-        parameters, function = parameters_of(function, self.domains), with_messages(function, self.domains)
+        declared = declared_by(function, self.domains, self.variables)
+        parameters = flat_parameters(function, declared)
+        function = with_messages(function, declared)
         unrolled: set[object] = set()
         while (found := self._cases(function, state, parameters, unrolled)) is None:
             pass

@@ -54,6 +54,7 @@ CASES = [
     # Messages
     ("examples/unclean-recovery", {"epochs": 2, "crashes": 2, "losses": 0}, None),
     (ROOT / "tests/data/tla/messages.toml", {}, None),
+    (ROOT / "tests/data/tla/pairs.toml", {}, None),
 ]
 
 

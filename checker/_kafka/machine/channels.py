@@ -1,0 +1,91 @@
+"""What a step may do to the messages of one pair, under `per_pair`. This is trusted code.
+
+A send or a receipt moves the pair's other messages, so the rule is about the whole list. A sender appends, and cannot
+know what the list holds: it must append to every list what it would append to an empty one. A receiver removes only
+messages that its guard needs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from itertools import chain, pairwise, product
+
+from tidegauge.checker._kafka.machine.in_flight import Place, effect, lowest
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER
+from tidegauge.model.language._internal.pairs import appended, choose_cells, has_message, without
+from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language.protocol import Step
+
+_Slots = list[Sequence[ex.Expr]]
+
+
+def may_change_pair(place: Place, step: Step, parties: Collection[str]) -> ex.Expr:
+    """Give the states in which the step only sends as one of its parties, or consumes for one."""
+    if _is_private(place, parties):
+        return ex.TRUE
+    after = _after(place, step)
+    sent = _sent(place, step, parties)
+    ways = [_has_gap(place)]
+    for is_needed, left in _receipts(place, step, parties):
+        ways.append(ex.conjunction((is_needed, _equal(after, _extended(left, sent)))))
+    return ex.disjunction(ways)
+
+
+def consumes(place: Place, step: Step, parties: Collection[str]) -> ex.Expr:
+    """Give the states in which the step makes the list shorter."""
+    if _is_private(place, parties):
+        return ex.FALSE
+    slots = zip(_before(place), _after(place, step), strict=True)
+    return ex.disjunction(ex.conjunction((has_message(old), ex.negate(has_message(new)))) for old, new in slots)
+
+
+def _is_private(place: Place, parties: Collection[str]) -> bool:
+    """Whether a party sends these messages to itself, so that no other has them."""
+    return any(place.ends[SENDER, each] is place.ends[RECEIVER, each] is ex.TRUE for each in parties)
+
+
+def _before(place: Place) -> _Slots:
+    return [[cell.read() for cell in cells] for cells in place.slots]
+
+
+def _after(place: Place, step: Step) -> _Slots:
+    values = effect(step)
+    return [[values.get(cell.number, cell.read()) for cell in cells] for cells in place.slots]
+
+
+def _equal(one: _Slots, other: _Slots) -> ex.Expr:
+    return ex.conjunction(map(ex.equal, chain(*one), chain(*other)))
+
+
+def _has_gap(place: Place) -> ex.Expr:
+    """Give the states with an empty slot before a message. No send or receipt leads to one."""
+    is_held = map(has_message, _before(place))
+    return ex.disjunction(ex.conjunction((ex.negate(older), newer)) for older, newer in pairwise(is_held))
+
+
+def _sent(place: Place, step: Step, parties: Collection[str]) -> _Slots:
+    """Give what the step may append: if a party is the sender, what it would leave in an empty list."""
+    if place.is_end(SENDER, parties) is not ex.TRUE:
+        return []
+    if_empty = {cell.number: lowest(cell) for cell in chain(*place.slots)}
+    return [[substituted(each, if_empty) for each in values] for values in _after(place, step)]
+
+
+def _extended(slots: _Slots, sent: _Slots) -> _Slots:
+    for message in sent:
+        longer = appended(slots, [*map(has_message, slots)], message, choose_cells)
+        slots = [choose_cells(has_message(message), new, old) for new, old in zip(longer, slots, strict=True)]
+    return slots
+
+
+def _receipts(place: Place, step: Step, parties: Collection[str]) -> Iterator[tuple[ex.Expr, _Slots]]:
+    """For each set of messages that it may consume, give where its guard needs them all, and the list without them."""
+    is_receiver = place.is_end(RECEIVER, parties) is ex.TRUE
+    read = {*ex.cells_read(step.enabled)} if is_receiver else set()
+    empty = [*map(lowest, place.cells)]
+    needs = [ex.negate(substituted(step.enabled, {e.number: lowest(e) for e in cells})) for cells in place.slots]
+    choices = [(ex.FALSE, ex.TRUE) if cells[0].number in read else (ex.FALSE,) for cells in place.slots]
+    for is_chosen in product(*choices):
+        is_needed = ex.conjunction(need for need, chosen in zip(needs, is_chosen, strict=True) if chosen is ex.TRUE)
+        yield is_needed, without(_before(place), is_chosen, empty, choose_cells)

@@ -1,0 +1,218 @@
+"""Machines whose messages are `per_pair`: what an actor may do with them, and the machine with one more."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from typed_edits import COMMITS, NOTES, action, after, field, net, project
+
+from tidegauge.checker._base.limits import room_for_depth
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.trace import trace_file
+from tidegauge.checker._decide.scenarios import scenario_results
+from tidegauge.checker._kafka.machine.locality import remote_uses
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec import Known, load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.model.errors import SpecError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+TINY = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 1, crashes = 0, losses = 0 }"
+NOTE = "class Note(Struct):\n    sender: Replica\n    receiver: Replica\n    end: Offset"
+SEND = "state.net.note.send(sender=me, receiver=other, end=len(own.log))"
+TAKE = "state.net.note.discard(m)"
+IN_ORDER = """
+@invariant
+def in_order(state: State) -> bool:
+    return not any(each.went_back for each in state.replicas.values())
+
+
+@invariant
+def not_ahead(state: State) -> bool:
+    return state.net.note.all(lambda m: m.sender != m.receiver and m.end <= log_size)
+
+
+actions = ["""
+
+
+def notes(most, sending=(SEND,), taking=(TAKE,)):
+    """Brokers tell each other their log ends. One that hears a lower end than before notes that."""
+    hears = "require(not own.went_back)", "own.went_back = m.end < own.heard", "own.heard = m.end"
+    return (
+        *net(NOTE, f"Messages(note=Note).per_pair({most})"),
+        *field("Broker", "heard: Offset", "went_back: bool"),
+        *action("tell(me: Replica, other: Replica)", "require(own.up, me != other)", *sending),
+        *action("take(m: Note)", "require(own.up)", *hears, *taking),
+        *("\nactions = [", IN_ORDER),
+        *("durability, agreement]", "durability, agreement, in_order, not_ahead]"),
+    )
+
+
+def named(edit):
+    source = load_spec(project("", edit, TINY)).protocol_source
+    found = remote_uses(source.pair(), source.lines())
+    return {f"{each.action} {each.what.split()[0]}s {each.variable}" for each in found}
+
+
+def edits_of(spec):
+    return traits_of(spec.protocol_source).edits()
+
+
+def with_one_more(spec):
+    return replace(spec, protocol_source=edits_of(spec).with_one_more_per_pair())
+
+
+# What an actor may do
+
+ITS_OWN = "sender=me, receiver=other"
+REPLY = "state.net.note.send(sender=m.receiver, receiver=m.sender, end=0)"
+IN_A_FETCH = "state.net.note.send(sender=leader, receiver=follower, end=0)"
+HONEST = {
+    "two": notes(2),
+    "one": notes(1),
+    "three": notes(3),
+    "more-than-fit": notes(2, [SEND, SEND.replace("len(own.log)", "0"), "if own.log:", f"    {SEND}"]),
+    "kept": notes(2, taking=["if own.log:", f"    {TAKE}"]),
+    "reply-first": notes(2, taking=[REPLY, TAKE]),
+    "in-a-fetch": (*notes(2), *after(NOTES, IN_A_FETCH)),
+}
+CHEATS = {
+    "forged": ("tell changes net.note", notes(2, [SEND.replace(ITS_OWN, "sender=other, receiver=me")])),
+    "taken-back": ("tell changes net.note", notes(2, [f"state.net.note.discard({ITS_OWN})", SEND])),
+    "only-if-none": ("tell changes net.note", notes(2, [f"if not state.net.note.any({ITS_OWN}):", f"    {SEND}"])),
+    "only-if-room": ("tell changes net.note", notes(2, [f"if state.net.note.count({ITS_OWN}) < 2:", f"    {SEND}"])),
+    "tells-what-is-left": (
+        "tell changes net.note",
+        notes(2, [SEND.replace("len(own.log)", f"state.net.note.count({ITS_OWN})")]),
+    ),
+    "remote-value": ("tell reads replicas.log", notes(2, [SEND.replace("own.log", "state.replicas[other].log")])),
+    "swept": (
+        "take changes net.note",
+        notes(2, taking=["state.net.note.discard(sender=m.sender, receiver=m.receiver)"]),
+    ),
+    "kept-if-alone": (
+        "take reads net.note",
+        notes(2, taking=["if state.net.note.count(sender=m.sender, receiver=m.receiver) > 1:", f"    {TAKE}"]),
+    ),
+    "swept-if-there": (
+        "tell changes net.note",
+        notes(1, ["require(own.log or state.net.note.any(receiver=me))", "state.net.note.discard(receiver=me)", SEND]),
+    ),
+    "consumed-by-another": (
+        "steal changes net.note",
+        (*notes(2), *action("steal(me: Replica, n: Note)", "require(own.up)", "state.net.note.discard(n)")),
+    ),
+    "held-back-by-a-fetch": (
+        "fetch_nothing changes net.note",
+        (*notes(2), *after(NOTES, "if not state.net.note.any(sender=leader, receiver=follower):", f"    {IN_A_FETCH}")),
+    ),
+    "swept-by-a-fetch": (
+        "fetch_nothing changes net.note",
+        (*notes(2), *after(NOTES, "state.net.note.discard(sender=leader, receiver=follower)", IN_A_FETCH)),
+    ),
+}
+
+
+@pytest.mark.parametrize("case", HONEST)
+def test_moving_the_other_messages_needs_no_declaration(case):
+    assert named(HONEST[case]) == set()
+
+
+@pytest.mark.parametrize("case", CHEATS)
+def test_a_cheat_is_named(case):
+    name, edit = CHEATS[case]
+    assert name in named(edit)
+
+
+# Specs
+
+
+def test_it_cannot_be_reliable():
+    with pytest.raises(SpecError) as error:
+        load_spec(project("", notes(2), f'{TINY}\nreliable = ["note"]'))
+    assert error.value.where.source() == 'reliable = ["note"]'
+
+
+def test_a_scenario_tells_two_messages_apart():
+    tell, take = "tell(me=A, other=B)", "take(m_sender=A, m_receiver=B{})"
+    steps = [tell, "write(leader=A)", tell, take.format(", m_overtakes=1"), take.format("")]
+    scenario = f'[scenarios.late]\nsteps = {json.dumps(steps)}\nthen = "state.replicas[B].went_back"'
+    spec = load_spec(project("", notes(2), f'{TINY}\ninvariants = ["NotAhead"]\n{scenario}'))
+    assert [each.failure for each in scenario_results(spec)] == [""]
+
+
+def test_a_scenario_cannot_overtake_a_message_that_is_not_there():
+    steps = ["tell(me=A, other=B)", "take(m_sender=A, m_receiver=B, m_overtakes=1)"]
+    spec = load_spec(project("", notes(2), f"{TINY}\n[scenarios.early]\nsteps = {json.dumps(steps)}"))
+    assert "No such message" in scenario_results(spec)[0].failure
+
+
+def test_guesses_are_about_fields_only():
+    subjects = edits_of(load_spec(project("", notes(2), TINY))).subjects()
+    atoms = " ".join(atom.true for atom in subjects[-1].atoms)
+    assert ("m.end" in atoms, "overtakes" in atoms) == (True, False)
+
+
+@pytest.mark.slow
+def test_recovery_may_push_out_a_message_that_nobody_takes():
+    waits = after(COMMITS, "require(own.heard > offset)")
+    edit = (*notes(1), "require(not own.went_back)", "require(m.end > own.heard)", *waits)
+    result = json.loads(tidegauge("check", str(project("", edit, TINY)), "--workers=1", "--json=-").out)
+    assert result["invariants"]["Recoverability"]["verdict"] == "holds"
+
+
+# One more
+
+
+def test_the_limits_are_known_and_can_be_raised():
+    spec = load_spec(project("", notes(1), TINY))
+    specs = spec, with_one_more(spec), with_one_more(with_one_more(spec))
+    assert [edits_of(each).world().per_pair() for each in specs] == [{"note": 1}, {"note": 2}, {"note": 3}]
+
+
+def test_one_more_is_the_machine_with_a_higher_limit():
+    raised = with_one_more(load_spec(project("", notes(1), TINY))).protocol().content_hash
+    Path("mine").rename("other")
+    assert raised == load_spec(project("", notes(2), TINY)).protocol().content_hash
+
+
+@pytest.mark.slow
+def test_one_more_finds_overtaking_and_its_trace_is_reopened():
+    def counterexample(spec):
+        return check_protocol(spec.full_protocol().selecting(["InOrder"], ()), Options(workers=1)).invariants[0].trace
+
+    spec = load_spec(project("", notes(1), TINY))
+    assert counterexample(spec) is None
+    more = with_one_more(spec)
+    trace = replace(counterexample(more), bounds=tuple(more.used_bounds().items()))
+    path = trace_file.save(trace, spec, Path("out"))
+    for stored in (trace_file.load(path, Known(spec)), trace_file.reread(path.read_text(), spec)):
+        assert (stored.trace.states, stored.warning) == (trace.states, "")
+    assert tidegauge("export", str(path), "-o", "out.svg", "--spec", "mine/machine.toml").code == 0
+
+
+# All sizes
+
+
+@pytest.mark.slow
+def test_both_stagings_agree_in_any_cluster_and_with_one_more():
+    spec = with_one_more(load_spec(project("", notes(1, taking=[REPLY, TAKE]), TINY)))
+    for each in (spec, replace(spec, protocol_source=edits_of(spec).in_any_cluster())):
+        system = System(symbolic_form(each, ("replicas", "min_insync"))[0])
+        others = [e.name for e in system.actions if e.name not in ("tell", "take", "lose_note")]
+        with room_for_depth():
+            Finite(system, spec.full_protocol(), spec.all_bounds()).audit(without=others)
+
+
+@pytest.mark.slow
+def test_it_is_proved_for_any_cluster():
+    project("", notes(2), 'progress = []\ninvariants = ["NotAhead"]')
+    result = json.loads(tidegauge("check", "mine/machine.toml", "--workers=1", "--json=-").out)
+    found = result["invariants"]["NotAhead"]
+    assert (found["verdict"], found["scope"]["log_size"], found["any_cluster"]) == ("holds", "unbounded", True)
