@@ -32,17 +32,21 @@ _NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
 
 @dataclass(frozen=True, slots=True)
 class Findings:
-    """`found` does not depend on what the spec declares or expects, so a stored outcome can be judged anew."""
+    """All that qualifies a verdict: how custom code differs from the shipped protocol, and the caveats.
+
+    `found` does not depend on what the spec declares or expects, so a stored outcome can be judged anew.
+    """
 
     found: tuple[Difference | Caveat, ...]
     declared: Sequence[str] = ()  # under `restricts`
 
     def caveats(self, *kinds: CaveatKind | Shown) -> list[Caveat]:
-        """Those of these kinds, or that are shown in these places, in the order of `CaveatKind`."""
+        """Return the caveats of these kinds, or that are shown in these places, in the order of `CaveatKind`."""
         wanted = (kind for kind in CaveatKind if kind in kinds or kind.shown in kinds)
         return [each for kind in wanted for each in self.found if isinstance(each, Caveat) and each.kind == kind]
 
     def text(self, *kinds: CaveatKind | Shown, name: str | None = None) -> str:
+        """Return the sentences of those caveats. With a `name`, return only those that have it."""
         return " ".join(str(each) for each in self.caveats(*kinds) if name in (None, each.name))
 
     @property
@@ -51,7 +55,8 @@ class Findings:
 
     @property
     def restricted(self) -> list[str]:
-        return list(dict.fromkeys(each.name for each in self.differences if each.kind != CHANGES))
+        """The names that `restricts` would have to list."""
+        return list(dict.fromkeys(each.name for each in _restrictions(self.differences)))
 
     @property
     def undeclared(self) -> list[str]:
@@ -60,26 +65,35 @@ class Findings:
     @property
     def effects(self) -> dict[str, list[str]]:
         """For each action with another effect, the variables."""
-        changes = [each for each in self.differences if each.kind == CHANGES]
-        return {one.action: [each.variable for each in changes if each.action == one.action] for one in changes}
+        effects: dict[str, list[str]] = {}
+        for each in self.differences:
+            if each.kind == CHANGES:
+                effects.setdefault(each.action, []).append(each.variable)
+        return effects
 
     def restrictions(self, names: Collection[str]) -> dict[Difference, str]:
-        """A sentence for each line that restricts some of these actions."""
+        """Return a sentence for each line that restricts some of these actions, by its first difference."""
         by_line: dict[Difference, list[Difference]] = {}
-        for each in (each for each in self.differences if each.kind != CHANGES and each.name in names):
-            by_line.setdefault(each._replace(action=""), []).append(each)
-        return {some[0]: _sentence(some[0], listed([each.action for each in some])) for some in by_line.values()}
+        for each in _restrictions(self.differences):
+            if each.name in names:
+                by_line.setdefault(each._replace(action=""), []).append(each)
+        return {same[0]: _sentence(same[0], listed([each.action for each in same])) for same in by_line.values()}
 
     @property
     def advice(self) -> str:
+        """How to declare the undeclared restrictions."""
         names = json.dumps([*self.declared, *self.undeclared])
         return f"That can hide a loss. If you mean it, write {RESTRICTS} = {names} at the top of the spec."
 
     @property
     def code_warnings(self) -> list[str]:
-        undeclared = " ".join(self.restrictions(self.undeclared).values())
-        texts = undeclared and f"{undeclared} {self.advice}", self.text(CaveatKind.NOT_COMPARED)
-        return [*filter(None, texts), *map(str, self.caveats(Shown.ASIDE))]
+        """The warnings about custom code, the undeclared restrictions first."""
+        warnings = []
+        if undeclared := " ".join(self.restrictions(self.undeclared).values()):
+            warnings.append(f"{undeclared} {self.advice}")
+        if not_compared := self.text(CaveatKind.NOT_COMPARED):
+            warnings.append(not_compared)
+        return [*warnings, *map(str, self.caveats(Shown.ASIDE))]
 
     @property
     def warnings(self) -> list[str]:
@@ -87,24 +101,29 @@ class Findings:
 
     @property
     def intended(self) -> str:
-        """What is no reason for a warning."""
-        variables = listed(list(dict.fromkeys(name for names in self.effects.values() for name in names)))
-        effects = variables and f"Custom code changes the effect of {listed([*self.effects])} on {variables}."
-        return " ".join((*self.restrictions(self.declared).values(), effects)).strip()
+        """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
+        sentences = [*self.restrictions(self.declared).values()]
+        if variables := listed(list(dict.fromkeys(name for names in self.effects.values() for name in names))):
+            sentences.append(f"Custom code changes the effect of {listed([*self.effects])} on {variables}.")
+        return " ".join(sentences).strip()
 
     @property
     def assuming(self) -> str:
+        """What the verdict assumes, in words."""
         return assuming_text(self.text(CaveatKind.ASSUMES), self.text(CaveatKind.FIXES))
 
     @property
     def caveat(self) -> str:
-        """For the headline of a good verdict."""
-        restricts = f"As declared, custom code restricts {listed(self.restricted)}." if self.restricted else ""
+        """The sentences that qualify the headline of a check that passed."""
+        restricts = ""
         if self.undeclared:
             restricts = f"But custom code restricts {listed(self.undeclared)}."
+        elif self.restricted:
+            restricts = f"As declared, custom code restricts {listed(self.restricted)}."
         return " ".join(filter(None, (restricts, self.assuming, self.text(CaveatKind.WEAKENED))))
 
     def document(self) -> dict[str, Any]:
+        """Return the fields for the JSON result. There are none if nothing differs."""
         restrictions = [
             {
                 "action": each.action,
@@ -113,21 +132,29 @@ class Findings:
                 "line": each.place.line,
                 "declared": each.name not in self.undeclared,
             }
-            for each in self.differences
-            if each.kind != CHANGES and each.place
+            for each in _restrictions(self.differences)
+            if each.place
         ]
         return {"restrictions": restrictions, "changed_effects": self.effects} if self.differences else {}
 
 
+def _restrictions(differences: Iterable[Difference]) -> list[Difference]:
+    """Return the differences that take behaviour away, which are all but the changed effects."""
+    return [each for each in differences if each.kind != CHANGES]
+
+
 def _sentence(found: Difference, names: str) -> str:
-    what = {
+    """Say what the line of a restriction does to the actions with these names."""
+    line = found.place.portable if found.place else "Custom code"
+    if found.what:
+        return f"{line} lets {names} {found.what}."
+    usual = {
         BLOCKS: f"blocks {names} in some states",
         REMOVES: f"removes {names}",
         WEAKENS: f"changes {found.variable} in {names}, which stands for a bound, history or a message in flight",
         REPLACES: "replaces the initial state" if found.action == START else f"replaces {names}",
     }
-    said = f"lets {names} {found.what}" if found.what else found.text or what[found.kind]
-    return f"{found.place.portable if found.place else 'Custom code'} {said}."
+    return f"{line} {found.text or usual[found.kind]}."
 
 
 def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
@@ -140,8 +167,11 @@ def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection
 
 
 def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
-    """Compare the custom code with Kafka's steps, at the spec's bounds. Those of `any_size` are raised above each
-    number in the code, as in the audit. `stopped` is what ended the check early."""
+    """Compare the custom code with Kafka's steps, at the spec's bounds.
+
+    The bounds in `any_size` are raised above each number in the code, as in the audit. `stopped` is what ended the
+    check early. An error in the comparison becomes a caveat.
+    """
     try:
         with prints_aside(), sized_for_proofs(), room_for_depth():
             found = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
@@ -154,7 +184,8 @@ def assumed_by(spec: Spec, without: Collection[str] = ()) -> list[str]:
     """Say in a sentence each what a machine restricts, and which variables it takes to be on disk.
 
     The sentences name no bounds, so those for two sizes can be compared. The original's steps of the actions in
-    `without` are not compared."""
+    `without` are not compared.
+    """
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = traits_of(spec.protocol_source).edits()
         assert edits is not None
@@ -182,31 +213,34 @@ def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
     try:
-        actions = symbolic_form(spec, {*spec.all_bounds()} - {*names, *SIZES})[0].actions()
+        form, _ = symbolic_form(spec, {*spec.all_bounds()} - {*names, *SIZES})
+        actions = form.actions()
     except (ModelError, UsageError):  # then nothing holds beyond these bounds either
         return spec
     largest = max((each.largest[0] for each in actions), default=0)
-    return spec._resized({name: max(spec.all_bounds()[name], min(largest, LARGEST_CONSTANT) + 2) for name in names})
+    least = min(largest, LARGEST_CONSTANT) + 2
+    return spec._resized({name: max(spec.all_bounds()[name], least) for name in names})
 
 
 def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) -> Iterable[Difference | Caveat]:
+    """Return what `design_of` finds: the restrictions, the changed effects, and a machine's assumptions."""
     traits = traits_of(spec.protocol_source)
-    if traits.without_code(spec.document) is None:
-        has_own = spec.user_invariants and traits.is_shipped
-        return _replaced(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants) if has_own else ()
+    if traits.without_code(spec.document) is None:  # no code can restrict a step, but some may replace a property
+        if spec.user_invariants and traits.is_shipped:
+            return _replaced(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants)
+        return ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
         return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {stopped.text}.", RESTRICTS)]
-    own = spec
-    spec = above_its_numbers(own, any_size)
-    found = _differences(spec)
+    larger = above_its_numbers(spec, any_size)
+    found = _differences(larger)
     changes = [each for each in found if each.kind == CHANGES]
-    if edits := traits_of(spec.protocol_source).edits():
-        caveats = [*_undeclared_on_disk(spec, edits.world().on_disk())]
-        if (assumed := assumption_of(spec)) != assumption_of(own):
+    if edits := traits_of(larger.protocol_source).edits():
+        caveats = [*_undeclared_on_disk(larger, edits.world().on_disk())]
+        assumed = assumption_of(larger)
+        if assumed != assumption_of(spec):
             caveats.append(Caveat(CaveatKind.ASSUMES, assumed))
-        return [*_restrictions_of(spec, edits, found), *changes, *caveats]
-    taken = [each for each in found if each.kind != CHANGES]
-    return [*with_users_lines(taken, spec.full_protocol(), spec.protocol_source.code), *changes]
+        return [*_restrictions_of(larger, edits, found), *changes, *caveats]
+    return [*with_users_lines(_restrictions(found), larger.full_protocol(), larger.protocol_source.code), *changes]
 
 
 def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
@@ -225,13 +259,14 @@ def _restrictions_of(spec: Spec, edits: Edits, found: Iterable[Difference]) -> l
     """Give a machine's restrictions among those found, and add the ways in which it changes the question."""
     from tidegauge.checker._core.restrictions.steps import weakened
 
-    taken = [each for each in found if each.kind != CHANGES]
-    return [*with_edited_lines(taken, edits), *weakened(spec.full_protocol(), edits.weakenings())]
+    return [*with_edited_lines(_restrictions(found), edits), *weakened(spec.full_protocol(), edits.weakenings())]
 
 
 def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
+    """Yield a caveat if `durable` lacks some of these variables. It may list `replicas.flushed` as `flushed`."""
     declared = spec.document.data.get(DURABLE, [])
-    if missing := [name for name in variables if name not in declared and name.partition(".")[2] not in declared]:
+    missing = [name for name in variables if name not in declared and name.partition(".")[2] not in declared]
+    if missing:
         what = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
         advice = f"Reset it in lose_power, or write {DURABLE} = {json.dumps([*declared, *missing])} in the spec."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
@@ -239,18 +274,22 @@ def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat
 
 
 def _replaced(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:
-    """The initial state, and the properties that only have the name of a shipped one."""
+    """Yield a difference if an initial state is dropped, and for each user's property with a shipped one's name."""
     shared = {str(cell.path) for cell in base.cells} & {str(cell.path) for cell in design.cells}
 
     def starts(protocol: Protocol) -> set[frozenset[tuple[str, int]]]:
+        """Return the initial states, each as the values of the cells that both protocols have."""
         paths = [str(cell.path) for cell in protocol.cells]
         return {
-            frozenset(each for each in zip(paths, one, strict=True) if each[0] in shared) for one in protocol.initial
+            frozenset((path, value) for path, value in zip(paths, state, strict=True) if path in shared)
+            for state in protocol.initial
         }
 
     if not starts(base) <= starts(design):
         yield Difference(START, REPLACES)
     shipped = {*base._on_request, *(each.name for each in (*base.invariants, *base.progress))}
     for each in (*design.invariants, *design.progress):
-        if each.name in selected and each.name in shipped and each.place and not each.place.is_ours:
+        if each.name not in selected or each.name not in shipped:
+            continue
+        if each.place and not each.place.is_ours:
             yield Difference(each.name, REPLACES, each.place)

@@ -6,25 +6,32 @@ from typing import Final, NamedTuple
 
 from tidegauge.model.errors import SourceLocation
 
+#: A step cannot run in some state in which the shipped one can.
 BLOCKS: Final = "blocks"
+#: An action is gone.
 REMOVES: Final = "removes"
-REPLACES: Final = "replaces"  # the initial state, or a property
+#: The initial state, or a property, is not the shipped one.
+REPLACES: Final = "replaces"
 #: It spends a bound sooner, records less history or alters a message in flight, which ends runs or hides their losses.
 WEAKENS: Final = "weakens"
+#: A step has another effect.
 CHANGES: Final = "changes"
 
 
 class Difference(NamedTuple):
-    """`place` is the line of the guard or assignment, and `variable` what is assigned."""
+    """One difference, of one of the kinds above."""
 
-    action: str
+    action: str  # or `start`, or a property
     kind: str
-    place: SourceLocation | None = None
-    variable: str = ""
-    what: str = ""  # of a `Weakening`
+    place: SourceLocation | None = None  # the line of the guard or assignment
+    variable: str = ""  # what is assigned
+    what: str = ""  # of a `Weakening`: it completes "lets the action …"
     text: str = ""  # follows the line, in place of the usual sentence
 
     @property
     def name(self) -> str:
-        """Under `restricts`. To declare a stricter guard must not also excuse what the action does to the question."""
+        """What declares it under `restricts`: `ACTION`, or `ACTION:VARIABLE` for a `Weakening`.
+
+        The two differ, so that to declare a stricter guard does not also excuse, say, a commit that is not recorded.
+        """
         return f"{self.action}:{self.variable}" if self.what else self.action

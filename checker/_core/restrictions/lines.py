@@ -1,4 +1,7 @@
-"""The user's line that is behind a difference. A rule or a call blocks a step through one of the model's own guards."""
+"""Finds the user's line that is behind a difference.
+
+A custom rule or a call blocks a step through one of the model's own guards, so the guard's line may not be the user's.
+"""
 
 from __future__ import annotations
 
@@ -21,36 +24,51 @@ from tidegauge.model.language.protocol import Protocol
 
 
 def with_users_lines(found: Sequence[Difference], design: Protocol, files: Sequence[Path]) -> list[Difference]:
-    behind = cache(lambda action: _behind_guards(design._stagers[action], {path.resolve() for path in files}))
+    """Give each difference a line in the user's `files`, and drop those that are then equal."""
+
+    @cache
+    def behind(name: str) -> dict[SourceLocation | None, SourceLocation]:
+        if name not in design._stagers:
+            return {}
+        return _behind_guards(design._stagers[name], {path.resolve() for path in files})
 
     def line(each: Difference) -> SourceLocation:
         if each.place and not each.place.is_ours:
             return each.place
-        name = INITIAL if (each.action, each.kind) == (START, REPLACES) else each.action
-        known = behind(name) if name in design._stagers else {}
+        is_initial = each.action == START and each.kind == REPLACES
+        known = behind(INITIAL if is_initial else each.action)
         return known.get(each.place) or known.get(None) or _mention(each.action, files)
 
     return list(dict.fromkeys(each._replace(place=line(each)) for each in found))
 
 
 def with_edited_lines(found: Sequence[Difference], edits: Edits) -> list[Difference]:
-    lines = (edits.line("initial" if each.action == START else each.action, each.place) for each in found)
-    return list(dict.fromkeys(each._replace(place=line) for each, line in zip(found, lines, strict=True)))
+    """Give each difference of a machine the edited line behind it, and drop those that are then equal."""
+
+    def line(each: Difference) -> SourceLocation:
+        return edits.line("initial" if each.action == START else each.action, each.place)
+
+    return list(dict.fromkeys(each._replace(place=line(each)) for each in found))
 
 
 def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[SourceLocation | None, SourceLocation]:
-    """For the line of each guard, the user's line that was running or had run last. For None, the last of all."""
+    """Stage an action again, and watch its calls.
+
+    Return for the line of each guard the user's line that was running, or had run last. Under None is the last of all.
+    """
     found: dict[SourceLocation | None, SourceLocation] = {}
     is_users = cache(lambda file: Path(file).resolve() in files)
 
-    def place(frame: FrameType, is_whole: bool = False) -> SourceLocation:
-        return SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno if is_whole else frame.f_lineno)
+    def place(frame: FrameType) -> SourceLocation:
+        return SourceLocation(frame.f_code.co_filename, frame.f_lineno)
 
     def observe(frame: FrameType, event: str, _: object) -> None:
         caller = frame.f_back
         if event == "return" and is_users(frame.f_code.co_filename):
-            # Plain Python stages every branch, so its last `return` need not be the one that blocks.
-            found[None] = place(frame, any(isinstance(each, Flow) for each in frame.f_locals.values()))
+            found[None] = place(frame)
+            # Plain Python stages every branch, so its last `return` need not be the one that blocks. Name the function.
+            if any(isinstance(each, Flow) for each in frame.f_locals.values()):
+                found[None] = SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno)
         elif event == "call" and caller:
             if is_users(caller.f_code.co_filename):
                 found[None] = place(caller)
@@ -63,8 +81,13 @@ def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[Source
 
 
 def _mention(name: str, files: Sequence[Path]) -> SourceLocation:
-    """No code runs for an action that is gone, or for a rule that is a number."""
+    """Guess the line from the text, since no code runs for an action that is gone, or for a rule that is a number.
+
+    That is the first line with the name in quotes, or else with a replacement, or else with a definition.
+    """
     lines = [(path, at, text) for path in files for at, text in enumerate(source_text(path).split("\n"), start=1)]
-    patterns = (rf"[\"']{re.escape(name)}[\"']", r"\.(replace|override)\(", r"^def ")
-    found = (SourceLocation(str(path), at) for each in patterns for path, at, text in lines if re.search(each, text))
-    return next(found, SourceLocation(str(files[0]), 0))
+    for pattern in (rf"[\"']{re.escape(name)}[\"']", r"\.(replace|override)\(", r"^def "):
+        for path, at, text in lines:
+            if re.search(pattern, text):
+                return SourceLocation(str(path), at)
+    return SourceLocation(str(files[0]), 0)

@@ -12,6 +12,7 @@ from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.restrictions.difference import BLOCKS, CHANGES, REMOVES, WEAKENS, Difference
 from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
 
 
@@ -20,7 +21,8 @@ def differences(
 ) -> list[Difference]:
     """Compare the steps of all of the base's actions but those in `without`.
 
-    `bookkeeping` is that of `Traits`. What the solver cannot decide counts as a difference. Raises `TooWide`."""
+    `bookkeeping` is that of `Traits`. What the solver cannot decide counts as a difference. Raises `TooWide`.
+    """
     steps = [each for each in base.steps if each.action not in without]
     now = arbitrary(design.cells)
     with SatSolver(now) as solver:
@@ -29,8 +31,9 @@ def differences(
 
 
 def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:
-    """For each action and variable, the first that the solver does not rule out."""
-    now, found = arbitrary(design.cells), dict[tuple[str, str], Difference]()
+    """Return for each action and variable the first candidate that the solver does not rule out."""
+    now = arbitrary(design.cells)
+    found: dict[tuple[str, str], Difference] = {}
     with SatSolver(now) as solver:
         for action, variable, what, place, states in candidates:
             if (action, variable) not in found and not isinstance(solver.prove(-now.holds(states)), Proved):
@@ -39,34 +42,52 @@ def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Differen
 
 
 class _Pair:
-    """One arbitrary state, as each of the two protocols reads it."""
+    """One arbitrary state, as each of the two protocols reads it: `_now` is the design's, and `_old` the base's.
+
+    A `step` is the base's. Its *twins* are the design's steps with the same action and arguments.
+    """
 
     def __init__(
         self, design: Protocol, base: Protocol, bookkeeping: Mapping[str, str], now: Symbolic, solver: SatSolver
     ) -> None:
-        self._design, self._base, self._bookkeeping, self._now, self._solver = design, base, bookkeeping, now, solver
+        self._design = design
+        self._base = base
+        self._bookkeeping = bookkeeping
+        self._now = now
+        self._circuit = now.circuit
+        self._solver = solver
         numbers = {str(cell.path): cell.number for cell in design.cells}
+        #: By the number of a cell of the base, its number in the design.
         self._shared = {cell.number: numbers[str(cell.path)] for cell in base.cells if str(cell.path) in numbers}
+        # A cell that the design lacks has its initial value.
         values = (
             now.values[self._shared[at]] if at in self._shared else constant(initial)
             for at, initial in enumerate(base.initial[0])
         )
         self._old = Symbolic(now.circuit, base.cells, tuple(values))
-        self._steps: dict[str, list[Step]] = defaultdict(list)  # new actions are under ""
+        #: The design's steps by action. Those of all new actions are under "".
+        self._steps: dict[str, list[Step]] = defaultdict(list)
         for step in design.steps:
             self._steps[step.action if step.action in base.action_named else ""].append(step)
 
     def compared(self, step: Step) -> Iterator[Difference]:
-        was, circuit = self._old.holds(step.enabled), self._now.circuit
+        """Yield the ways in which the design removes, blocks or changes a step of the base."""
+        was_enabled = self._old.holds(step.enabled)
         if step.action not in self._design.action_named:
-            if self._is_possible(was, *(-self._stands_in(each, step) for each in self._steps[""])):
+            if self._is_possible(was_enabled, *(-self._stands_in(each, step) for each in self._steps[""])):
                 yield Difference(step.action, REMOVES)
             return
-        # A replacement may have more parameters, or fewer.
+        # A replacement may have more parameters, or fewer. `map` compares as many arguments as both have.
         twins = [each for each in self._steps[step.action] if all(map(int.__eq__, each.arguments, step.arguments))]
-        if self._is_possible(was, stuck := circuit.all_of(-self._now.holds(each.enabled) for each in twins)):
-            guards = (each for twin in twins for each in twin.guard)
-            places = [each.place for each in guards if self._is_possible(was, stuck, -self._now.holds(each.expr))]
+        is_blocked = self._circuit.all_of(-self._now.holds(each.enabled) for each in twins)
+        if self._is_possible(was_enabled, is_blocked):
+            # Name each condition that can be false there.
+            places = [
+                each.place
+                for twin in twins
+                for each in twin.guard
+                if self._is_possible(was_enabled, is_blocked, -self._now.holds(each.expr))
+            ]
             yield from (Difference(step.action, BLOCKS, place) for place in places or [None])
         effects = [each for twin in twins for each in self._effects(twin, step)]
         if effects and self._is_ignored(step, twins):
@@ -74,48 +95,65 @@ class _Pair:
         yield from effects
 
     def _is_ignored(self, step: Step, twins: list[Step]) -> bool:
-        """A step that is taken and does nothing is as good as blocked."""
-        now, old, circuit = self._now, self._old, self._now.circuit
+        """Whether the twins can run and do nothing, where the step did something. That is as good as blocking it."""
+        now = self._now
+        old = self._old
 
         def acts(twin: Step) -> Literal:
+            """Return the literal that says that the twin runs, and changes one of the base's variables."""
             after = now.after(each for each in twin.updates if each.cell in self._shared.values())
-            return circuit.all_of((now.holds(twin.enabled), -now.same_state(after)))
+            return self._circuit.all_of((now.holds(twin.enabled), -now.same_state(after)))
 
-        is_taken = circuit.any_of(now.holds(each.enabled) for each in twins)
+        is_taken = self._circuit.any_of(now.holds(each.enabled) for each in twins)
         used_to_act = old.holds(step.enabled), -old.same_state(old.after(step.updates))
         return self._is_possible(*used_to_act, is_taken, *(-acts(each) for each in twins))
 
     def _stands_in(self, new: Step, step: Step) -> Literal:
-        """Where a step of another name does just what the removed one did."""
-        left, right = self._old.after(step.updates).values, self._now.after(new.updates).values
-        same = (self._now.circuit.equal(left[a], right[b]) for a, b in self._shared.items() if left[a] != right[b])
-        return self._now.circuit.all_of((self._now.holds(new.enabled), *same))
+        """Return the literal that says that a step of a new action runs, and does just what the removed one did."""
+        usual = self._old.after(step.updates).values
+        own = self._now.after(new.updates).values
+        same = (self._circuit.equal(usual[a], own[b]) for a, b in self._shared.items() if usual[a] != own[b])
+        return self._circuit.all_of((self._now.holds(new.enabled), *same))
 
     def _effects(self, twin: Step, step: Step) -> Iterator[Difference]:
-        left, right = self._old.after(step.updates).values, self._now.after(twin.updates).values
-        circuit = self._now.circuit
+        """Yield a change for each cell in which the two can differ, and a restriction if that can lose behaviour."""
+        circuit = self._circuit
+        usual_values = self._old.after(step.updates).values
+        own_values = self._now.after(twin.updates).values
         # A model error is signalled in the cells that it depends on, and the check reports it.
         works = (-self._now.holds(error) for each in twin.updates for error, _ in each.errors)
-        both = circuit.all_of((self._old.holds(step.enabled), self._now.holds(twin.enabled), *works))
-        for a, b in self._shared.items():
-            if left[a] == right[b] or not self._is_possible(both, differs := -circuit.equal(left[a], right[b])):
+        both_run = circuit.all_of((self._old.holds(step.enabled), self._now.holds(twin.enabled), *works))
+        for in_base, in_design in self._shared.items():
+            usual = usual_values[in_base]
+            own = own_values[in_design]
+            if usual == own:  # by construction
                 continue
-            cell = self._base.cells[a]
-            assigned = (*twin._overwritten, *((each.cell, each.place) for each in twin.updates))
-            line = next((place for at, place in assigned if at == b and place and not place.is_ours), None)
-            loses = {
-                "raised": circuit.at_most(left[a], right[b]),
-                "lowered": circuit.at_most(right[b], left[a]),
-                "cleared": circuit.equal(right[b], constant(cell.domain.low)),
+            differs = -circuit.equal(usual, own)
+            if not self._is_possible(both_run, differs):
+                continue
+            cell = self._base.cells[in_base]
+            line = _users_assignment(twin, in_design)
+            # For each word of `bookkeeping`, the condition that the change is of that sort.
+            harms = {
+                "raised": circuit.at_most(usual, own),
+                "lowered": circuit.at_most(own, usual),
+                "cleared": circuit.equal(own, constant(cell.domain.low)),
                 "assigned": TRUE if line else FALSE,
             }
-            parts = re.sub(r"\[.*?\]", "", str(cell.path)).split(".")
-            name = ".".join(parts[:2])
-            harm = next((loses[self._bookkeeping[each]] for each in parts if each in self._bookkeeping), FALSE)
-            if self._is_possible(both, differs, harm):
+            fields = re.sub(r"\[.*?\]", "", str(cell.path)).split(".")  # its path without the indices
+            name = ".".join(fields[:2])
+            harm = next((harms[self._bookkeeping[each]] for each in fields if each in self._bookkeeping), FALSE)
+            if self._is_possible(both_run, differs, harm):
                 yield Difference(step.action, WEAKENS, line, name)
             yield Difference(step.action, CHANGES, None, name)
 
     def _is_possible(self, *literals: Literal) -> bool:
-        never = -self._now.circuit.all_of(literals)
+        """Whether all the literals may be true at once. They may, unless the solver proves that they cannot."""
+        never = -self._circuit.all_of(literals)
         return never != TRUE and not isinstance(self._solver.prove(never), Proved)
+
+
+def _users_assignment(step: Step, cell: int) -> SourceLocation | None:
+    """Return the first of the user's lines that assigns the cell in this step, even if a later line overwrites that."""
+    assignments = (*step._overwritten, *((each.cell, each.place) for each in step.updates))
+    return next((place for at, place in assignments if at == cell and place and not place.is_ours), None)

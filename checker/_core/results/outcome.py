@@ -1,7 +1,7 @@
 """What a check found: verdicts, counts, and the exit code that follows from them.
 
-The verdict is a function of the findings alone. A limit that was hit, an empty space, a witness that was not reached:
-each turns `holds` into `inconclusive`; nothing turns `violated` into anything else.
+The verdict depends only on what was found. A limit that was hit, a state space without steps, or a witness that was not
+reached turns `holds` into `inconclusive`. Nothing turns `violated` into anything else.
 """
 
 from __future__ import annotations
@@ -33,18 +33,16 @@ PROOF: Final = "proof"
 
 @dataclass(frozen=True, slots=True)
 class Explored:
-    """How much was explored. `distinct` counts stored states (up to symmetry, if that was used), `generated`
-    successors; `depth` counts levels, the initial state being 1. `stopped` says what ended an incomplete search. An
-    earlier search had stored `kept` of the states."""
+    """How much a search explored."""
 
-    distinct: int
-    generated: int
-    depth: int
-    stopped: Stopped | None
+    distinct: int  # stored states, up to symmetry if that was used
+    generated: int  # successors
+    depth: int  # levels, of which the initial states are the first
+    stopped: Stopped | None  # what ended it, if it is not complete
     seconds: float
     steps_taken: dict[str, int] = field(default_factory=dict)  # successors by action
     single: bool = False  # the whole space is one state, and not merely one up to symmetry
-    kept: int = 0
+    kept: int = 0  # the states that an earlier search had stored
 
     @property
     def complete(self) -> bool:
@@ -67,13 +65,12 @@ class Explored:
 
 @dataclass(frozen=True, slots=True)
 class SymmetryUsed:
-    """The group that pruned the search. `proved` is false only for the trivial group: nothing was pruned. `notes` say
-    what was refuted or left open, in words."""
+    """The group of permutations that pruned the search."""
 
     group: str
     order: int
-    proved: bool
-    notes: tuple[str, ...] = ()
+    proved: bool  # false only for the trivial group, which prunes nothing
+    notes: tuple[str, ...] = ()  # what was refuted or left open, in words
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,25 +85,30 @@ class Exercise:
     @property
     def text(self) -> str:
         """The verdict of an invariant that holds, qualified if need be."""
-        advice = f" (raise {self.bound})" if self.bound else ""
-        advice += self._threshold and f": the threshold at {self._threshold} is out of reach"
-        if self._threshold and not self.bound:
-            advice += ", so scale it down"
-        return "holds" if self.reached else f"holds, not exercised at these bounds{advice}"
+        if self.reached:
+            return "holds"
+        text = "holds, not exercised at these bounds"
+        if self.bound:
+            text += f" (raise {self.bound})"
+        if self._threshold:
+            text += f": the threshold at {self._threshold} is out of reach"
+            if not self.bound:
+                text += ", so scale it down"
+        return text
 
 
 @dataclass(frozen=True, slots=True)
 class InvariantOutcome:
-    """`trace` is there only if the verdict is `violated`; `counted` stands for it where a trace cannot go (it holds the
-    whole protocol, so it stays in the process that found it). `is_about_runs` marks a progress property; if that is
-    violated, `trap` is the number of stored states to which every run is confined after the trace."""
+    """The verdict on one invariant or progress property."""
 
     name: str
     verdict: Verdict
-    trace: Trace | None = None
+    trace: Trace | None = None  # only if it is violated
+    #: The number of steps, in place of the trace. A trace holds the whole protocol, so it stays in its process.
     counted: int | None = None
+    #: For a violated progress property, the number of stored states to which every run is confined after the trace.
     trap: int | None = None
-    is_about_runs: bool = False
+    is_about_runs: bool = False  # it is a progress property
     remark: str = ""  # what else was noticed, in a clause
     exercise: Exercise | None = None  # only if it holds and declares situations
     method: str = SEARCH  # or `proof`; or `quick`, whose counterexample need not be a shortest one
@@ -130,6 +132,7 @@ class InvariantOutcome:
 
     @property
     def steps(self) -> int | None:
+        """The length of its counterexample, if it has one."""
         return len(self.trace.steps) if self.trace else self.counted
 
     def without_trace(self) -> InvariantOutcome:
@@ -138,21 +141,19 @@ class InvariantOutcome:
 
 @dataclass(frozen=True, slots=True)
 class Endings:
-    """All shortest counterexamples of an invariant, up to names: how many there are, in how many states they end, and
-    some of these states, one trace for each."""
+    """All shortest counterexamples of an invariant. Those that differ only in the names of replicas count as one."""
 
-    ways: int
-    states: int
-    examples: tuple[Ending, ...]
+    ways: int  # how many there are
+    states: int  # in how many states they end
+    examples: tuple[Ending, ...]  # some of those states
 
 
 @dataclass(frozen=True, slots=True)
 class Ending:
-    """A state in which shortest counterexamples end, up to names: one of them, and how many there are in all that
-    differ in more than names."""
+    """A state in which shortest counterexamples end, up to the names of replicas."""
 
-    trace: Trace
-    ways: int
+    trace: Trace  # one of them
+    ways: int  # how many there are that differ in more than names
 
 
 class ScenarioResult(NamedTuple):
@@ -164,22 +165,19 @@ class ScenarioResult(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """Everything one check found. `witnesses` gives the steps to each witness, or none if it was not reached;
-    `never_enabled` names actions that could have been taken but never were, except those the spec allows;
-    `never_written` variables that have one value for ever, and `cannot_fail` invariants that are true of whatever state
-    could be written down."""
+    """Everything that one check found."""
 
     explored: Explored
     symmetry: SymmetryUsed
     invariants: tuple[InvariantOutcome, ...]
-    witnesses: dict[str, int | None]
-    never_enabled: tuple[str, ...]
-    never_written: tuple[str, ...] = ()
-    cannot_fail: tuple[str, ...] = ()
+    witnesses: dict[str, int | None]  # the number of steps to each, or None if it was not reached
+    never_enabled: tuple[str, ...]  # actions that could have been taken but never were, except those the spec allows
+    never_written: tuple[str, ...] = ()  # variables that have one value for ever
+    cannot_fail: tuple[str, ...] = ()  # invariants that are true in every state, reachable or not
     phases: dict[str, float] = field(default_factory=dict)  # seconds: staging, proof, compile, search, replay
     reservations: tuple[InconclusiveReason, ...] = ()  # what else was asked for and could not be done
     coverage: Coverage | None = None  # if it was asked for
-    threats: VacuityReport | None = None  # if they were
+    threats: VacuityReport | None = None  # if it was asked for
     endings: Mapping[str, Endings] = field(default_factory=dict)  # by invariant, if they were asked for
     fault: ModelFault | None = None  # what ended the search, after an invariant was violated
     reached: tuple[Trace, ...] = ()  # a shortest trace to each witness, where traces can go
@@ -205,12 +203,15 @@ class Outcome:
         return Findings(tuple(dict.fromkeys(found)), spec.document.data.get(RESTRICTS, ()))
 
     def _about(self, spec: Spec) -> Findings:
-        """Stages and solves, unless the outcome is finished. One that a program has built is not."""
+        """Return the findings about the spec and its custom code.
+
+        A finished outcome has them. For one that a program has built, this stages and solves.
+        """
         stopped = Stopped.INTERRUPTED if self.was_interrupted else self.explored.stopped
         return self._found or findings_of(self._spec or spec, stopped)
 
     def _vacuity(self) -> Iterator[Caveat]:
-        """What the released fields say that can make `holds` vacuous."""
+        """Yield a caveat for each of the public fields that can make `holds` vacuous."""
         if names := [found.name for found in self.invariants if found.unexercised]:
             text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
             yield Caveat(CaveatKind.UNEXERCISED, text)
@@ -222,32 +223,38 @@ class Outcome:
             yield Caveat(CaveatKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
 
     def _noting(self, *caveats: Caveat | Difference) -> Outcome:
+        """Return the outcome with these further findings, apart from those without a text."""
         return replace(self, _noted=(*self._noted, *(each for each in caveats if each.text)))
 
     def without_traces(self) -> Outcome:
-        """The same findings, light enough to be handed to another process."""
+        """Return the outcome without its traces, so that it can be sent to another process."""
         invariants = tuple(found.without_trace() for found in self.invariants)
         account = replace(self._account, counterexample=None)
         return replace(self, invariants=invariants, reached=(), endings={}, _account=account)
 
     @property
     def verdict(self) -> Verdict:
+        """The verdict of the whole check. A failed scenario or an unreachable condition is a violation too."""
         is_refuted = self.unreachable or any(each.failure for each in self._scenarios)
         if is_refuted or any(found.verdict is Verdict.VIOLATED for found in self.invariants):
             return Verdict.VIOLATED
-        is_open = any(found.verdict is Verdict.INCONCLUSIVE for found in self.invariants)
-        return Verdict.INCONCLUSIVE if is_open or self.reasons else Verdict.HOLDS
+        return Verdict.INCONCLUSIVE if self._is_open else Verdict.HOLDS
+
+    @property
+    def _is_open(self) -> bool:
+        """Whether anything is left undecided."""
+        return any(found.verdict is Verdict.INCONCLUSIVE for found in self.invariants) or bool(self.reasons)
 
     @property
     def _is_reusable(self) -> bool:
         """Whether a later run may take it as it is. Learned lemmas are always proved again."""
-        is_open = self.reasons or any(each.verdict is Verdict.INCONCLUSIVE for each in self.invariants)
-        return not (is_open or self.fault or self._account.learned)
+        return not (self._is_open or self.fault or self._account.learned)
 
     def _is_sampled(self, name: str) -> bool:
         """Whether this counterexample is from a partial search or a known run, so that its length means nothing."""
+        is_partial = self._account.sliced or self._account.replayed in (KNOWN, LAST, SCENARIO)
         sampled = (each.name for each in self.invariants if each.method == QUICK and not each._is_stall)
-        return bool(self._account.sliced or self._account.replayed in (KNOWN, LAST, SCENARIO)) and name in sampled
+        return bool(is_partial) and name in sampled
 
     @property
     def unreachable(self) -> tuple[str, ...]:
@@ -266,6 +273,7 @@ class Outcome:
         return (*self._search_reasons(), *self.reservations)
 
     def _search_reasons(self) -> tuple[InconclusiveReason, ...]:
+        """Return the reasons that the search gives: it is not complete, nothing can happen, or a witness is missing."""
         stopped = self.explored.stopped
         if self.is_answered or stopped is Stopped.SETTLED:
             return ()
@@ -283,13 +291,13 @@ class Outcome:
         return tuple(InconclusiveReason(ReasonKind.WITNESS, f"The witness {name} {why}") for name in missing)
 
     def or_fault(self) -> Outcome:
-        """The same outcome; raises the model error if no violation was found before it."""
+        """Return the outcome, or raise its model error if no violation was found before that."""
         if self.fault is not None and self.verdict is Verdict.INCONCLUSIVE:
             raise self.fault
         return self
 
     def with_reason(self, reason: InconclusiveReason) -> Outcome:
-        """The same outcome with one more reason why the verdict cannot be `holds`."""
+        """Return the outcome with one more reason why the verdict cannot be `holds`."""
         return replace(self, reservations=(*self.reservations, reason))
 
     @property
@@ -309,16 +317,17 @@ class Outcome:
 def unfinished(
     invariants: Iterable[str], why: Stopped, explanation: str = "", phases: Mapping[str, float] | None = None
 ) -> Outcome:
-    """The outcome of a check that ended before there was anything to search; `explanation` explains the reason in a
-    sentence."""
+    """Return the outcome of a check that ended before it could search. `explanation` is a sentence on the reason."""
     explored = Explored(distinct=0, generated=0, depth=0, stopped=why, seconds=0.0)
     nothing = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
     outcome = Outcome(explored, SymmetryUsed("trivial", 1, proved=False), nothing, {}, (), phases=dict(phases or {}))
-    return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, explanation, why)) if explanation else outcome
+    if explanation:
+        return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, explanation, why))
+    return outcome
 
 
 def surprise(spec: Spec, found: InvariantOutcome) -> str:
-    """What the spec expects instead of what was found, in words; empty if it expects just that, or nothing.
+    """Say what the spec expects in place of what was found. Return "" if it expects just that, or nothing.
 
     An inconclusive search is no surprise: it may still have come to what is expected.
     """
@@ -327,6 +336,9 @@ def surprise(spec: Spec, found: InvariantOutcome) -> str:
         return ""
     if expected._run and found.verdict is Verdict.VIOLATED:  # a listed run need not be a shortest one
         return ""
+    # A trace from `quick` may be longer than the shortest one. The length of a stall is never compared.
     if found.method == QUICK and expected.steps and (found._is_stall or expected.steps <= (found.steps or 0)):
         return ""
-    return "" if (expected.verdict, expected.steps) == (found.verdict, found.steps) else expected.text
+    if expected.verdict == found.verdict and expected.steps == found.steps:
+        return ""
+    return expected.text

@@ -23,7 +23,7 @@ _ARGUMENT: Final = r"\w+=\w+"
 
 
 def render(trace: Trace, document: dict[str, Any]) -> str:
-    """The compact text of a trace whose full document is given."""
+    """Return the compact text of a trace. `document` is its full JSON form."""
     head = {key: value for key, value in document.items() if key not in (*DERIVED, "steps")} | {"schema": SCHEMA}
     if start := trace.protocol.initial.index(trace.states[0]):
         head["start"] = start
@@ -33,43 +33,52 @@ def render(trace: Trace, document: dict[str, Any]) -> str:
 
 
 def run_of(trace: Trace) -> tuple[str, ...]:
+    """Return the steps of a trace as text, such as `write(leader=A)`."""
     return tuple(step_text(trace.protocol, step) for step in trace.steps)
 
 
 def in_order(protocol: Protocol, text: str) -> str:
-    """Puts the arguments of a step in the order in which `step_text` has them. Any other text stays as it is."""
+    """Put the arguments of a step in the order in which `step_text` has them. Any other text stays as it is."""
     call = re.fullmatch(r"\s*(\w+)\s*\((.*)\)\s*", text)
     if not call or call[1] not in protocol.action_named:
         return text
-    places = {each.name: at for at, each in enumerate(protocol.action_named[call[1]].parameters)}
-    arguments = re.split(r",\s*(?=\w+\s*=)", call[2].strip())  # a set has commas too
-    arguments.sort(key=lambda each: places.get(each.partition("=")[0].strip(), len(places)))
-    return f"{call[1]}({', '.join(arguments)})"
+    action, listed = call.groups()
+    positions = {each.name: at for at, each in enumerate(protocol.action_named[action].parameters)}
+    arguments = re.split(r",\s*(?=\w+\s*=)", listed.strip())  # only before `name=`, since a set has commas too
+    arguments.sort(key=lambda each: positions.get(each.partition("=")[0].strip(), len(positions)))  # unknown ones last
+    return f"{action}({', '.join(arguments)})"
 
 
 def step_named(protocol: Protocol, text: str) -> Step:
-    """Finds a step, whatever its spaces and the order of its arguments. Raises `UsageError`, also for arguments that
-    staging has shown no state to allow."""
+    """Find the step that a text names, whatever its spaces and the order of its arguments.
+
+    Raises `UsageError` if there is none. That includes arguments that staging has shown no state to allow.
+    """
     wanted = in_order(protocol, text)
     steps = {step_text(protocol, step): step for step in protocol.steps}
-    for name in (each for each in steps if each.replace(" ", "") == wanted.replace(" ", "")):
-        return steps[name]
+    for name, step in steps.items():
+        if name.replace(" ", "") == wanted.replace(" ", ""):
+            return step
+
     action = text.partition("(")[0].strip()
-    alike = [name for name, step in steps.items() if step.action == action]
-    instead = f"No state allows any step of {action}" if action in protocol.action_named and not alike else ""
+    of_action = [name for name, step in steps.items() if step.action == action]
     if default := re.search(rf"\w+_{OVERTAKES}=0\b", text):
         instead = f"Leave out {default[0]}"
-    given = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
-    fitting = [name for name in alike if given.intersection(re.findall(_ARGUMENT, name))]  # so none has two swapped
-    raise UsageError(
-        f"{text!r} is not a possible step at these bounds",
-        instead=instead or nearest(wanted, fitting or alike or steps),
-    )
+    elif action in protocol.action_named and not of_action:
+        instead = f"No state allows any step of {action}"
+    else:
+        # Prefer a step that shares an argument, so that the suggestion does not swap two roles.
+        given = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
+        fitting = [name for name in of_action if given.intersection(re.findall(_ARGUMENT, name))]
+        instead = nearest(wanted, fitting or of_action or steps)
+    raise UsageError(f"{text!r} is not a possible step at these bounds", instead=instead)
 
 
 def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate) -> Trace:
-    """The trace of a compact document. Raises `TraceError` unless it is a walk or a counterexample in this protocol."""
-    texts, start, loop = document["steps"], document.get("start", 0), document.get("loop")
+    """Replay a compact document. Raises `TraceError` unless it is a walk or a counterexample in this protocol."""
+    texts = document["steps"]
+    start = document.get("start", 0)
+    loop = document.get("loop")
     if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
         raise TraceError("steps is not a list of strings")
     if type(start) is not int or not 0 <= start < len(protocol.initial):

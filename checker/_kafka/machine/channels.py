@@ -10,13 +10,15 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain, pairwise, product
 
-from tidegauge.checker._kafka.machine.in_flight import Place, effect, lowest
+from tidegauge.checker._kafka.machine.cells import effect, lowest
+from tidegauge.checker._kafka.machine.in_flight import Place
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER
 from tidegauge.model.language._internal.pairs import appended, choose_cells, has_message, without
 from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.protocol import Step
 
+#: A pair's list, oldest first. Each slot has the values of one message's cells.
 _Slots = list[Sequence[ex.Expr]]
 
 
@@ -46,10 +48,12 @@ def _is_private(place: Place, parties: Collection[str]) -> bool:
 
 
 def _before(place: Place) -> _Slots:
+    """Give the list of the place's pair before a step."""
     return [[cell.read() for cell in cells] for cells in place.slots]
 
 
 def _after(place: Place, step: Step) -> _Slots:
+    """Give that list after the step."""
     values = effect(step)
     return [[values.get(cell.number, cell.read()) for cell in cells] for cells in place.slots]
 
@@ -73,6 +77,7 @@ def _sent(place: Place, step: Step, parties: Collection[str]) -> _Slots:
 
 
 def _extended(slots: _Slots, sent: _Slots) -> _Slots:
+    """Give the list with these messages appended. An empty slot among them appends nothing."""
     for message in sent:
         longer = appended(slots, [*map(has_message, slots)], message, choose_cells)
         slots = [choose_cells(has_message(message), new, old) for new, old in zip(longer, slots, strict=True)]
@@ -84,7 +89,9 @@ def _receipts(place: Place, step: Step, parties: Collection[str]) -> Iterator[tu
     is_receiver = place.is_end(RECEIVER, parties) is ex.TRUE
     read = {*ex.cells_read(step.enabled)} if is_receiver else set()
     empty = [*map(lowest, place.cells)]
-    needs = [ex.negate(substituted(step.enabled, {e.number: lowest(e) for e in cells})) for cells in place.slots]
+    # The guard needs a message if it is false without it. The step may consume only from the slots that it reads.
+    emptied = ({cell.number: lowest(cell) for cell in cells} for cells in place.slots)
+    needs = [ex.negate(substituted(step.enabled, each)) for each in emptied]
     choices = [(ex.FALSE, ex.TRUE) if cells[0].number in read else (ex.FALSE,) for cells in place.slots]
     for is_chosen in product(*choices):
         is_needed = ex.conjunction(need for need, chosen in zip(needs, is_chosen, strict=True) if chosen is ex.TRUE)

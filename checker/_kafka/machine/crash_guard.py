@@ -1,6 +1,7 @@
 """Whether a copy's crashes have Kafka's assumption in every cluster. This is trusted code.
 
-`len(recovering) < min(min_insync, 2)` equals the original's guard at min ISR 2, so only the symbolic forms can tell.
+The assumption is the guard `len(recovering) < min_insync` of `lose_power`. At min ISR 2, the stronger guard
+`len(recovering) < min(min_insync, 2)` is staged as the same expression. So only the symbolic forms can tell them apart.
 """
 
 from __future__ import annotations
@@ -16,14 +17,17 @@ from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
 
 
 def has_original_guard(source: MachineSource, crashes: Collection[str], fixed: Collection[str]) -> bool:
-    """Whether each of these actions has just the original's conditions on `recovering`, and no further one."""
+    """Whether each of these actions has just the original's conditions on `recovering`, and no further one.
+
+    The bounds in `fixed` keep their values. The others, and the cluster, are unknown.
+    """
     general = replace(source, is_crowd=True)
     usual = [*_conditions(replace(general, is_original=True), ["lose_power"], fixed)]
     return all(each in usual for each in _conditions(general, crashes, fixed))
 
 
 def _conditions(source: MachineSource, actions: Collection[str], fixed: Collection[str]) -> Iterator[set[Formula]]:
-    """For each step of these actions, the parts of its guard that read `recovering`."""
+    """Yield for each step of these actions the parts of its guard that read `recovering`."""
     form, _ = symbolic_machine(source, fixed)
     functions = [each for each in form.action_functions if each.function.__name__ in actions]
     for step in System(replace(form, action_functions=functions)).steps:

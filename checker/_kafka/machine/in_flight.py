@@ -1,4 +1,13 @@
-"""The places of a machine's state that hold messages, and who may see or change each. This is trusted code."""
+"""The places of a machine's state that hold messages, and who may see or change each. This is trusted code.
+
+A *place* is the cells that can hold one message. There are two sorts:
+
+- The originals store their messages in ordinary variables. For example, `replicas[A].proposal` is A's request to the
+  controller. Such a place has *shipped* cells, and a copy may add fields to them.
+- A copy's own `Messages` variable has one place for each kind and key. Its first cell counts the copies.
+
+Most functions here return a condition on the state before a step, which `locality.py` gives to SAT.
+"""
 
 from __future__ import annotations
 
@@ -6,28 +15,30 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._kafka.machine.actors import CONTROLLER
+from tidegauge.checker._kafka.machine.cells import effect, is_set, lowest, value_after
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
 from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.protocol import Cell, Step
 
-_HOLDER, _BROKERS = "the broker that it is stored with", "any broker"
+_HOLDER: Final = "the broker that it is stored with"
+_BROKERS: Final = "any broker"
 
 
 class _Stored(NamedTuple):
-    """`depth` is the length of one message's path. `is_remembered` if its sender's own state has it too."""
+    """How an original stores one kind of message."""
 
-    depth: int
+    depth: int  # the length of one message's path: 3 for `replicas[A].proposal`
     sender: str
     receiver: str
-    is_remembered: bool = False
+    is_remembered: bool = False  # whether a real sender would have it in its own state too
 
 
-#: The originals store their messages in ordinary variables. One is there if its first field is set.
+#: By the variable. Such a message is there if its first field is set.
 _STORED: Final = {
     "requests": _Stored(2, CONTROLLER, _BROKERS, is_remembered=True),
     "unread": _Stored(3, CONTROLLER, _BROKERS),
@@ -37,116 +48,181 @@ _STORED: Final = {
     "quorum.late_copies": _Stored(3, _BROKERS, CONTROLLER),
 }
 _STANDS: Final = "replicas.proposal.stands"
-#: These change while the message is in flight, by the step of a third party.
+#: A third party changes these fields while the message is in flight, so to see one would be to learn of its step.
 _HIDDEN: Final = (_STANDS, "replicas.late_fetch.restarted", "requests.isr")
 
-
-def lowest(cell: Cell) -> ex.Expr:
-    return ex.constant(cell.domain.low, cell.domain.sort)
-
-
-def is_set(cells: Collection[Cell]) -> ex.Expr:
-    return ex.disjunction(ex.negate(ex.equal(each.read(), lowest(each))) for each in cells)
-
-
-def effect(step: Step | None) -> dict[int, ex.Expr]:
-    return {each.cell: each.value for each in step.updates} if step else {}
+#: Conditions that together allow a step's change of a place.
+_Way: TypeAlias = tuple[ex.Expr, ...]
 
 
 @dataclass(frozen=True, eq=False)
 class Place:
-    """Room for one message. `ends` says where an actor is its sender or its receiver. `shipped` are the cells that the
-    original has, and none for a `Messages` variable, whose first cell counts the copies. Under `per_pair`, `slots` has
-    the cells of each place of its pair."""
+    """The cells that can hold one message. Its sender and its receiver are the message's *ends*."""
 
     cells: Sequence[Cell]
+    #: By an end and an actor, the condition that the actor is that end.
     ends: Mapping[tuple[str, str], ex.Expr]
+    #: Those of the cells that the original has. A `Messages` variable has none.
     shipped: Sequence[Cell] = ()
     is_remembered: bool = False
+    #: Under `per_pair`, the cells of each place of its pair, oldest first. `channels.py` has the rules for those.
     slots: Sequence[Sequence[Cell]] = ()
 
     @property
     def is_there(self) -> ex.Expr:
+        """The condition that it holds a message: that the first field is set, or that there is a copy."""
         first = [each for each in self.shipped if each.path._variable == self.shipped[0].path._variable]
         return is_set(first or self.cells[:1])
 
     def is_end(self, end: str, parties: Collection[str]) -> ex.Expr:
+        """Return the condition that one of the parties is this end of the message."""
         return ex.disjunction(self.ends[end, each] for each in parties)
 
     def seen_by(self, parties: Collection[str], awaited: Collection[int]) -> Iterator[tuple[ex.Expr, Cell]]:
-        """Each cell, with where it is seen. An empty place is seen only if the original's guard reads it: `awaited`."""
+        """Yield each cell that the parties may see, after the condition under which they do.
+
+        A receiver sees a message, but cannot see that none is on its way. So it sees an empty place only if the
+        original's guard reads that too. `awaited` has the cells that this guard reads.
+        """
         is_awaited = ex.truth(any(each.number in awaited for each in self.shipped))
         has_come = ex.disjunction((is_set(self.shipped or self.cells[:1]), is_awaited))
         receives = ex.conjunction((self.is_end(RECEIVER, parties), has_come))
         remembers = self.is_end(SENDER, parties) if self.is_remembered else ex.FALSE
         for cell in self.cells:
-            if (name := cell.path._variable) not in _HIDDEN:
+            if cell.path._variable not in _HIDDEN:
                 yield ex.disjunction((receives, remembers)), cell
-            elif name == _STANDS:  # the controller compares the request's partition epoch with its own
+            elif cell.path._variable == _STANDS:  # the controller compares the request's partition epoch with its own
                 yield receives, cell
 
 
 def places(pair: Pair, actors: Sequence[str]) -> Iterator[Place]:
-    shared, nets, slots = {*pair.shared}, networks(pair.copy.variables), defaultdict[tuple[str, ...], list[Cell]](list)
+    """Yield every place of the copy. `actors` are the names of the brokers, and the controller."""
+    nets = networks(pair.copy.variables)
+    # Group the cells by the path of their message.
+    slots: dict[tuple[str, ...], list[Cell]] = defaultdict(list)
     for cell in pair.copy.cells:
-        variable, *rest = names = cell.path.names
-        if variable in nets:
-            slots[names[: 2 + len(nets[variable]._kinds[rest[0]].keys)]].append(cell)
-        elif stored := _STORED.get(variable) or _STORED.get(declared_as(cell)):
+        names = cell.path.names
+        if net := nets.get(names[0]):  # the path has the variable, the kind, and then the key fields
+            slots[names[: 2 + len(net._kinds[names[1]].keys)]].append(cell)
+        elif stored := _STORED.get(names[0]) or _STORED.get(declared_as(cell)):
             slots[names[: stored.depth]].append(cell)
+
     for (variable, first, *rest), cells in slots.items():
         if variable in nets:
             kind = nets[variable]._kinds[first]
             named = dict(zip(kind.keys, rest, strict=True)) | dict(kind.ends)
-            ends = {(e, at): _names(named, cells, e, at) for e in (SENDER, RECEIVER) for at in actors}
-            yield Place(cells, ends, slots=[slots[variable, first, *rest[:-1], str(at)] for at in range(kind.per_pair)])
-        elif shipped := [each for each in cells if each.number in shared]:
+            ends = {(end, actor): _is_named(named, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
+            # Under `per_pair`, the last key is the message's position among those of its pair.
+            of_pair = [slots[variable, first, *rest[:-1], str(at)] for at in range(kind.per_pair)]
+            yield Place(cells, ends, slots=of_pair)
+        elif shipped := [each for each in cells if each.number in pair.shared]:  # else a new variable has that name
             stored = _STORED.get(variable) or _STORED[declared_as(cells[0])]
             who = {CONTROLLER: [CONTROLLER], _HOLDER: [first], _BROKERS: {*actors} - {CONTROLLER}}
             roles = (SENDER, stored.sender), (RECEIVER, stored.receiver)
-            ends = {(end, at): ex.truth(at in who[role]) for end, role in roles for at in actors}
+            ends = {(end, actor): ex.truth(actor in who[role]) for end, role in roles for actor in actors}
             yield Place(cells, ends, shipped, stored.is_remembered)
 
 
-def _names(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:
-    """Where a message of a `Messages` variable has the actor as this end. Without such a field, anybody is."""
-    for cell in (each for each in cells if each.path.names[len(cells[0].path.names) - 1 :] == (end,)):
-        codes = (each for each in cell.domain.codes() if cell.domain.show(each) == actor)
-        return ex.disjunction(ex.equal(cell.read(), ex.constant(each, cell.domain.sort)) for each in codes)
+def _is_named(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:
+    """Return the condition that a message of a `Messages` variable has the actor as this end.
+
+    The end is a field of the payload, or else it is fixed for the place, in `keys`. If it is neither, any actor is it.
+    """
+    depth = len(cells[0].path.names) - 1  # the length of the message's own path
+    for cell in cells:
+        if cell.path.names[depth:] == (end,):
+            codes = (each for each in cell.domain.codes() if cell.domain.show(each) == actor)
+            return ex.disjunction(ex.equal(cell.read(), ex.constant(each, cell.domain.sort)) for each in codes)
     return ex.truth(keys.get(end, actor) == actor)
 
 
 def may_change(place: Place, step: Step, parties: Collection[str], twin: Step | None, peers: Sequence[Step]) -> ex.Expr:
-    """Where the step only sends a message of its parties, or consumes one for them. To a message of the original, it
-    may also do what its `twin` does. A new step has `peers` instead: the original's steps of its parties."""
-    after, if_free = partial(substituted, values=effect(step)), {each.number: lowest(each) for each in place.cells}
+    """Return the condition that the step only sends a message of its parties to this place, or consumes one for them.
 
-    def agree(cells: Iterable[Cell], other: Step | None = None) -> ex.Expr:
-        return ex.conjunction(ex.equal(after(e.read()), effect(other).get(e.number, e.read())) for e in cells)
-
-    sends, ends = after(place.is_end(SENDER, parties)), ex.negate(after(place.is_there))
-    ways = [(agree(place.cells),), (sends, ex.negate(place.is_there))]
-    if not place.shipped:
-        copies, is_same = place.cells[0].read(), agree(place.cells[1:])
-        needs = ex.negate(substituted(step.enabled, if_free))  # else it sweeps the network, which no receiver can do
-        takes_one = ex.equal(after(copies), ex.add(copies, ex.constant(-1)))
-        ways.append((place.is_end(RECEIVER, parties), needs, takes_one, ex.disjunction((is_same, ends))))
-        return ex.disjunction(map(ex.conjunction, (*ways, (sends, is_same, ex.less(copies, after(copies))))))
-    # Where the original replaces a message, so may the step, but only with one that it would also send to a free place.
-    if place.shipped[0].number in effect(twin) or place.is_end(SENDER, {CONTROLLER} & {*parties}) is ex.TRUE:
-        is_like_twin = ex.equal(*(substituted(place.is_there, effect(each)) for each in (step, twin)))
-        is_whole = substituted(ex.negate(ends), {} if "unread" in place.cells[0].path.names else if_free)
-        ways += (sends, is_whole), (sends, ends, is_like_twin)
-    # New fields end with their message, or move up in the receiver's queue, unless the sender would see that.
-    may_add = ex.conjunction((sends, ends)) if place.is_remembered else ex.disjunction((ex.negate(sends), ends))
-    added = ex.disjunction((agree(each for each in place.cells if each not in place.shipped), may_add))
-    writers = (e for e in ([twin] if twin else peers) if any(each.number in effect(e) for each in place.shipped))
-    ways += ((ex.TRUE if twin else each.enabled, agree(place.shipped, each), added) for each in writers)
+    To a message of the original, it may also do what its `twin` does. A new step has `peers` instead, which are the
+    original's steps of its parties.
+    """
+    change = _Change(place, step, parties)
+    ways = [*change.for_any_message()]
+    if place.shipped:
+        ways += change.by_replacing(twin)
+        ways += change.like_the_original(twin, peers)
+    else:
+        ways += change.by_counting()
     return ex.disjunction(map(ex.conjunction, ways))
 
 
+class _Change:
+    """What one step does to one place. Its methods yield the ways in which that is allowed."""
+
+    def __init__(self, place: Place, step: Step, parties: Collection[str]) -> None:
+        self._place = place
+        self._step = step
+        self._parties = parties
+        self._after = partial(substituted, values=effect(step))
+        self._if_empty = {each.number: lowest(each) for each in place.cells}
+        # The conditions that after the step a party is the sender, and that no message is there.
+        self._sends = self._after(place.is_end(SENDER, parties))
+        self._is_gone = ex.negate(self._after(place.is_there))
+
+    def _agrees(self, cells: Iterable[Cell], other: Step | None = None) -> ex.Expr:
+        """Return the condition that the step does to the cells what the other does. None leaves them alone."""
+        return ex.conjunction(ex.equal(self._after(each.read()), value_after(other, each)) for each in cells)
+
+    def for_any_message(self) -> Iterator[_Way]:
+        """A step may leave the place alone, or send to an empty one."""
+        yield (self._agrees(self._place.cells),)
+        yield self._sends, ex.negate(self._place.is_there)
+
+    def by_counting(self) -> Iterator[_Way]:
+        """In a `Messages` variable, a receiver may take one copy, and a sender may add copies of the same message."""
+        copies = self._place.cells[0].read()
+        is_same = self._agrees(self._place.cells[1:])
+        receives = self._place.is_end(RECEIVER, self._parties)
+        # The guard must need the message. Otherwise the step could clear the network, which no receiver can do.
+        needs = ex.negate(substituted(self._step.enabled, self._if_empty))
+        takes_one = ex.equal(self._after(copies), ex.add(copies, ex.constant(-1)))
+        yield receives, needs, takes_one, ex.disjunction((is_same, self._is_gone))
+        yield self._sends, is_same, ex.less(copies, self._after(copies))
+
+    def by_replacing(self, twin: Step | None) -> Iterator[_Way]:
+        """A sender may replace a message that the original replaces: one that the twin assigns, or the controller's."""
+        place = self._place
+        is_controllers = place.is_end(SENDER, {CONTROLLER} & {*self._parties}) is ex.TRUE
+        if place.shipped[0].number not in effect(twin) and not is_controllers:
+            return
+        # It must send even if the place is empty, or else it could alter a message in flight. That does not apply to
+        # the metadata log, which is a queue: there, a record's place depends on which are empty.
+        sends_whole = ex.negate(self._is_gone)
+        if "unread" not in place.cells[0].path.names:
+            sends_whole = substituted(sends_whole, self._if_empty)
+        yield self._sends, sends_whole
+        # It may empty the place where the twin leaves it empty.
+        is_like_twin = ex.equal(self._after(place.is_there), substituted(place.is_there, effect(twin)))
+        yield self._sends, self._is_gone, is_like_twin
+
+    def like_the_original(self, twin: Step | None, peers: Sequence[Step]) -> Iterator[_Way]:
+        """A step may do to the shipped cells what its twin does. A new step may do what an enabled peer does."""
+        place = self._place
+        # The fields that the copy adds may then end with their message, or move up in the receiver's queue. But only
+        # a sender may change those that it remembers, since it would see another's change.
+        if place.is_remembered:
+            may_change_added = ex.conjunction((self._sends, self._is_gone))
+        else:
+            may_change_added = ex.disjunction((ex.negate(self._sends), self._is_gone))
+        keeps_added = self._agrees(each for each in place.cells if each not in place.shipped)
+        for usual in [twin] if twin else peers:
+            if any(each.number in effect(usual) for each in place.shipped):
+                is_enabled = ex.TRUE if twin else usual.enabled
+                yield is_enabled, self._agrees(place.shipped, usual), ex.disjunction((keeps_added, may_change_added))
+
+
 def apart_from_outdating(step: Step, cells: Sequence[Cell]) -> tuple[ex.Expr, Step]:
-    """Where it outdates every ISR request, as a new partition epoch does, and the rest of the step."""
+    """Return the condition that the step outdates every ISR request, and the step without its updates that do so.
+
+    The machines store no partition epoch. A new one shows in that no request `stands`, and no late copy is left.
+    """
     marks = [each for each in cells if each.path._variable in (_STANDS, "quorum.late_copies")]
+    outdates_all = ex.negate(substituted(is_set(marks), effect(step)))
     rest = tuple(each for each in step.updates if all(each.cell != cell.number for cell in marks))
-    return ex.negate(substituted(is_set(marks), effect(step))), replace(step, updates=rest)
+    return outdates_all, replace(step, updates=rest)

@@ -1,8 +1,18 @@
-"""A custom step of a typed machine may use only what its parties can know. This is trusted code.
+"""Finds the custom steps of a typed machine that use what their parties cannot know. This is trusted code.
 
-Take two states that agree on the parties' variables. The second has the parties' messages of the first, and perhaps
-more. It also satisfies each condition of the original's step that the first does, so that an edit can keep that step's
-shortcuts. If the step runs in the first, it must run in the second and do the same. SAT decides that for all states.
+There are four checks. SAT decides each for all states, reachable or not, and what it cannot decide is reported.
+
+- `reads`: the step depends only on what its parties can see.
+- `writes`: it changes only their variables, and only sends or consumes their messages.
+- `while_down`: it does not run while its broker is down.
+- `on_timely_fetches`: a leader treats a fetch that comes at once like one that comes late.
+
+For `reads`, take two states that agree on the parties' variables. The second has the parties' messages of the first,
+and perhaps more. If the step runs in the first, it must run in the second and do the same. For example, a leader's
+guard `len(state.replicas[follower].log) > 0` fails this, since the second state may have an empty log there.
+
+The original's own steps take *shortcuts*: `propose` requires that the leader's view is current, which no leader knows.
+So that an edit can keep them, the second state also satisfies each condition of the twin that the first does.
 """
 
 from __future__ import annotations
@@ -18,16 +28,9 @@ from tidegauge.checker._core.prove.sat import SatSolver
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import CONTROLLER, owner
+from tidegauge.checker._kafka.machine.cells import cells_of, effect, has_no_error, is_set, lowest, read_by, value_after
 from tidegauge.checker._kafka.machine.channels import consumes, may_change_pair
-from tidegauge.checker._kafka.machine.in_flight import (
-    Place,
-    apart_from_outdating,
-    effect,
-    is_set,
-    lowest,
-    may_change,
-    places,
-)
+from tidegauge.checker._kafka.machine.in_flight import Place, apart_from_outdating, may_change, places
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.checker.spec._internal.edits import Weakening
@@ -37,58 +40,78 @@ from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Step
 
+#: Only a fault may use these.
 _BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
 #: `question.py` has the rules for changing these.
 _HISTORY: Final = ("acknowledged", "next_record", *_BUDGETS)
 
 
 def remote_uses(pair: Pair, lines: Lines) -> Iterator[Weakening]:
+    """Yield each use that a custom step makes of what its parties cannot know. An untyped machine has no parties."""
     steps = [each for each in pair.copy.steps if pair.is_custom(each) and pair.copy.action_named[each.action]._is_new]
-    if steps and pair.base.is_typed:
-        with SatSolver(one := arbitrary(pair.copy.cells)) as solver:
-            check = _Locality(pair, lines, one, solver)
-            for step in steps:
-                yield from (*check.reads(step), *check.writes(step), *check.while_down(step))
-            yield from check.on_timely_fetches() if pair.base.has_messages else ()
+    if not steps or not pair.base.is_typed:
+        return
+    one = arbitrary(pair.copy.cells)
+    with SatSolver(one) as solver:
+        check = _Locality(pair, lines, one, solver)
+        for step in steps:
+            yield from (*check.reads(step), *check.writes(step), *check.while_down(step))
+        if pair.base.has_messages:
+            yield from check.on_timely_fetches()
 
 
-def _read(roots: Iterable[ex.Expr]) -> set[int]:
-    return {node.value for node in ex.walk(roots) if node.op is ex.Op.READ}
+def _relevant_cells(pair: Pair) -> set[int]:
+    """Return the numbers of the cells that are not history, which any step may record.
 
-
-def _works(step: Step) -> ex.Expr:
-    """A check reports model errors."""
-    return ex.conjunction(ex.negate(error) for each in step.updates for error, _ in each.errors)
+    A new variable is history too, unless it can affect a guard or one of Kafka's variables.
+    """
+    steps = pair.copy.steps
+    found = {*pair.shared} | read_by(step.enabled for step in steps)
+    while more := read_by(each.value for step in steps for each in step.updates if each.cell in found) - found:
+        found |= more
+    return {at for at in found if declared_as(pair.copy.cells[at]) not in _HISTORY}
 
 
 class _Locality:
+    """The four checks, on one solver. `_one` and `_other` are the two states, and `at` is always a cell's number."""
+
     def __init__(self, pair: Pair, lines: Lines, one: Symbolic, solver: SatSolver) -> None:
-        self._pair, self._lines, self._solver, self._cells = pair, lines, solver, pair.copy.cells
-        self._one, self._other, self._circuit = one, arbitrary(self._cells, one.circuit), one.circuit
-        self._up = {cell.path.names[1]: cell for cell in self._cells if cell.path._variable == "replicas.up"}
+        self._pair = pair
+        self._lines = lines
+        self._solver = solver
+        self._cells = pair.copy.cells
+        self._circuit = one.circuit
+        self._one = one
+        self._other = arbitrary(self._cells, one.circuit)
+        self._relevant = _relevant_cells(pair)
+        #: By a broker's name, its cell `up`.
+        self._up = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
+        #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
         self._places = {cell.number: each for each in places(pair, [*self._up, CONTROLLER]) for cell in each.cells}
         self._owners = {cell.number: owner(cell) for cell in self._cells if cell.number not in self._places}
-        peers = (e for e in pair.twins() if e.action != "lose_power" and effect(e).keys() & self._places.keys())
-        self._usual = [(pair.parties(each).keys(), each) for each in peers]
-        # A new variable that affects no guard and none of Kafka's variables is history too.
-        found, before = {*pair.shared} | _read(step.enabled for step in pair.copy.steps), set[int]()
-        while found != before:
-            before = found
-            found = found | _read(e.value for step in pair.copy.steps for e in step.updates if e.cell in before)
-        self._matter = {at for at in found if declared_as(self._cells[at]) not in _HISTORY}
+        #: The original's steps that change a message, apart from crashes, each after its parties.
+        self._messaging = [
+            (pair.parties(each).keys(), each)
+            for each in pair.twins()
+            if each.action != "lose_power" and effect(each).keys() & self._places.keys()
+        ]
 
     def _private(self, step: Step) -> set[int]:
-        parties, private = self._pair.parties(step), set()
+        """Return the cells that the step may use freely: its parties' own, and for a fault also the budgets."""
+        parties = self._pair.parties(step)
+        private = {at for at, each in self._owners.items() if each in parties}
         if self._pair.copy.action_named[step.action]._is_fault:
-            added = (each.number for each in self._pair.added if self._owners.get(each.number, "") is None)
-            private = {*added, *(each.number for each in self._cells if declared_as(each) in _BUDGETS)}
-        return private | {at for at, each in self._owners.items() if each in parties}
+            # A new variable without an owner may be the budget of a new fault.
+            private |= {each.number for each in self._pair.added if self._owners.get(each.number, "") is None}
+            private |= {each.number for each in self._cells if declared_as(each) in _BUDGETS}
+        return private
 
     def _peers(self, step: Step) -> list[Step]:
-        """The original's steps that its parties could take, and that change a message."""
-        return [each for by, each in self._usual if by <= self._pair.parties(step).keys()]
+        """Return the step's *peers*: the original's steps that its parties could take, and that change a message."""
+        return [each for by, each in self._messaging if by <= self._pair.parties(step).keys()]
 
     def _found(self, step: Step, name: str, what: str, lines: Iterable[SourceLocation | None]) -> Weakening:
+        """Make a finding about the variable `name`, at the edit behind the lines. `what` may have {name} and {who}."""
         who = " and ".join(self._pair.parties(step).values()) or "a fault without an actor"
         place = self._lines.behind(step.action, [*lines])
         return Weakening(step.action, name, what.format(name=name, who=who), place, ex.TRUE)
@@ -96,150 +119,240 @@ class _Locality:
     # What it reads
 
     def reads(self, step: Step) -> Iterator[Weakening]:
-        private, twin, peers = self._private(step), self._pair.twin(step), self._peers(step)
-        claims, usual = [(step.enabled, self._other.holds(step.enabled))], [*map(effect, (twin, *peers))]
-        for at, value in (each for each in effect(step).items() if each[1] is not usual[0].get(each[0])):
-            if at in private and at in self._matter:
+        """Yield a finding for each variable that the step depends on, and that its parties cannot see."""
+        private = self._private(step)
+        twin = self._pair.twin(step)
+        peers = self._peers(step)
+        twin_effect = effect(twin)
+        usual = [twin_effect, *map(effect, peers)]
+
+        # The guard must hold in the other state too, and each edited value must be the same there.
+        claims = [(step.enabled, self._other.holds(step.enabled))]
+        for at, value in effect(step).items():
+            if at not in self._relevant or value is twin_effect.get(at):
+                continue
+            if at in private:
                 claims.append((value, self._same([value])))
-            elif at in self._places and at in self._matter:
+            elif at in self._places:
+                # A message may also depend on what its place holds, and on what the original would put there.
                 given = (*self._queue(at), *(each[at] for each in usual if at in each))
                 claims.append((value, self._circuit.implies(self._same(given), self._same([value]))))
-        for place in dict.fromkeys(self._places.get(at) for at in effect(step) if at in self._matter):
-            if place and place.slots:  # whether it leaves a message must not show that no other is on its way
+        # Under `per_pair`, whether it consumes a message must not show that no other is on its way.
+        for place in dict.fromkeys(self._places.get(at) for at in effect(step) if at in self._relevant):
+            if place and place.slots:
                 takes = consumes(place, step, self._pair.parties(step))
                 claims.append((takes, self._same([takes])))
-        unsure = [(foreign, claim) for source, claim in claims if (foreign := _read([source]) - private)]
-        known = self._circuit.all_of(self._premises(step, private, twin, peers) if unsure else ())
-        for foreign, claim in (each for each in unsure if not self._holds(each[1], known)):
-            for name, cells in self._needed(self._circuit.implies(known, claim), foreign):
-                parts = [*((e.place, e.expr) for e in step.guard), *((e.place, e.value) for e in step.updates)]
-                lines = (place for place, value in parts if cells & _read([value]))
+
+        # Only an expression that reads a foreign cell needs a proof.
+        unsure = [(source, claim) for source, claim in claims if read_by([source]) - private]
+        if not unsure:
+            return
+        known = self._circuit.all_of(self._premises(step, private, twin, peers))
+        for source, claim in unsure:
+            if self._holds(claim, known):
+                continue
+            for name, cells in self._needed(self._circuit.implies(known, claim), read_by([source]) - private):
+                lines = [each.place for each in step.guard if cells & read_by([each.expr])]
+                lines += (each.place for each in step.updates if cells & read_by([each.value]))
                 yield self._found(step, name, "read a value of {name} that {who} cannot see", lines)
 
     def _queue(self, at: int) -> Iterator[ex.Expr]:
-        """What decides where a message is put, and whether it is there already."""
+        """Return the values that decide where a message is put, and whether it is there already.
+
+        These are the cells of its place, or of its whole queue: its pair's, or one epoch's of the metadata log.
+        """
         if slots := self._places[at].slots:
             return (each.read() for cells in slots for each in cells)
         start = self._cells[at].path.names[:2]
-        is_log = start[0] == "unread" and self._places[at].shipped
-        cells = (e for e in self._cells if e.path.names[:2] == start) if is_log else self._places[at].cells
-        return (each.read() for each in cells)
+        if start[0] == "unread" and self._places[at].shipped:
+            return (each.read() for each in self._cells if each.path.names[:2] == start)
+        return (each.read() for each in self._places[at].cells)
 
     def _premises(self, step: Step, private: set[int], twin: Step | None, peers: Sequence[Step]) -> Iterator[Literal]:
-        one, other, implies, values = self._one.holds, self._other.holds, self._circuit.implies, effect(step)
-        yield from (one(step.enabled), one(_works(step)), other(_works(step)))
-        ids = {at for at in values if declared_as(self._cells[at]) == "next_record"}  # a writer takes a fresh one
+        """Yield what is assumed of the two states: that the step runs in one, and its parties cannot tell which."""
+        one = self._one.holds
+        other = self._other.holds
+        implies = self._circuit.implies
+        values = effect(step)
+        yield one(step.enabled)
+        yield one(has_no_error(step))
+        yield other(has_no_error(step))
+
+        # They agree on the parties' variables. A step that takes a fresh record id may know that id.
+        ids = {at for at in values if declared_as(self._cells[at]) == "next_record"}
         yield self._same(self._cells[at].read() for at in private | ids)
-        parties, awaited = self._pair.parties(step), _read([twin.enabled] if twin else [])
+
+        # They agree on the messages that the parties see in the first.
+        parties = self._pair.parties(step)
+        awaited = read_by([twin.enabled]) if twin else set()
         for place in dict.fromkeys(self._places.values()):
-            yield from (implies(one(at), self._same([cell.read()])) for at, cell in place.seen_by(parties, awaited))
+            for is_seen, cell in place.seen_by(parties, awaited):
+                yield implies(one(is_seen), self._same([cell.read()]))
+
+        # The twin's shortcuts stay allowed: what it gives the parties' variables, by which branches, and its guard.
         results = [value for at, value in effect(twin).items() if at in private]
-        yield self._same((*results, *(each.args[0] for each in ex.walk(results) if each.op is ex.Op.IF)))
-        yield from (implies(one(each), other(each)) for each in conjuncts(twin.enabled if twin else ex.TRUE))
+        branches = (each.args[0] for each in ex.walk(results) if each.op is ex.Op.IF)
+        yield self._same((*results, *branches))
+        if twin:
+            yield from (implies(one(each), other(each)) for each in conjuncts(twin.enabled))
+
+        # Where the step newly sends what a peer does, it may use that peer's shortcuts too.
         new = {at for at in values.keys() & self._places.keys() if values[at] is not effect(twin).get(at)}
-        for peer in peers:  # where the step newly sends what a peer does, it may use that one's shortcuts
+        for peer in peers:
             cells = [self._cells[at] for at in new & effect(peer).keys()]
+            # It sends where it would set one of these cells even if all were empty.
             sends = substituted(substituted(is_set(cells), values), {each.number: lowest(each) for each in cells})
             yield from (implies(one(sends), implies(one(each), other(each))) for each in conjuncts(peer.enabled))
 
     def _needed(self, claim: Literal, foreign: set[int]) -> list[tuple[str, set[int]]]:
-        """The fewest variables that the parties would have to know, each with its cells."""
-        named = defaultdict[str, set[int]](set)
+        """Return the fewest foreign variables on which the states must agree for the claim, each with its cells.
+
+        If the solver finds no such set, return them all.
+        """
+        cells_by_name: dict[str, set[int]] = defaultdict(set)
         for at in sorted(foreign):
-            named[declared_as(self._cells[at])].add(at)
-        equal = {self._same(self._cells[at].read() for at in sorted(cells)): name for name, cells in named.items()}
-        return [(equal[each], named[equal[each]]) for each in self._solver._fewest(claim, [*equal]) or equal]
+            cells_by_name[declared_as(self._cells[at])].add(at)
+        # Each variable, by the literal that says that the states agree on it.
+        variables = {
+            self._same(self._cells[at].read() for at in sorted(cells)): (name, cells)
+            for name, cells in cells_by_name.items()
+        }
+        return [variables[each] for each in self._solver._fewest(claim, [*variables]) or variables]
 
     # What it changes
 
     def writes(self, step: Step) -> Iterator[Weakening]:
-        parties, twin, foreign = self._pair.parties(step), self._pair.twin(step), self._matter - self._private(step)
-        outdates, rest = apart_from_outdating(step, [self._cells[at] for at in self._pair.shared])
+        """Yield a finding for each foreign cell that the step changes, unless it does so as its twin does.
+
+        A message is foreign too, but `may_change` allows the step to send or consume one.
+        """
+        parties = self._pair.parties(step)
+        twin = self._pair.twin(step)
+        peers = self._peers(step)
+        usual = effect(twin)
+        foreign = self._relevant - self._private(step)
+        # Each way is a condition, and what is judged of the step under it.
         ways = [(ex.TRUE, step)]
-        if CONTROLLER in parties:
-            ways.append((outdates, rest))
-        usual, peers = effect(twin), self._peers(step)
+        if CONTROLLER in parties:  # it may begin a partition epoch, which outdates the requests of all brokers
+            ways.append(apart_from_outdating(step, [self._cells[at] for at in self._pair.shared]))
 
         @cache
         def is_allowed(place: Place) -> ex.Expr:
             if place.slots:
                 return may_change_pair(place, step, parties)
-            return ex.disjunction(ex.conjunction((at, may_change(place, e, parties, twin, peers))) for at, e in ways)
+            return ex.disjunction(
+                ex.conjunction((condition, may_change(place, part, parties, twin, peers))) for condition, part in ways
+            )
 
-        for update in (
-            each for each in step.updates if each.cell in foreign and each.value is not usual.get(each.cell)
-        ):
-            old, place = self._cells[update.cell].read(), self._places.get(update.cell)
-            is_usual = (ex.equal(update.value, each) for each in (old, usual.get(update.cell, old)))
-            allowed = ex.disjunction((*is_usual, is_allowed(place) if place else ex.FALSE))
-            if place and place.slots:  # to leave a list as it is may be to hold back a message
+        for update in step.updates:
+            if update.cell not in foreign or update.value is usual.get(update.cell):
+                continue
+            cell = self._cells[update.cell]
+            place = self._places.get(update.cell)
+            is_unchanged = ex.equal(update.value, cell.read())
+            is_usual = ex.equal(update.value, value_after(twin, cell))
+            allowed = ex.disjunction((is_unchanged, is_usual, is_allowed(place) if place else ex.FALSE))
+            if place and place.slots:  # under `per_pair`, to leave a list as it is may be to hold back a message
                 allowed = is_allowed(place)
-            if not self._holds(*map(self._one.holds, (allowed, step.enabled, _works(step)))):
+            if not self._holds_if_taken(allowed, step):
                 what = "change {name} where it is not {who}'s own, or is a message in flight"
-                yield self._found(step, declared_as(self._cells[update.cell]), what, [update.place])
+                yield self._found(step, declared_as(cell), what, [update.place])
 
     # Whether a leader treats all fetches alike
 
     def on_timely_fetches(self) -> Iterator[Weakening]:
-        """A leader cannot know that a request has come at once, or that its response will arrive. So a fetch must do to
-        the leader what the same request does if it is delayed, and then arrives before any other step."""
-        pair, steps = self._pair, {(each.action, each.arguments): each for each in self._pair.copy.steps}
-        for step in (each for each in pair.copy.steps if each.action.startswith("fetch_") and pair.twin(each)):
-            leader, both = pair.copy.arguments(step)["leader"], step.arguments[:2]
-            sent, arrives = steps.get(("delay_fetch", both[:1])), steps.get(("late_fetch_arrives", both))
-            is_heard = leader in map(self._owners.get, (*effect(step), *effect(pair.twin(step))))
-            if not (is_heard and sent and arrives and any(map(pair.is_custom, (step, sent, arrives)))):
-                continue  # a removed step is a restriction of its own
-            later = partial(substituted, values=effect(sent))
-            is_served, timely = ex.conjunction((sent.enabled, later(arrives.enabled))), effect(step)
-            for cell in (self._cells[at] for at in sorted(self._matter) if self._owners.get(at) == leader):
-                late = ex.choose(is_served, later(effect(arrives).get(cell.number, cell.read())), cell.read())
-                is_alike = ex.equal(timely.get(cell.number, cell.read()), late)
-                if not self._holds(*map(self._one.holds, (is_alike, step.enabled, _works(step)))):
-                    lines = (each.place for each in (*step.updates, *arrives.updates) if each.cell == cell.number)
-                    what = (
-                        "give the leader's {name} another value than late_fetch_arrives gives it for the same request"
-                    )
-                    yield self._found(step, declared_as(cell), what, lines)
+        """Yield a finding for each cell of a leader that shows whether a fetch came at once.
+
+        A leader cannot know that, or that its response will arrive. So a fetch must do to the leader what the same
+        request does if it is delayed, and then arrives before any other step.
+        """
+        pair = self._pair
+        steps = {(each.action, each.arguments): each for each in pair.copy.steps}
+        for step in pair.copy.steps:
+            if not step.action.startswith("fetch_") or not pair.twin(step):
+                continue
+            leader = pair.copy.arguments(step)["leader"]
+            # A fetch's first two arguments are its follower and its leader.
+            sent = steps.get(("delay_fetch", step.arguments[:1]))
+            arrives = steps.get(("late_fetch_arrives", step.arguments[:2]))
+            if not sent or not arrives:  # a removed step is a restriction of its own
+                continue
+            changes_leader = leader in map(self._owners.get, (*effect(step), *effect(pair.twin(step))))
+            if changes_leader and any(map(pair.is_custom, (step, sent, arrives))):
+                yield from self._unlike_late_fetch(leader, step, sent, arrives)
+
+    def _unlike_late_fetch(self, leader: str, timely: Step, sent: Step, arrives: Step) -> Iterator[Weakening]:
+        """Yield a finding for each cell of the leader in which `timely` differs from `sent` and then `arrives`."""
+        what = "give the leader's {name} another value than late_fetch_arrives gives it for the same request"
+        once_sent = partial(substituted, values=effect(sent))
+        is_served = ex.conjunction((sent.enabled, once_sent(arrives.enabled)))
+        for at in sorted(self._relevant):
+            if self._owners.get(at) != leader:
+                continue
+            cell = self._cells[at]
+            late = ex.choose(is_served, once_sent(value_after(arrives, cell)), cell.read())
+            if not self._holds_if_taken(ex.equal(value_after(timely, cell), late), timely):
+                lines = (each.place for each in (*timely.updates, *arrives.updates) if each.cell == at)
+                yield self._found(timely, declared_as(cell), what, lines)
 
     # Whether its broker runs
 
     def while_down(self, step: Step) -> Iterator[Weakening]:
-        """A fault may hit a broker that is down. Where the original's step runs, the edit is not what allows it."""
-        twin, is_fault = self._pair.twin(step), self._pair.copy.action_named[step.action]._is_fault
-        for name, role in (each for each in self._pair.parties(step).items() if each[0] in self._up and not is_fault):
+        """Yield a finding for each party that may be down when the step runs."""
+        if self._pair.copy.action_named[step.action]._is_fault:  # a fault may hit a broker that is down
+            return
+        twin = self._pair.twin(step)
+        for name, role in self._pair.parties(step).items():
+            if name not in self._up:
+                continue
             up = self._up[name].read()
-            is_down = ex.negate(ex.disjunction((up, substituted(up, effect(step)), twin.enabled if twin else ex.FALSE)))
-            never = -self._one.holds(ex.conjunction((step.enabled, is_down)))
-            if not self._holds(never) and not self._holds(never, *self._lemmas):
+            # A step may restart its broker. And where the twin runs too, the edit is not what allows it.
+            may_run = ex.disjunction((up, substituted(up, effect(step)), twin.enabled if twin else ex.FALSE))
+            never = -self._one.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
+            if not self._holds(never) and not self._holds(never, *self._lemmas):  # the lemmas take time to prove
                 what = f"run while {role} is down. Add require(own.up) for that broker"
                 yield self._found(step, "replicas.up", what, [])
 
     @cached_property
     def _lemmas(self) -> Collection[Literal]:
-        """Of the claims that what a crash resets stays so while the broker is down, those that are inductive."""
-        copy, one = self._pair.copy, self._one
-        crashes = (step for step in copy.steps if step.action == "lose_power")
-        reset = {
-            self._cells[e.cell] for step in crashes for e in step.updates if e.value is lowest(self._cells[e.cell])
-        }
-        own = (each for each in self._cells if each in reset and owner(each) in self._up)
-        claims = [ex.disjunction((self._up[each.path.names[1]].read(), ex.negate(is_set([each])))) for each in own]
+        """Invariants of the form "what a crash resets stays so while the broker is down".
+
+        With them, a guard such as `own.leader == leader` shows that its broker is up.
+        """
+        copy = self._pair.copy
+        updates = (each for step in copy.steps if step.action == "lose_power" for each in step.updates)
+        reset = {each.cell for each in updates if each.value is lowest(self._cells[each.cell])}
+        claims = [
+            ex.disjunction((self._up[cell.path.names[1]].read(), ex.negate(is_set([cell]))))
+            for cell in self._cells
+            if cell.number in reset and owner(cell) in self._up
+        ]
         claims += [each.read() for each in self._up.values()]  # true if the bounds allow no crash
-        kept, before = (
-            [each for each in claims if all(evaluate(each, state) for state in copy.initial)],
-            list[ex.Expr](),
-        )
+
+        # Drop claims until the rest are inductive.
+        kept = [each for each in claims if all(evaluate(each, state) for state in copy.initial)]
+        before: list[ex.Expr] = []
         while kept != before:
             before = kept
             for step in copy.steps:
-                after, given = one.after(step.updates).holds, [*map(one.holds, (*kept, step.enabled, _works(step)))]
+                after = self._one.after(step.updates).holds
+                given = [*map(self._one.holds, (*kept, step.enabled, has_no_error(step)))]
                 if not self._holds(self._circuit.all_of(map(after, kept)), *given):
                     kept = [each for each in kept if self._holds(after(each), *given)]
-        return [*map(one.holds, kept)]
+        return [*map(self._one.holds, kept)]
+
+    # The solver
 
     def _same(self, values: Iterable[ex.Expr]) -> Literal:
-        return self._circuit.all_of(self._circuit.equal(self._one.value(e), self._other.value(e)) for e in values)
+        """Return the literal that says that each of these has the same value in both states."""
+        return self._circuit.all_of(
+            self._circuit.equal(self._one.value(each), self._other.value(each)) for each in values
+        )
 
     def _holds(self, claim: Literal, *premises: Literal) -> bool:
+        """Whether the solver proves that the premises imply the claim."""
         return isinstance(self._solver.prove(claim, premises), Proved)
+
+    def _holds_if_taken(self, claim: ex.Expr, step: Step) -> bool:
+        """Whether the solver proves the claim for every state in which the step runs without a model error."""
+        return self._holds(*map(self._one.holds, (claim, step.enabled, has_no_error(step))))

@@ -9,6 +9,7 @@ from functools import lru_cache, partial
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.actors import parties, want_actors
+from tidegauge.checker._kafka.machine.cells import cells_of
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.staging import with_kept_steps
 from tidegauge.checker._kafka.machine.stamps import Original
@@ -24,89 +25,132 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
 from tidegauge.model.user_code import run, written_in_language
 
+#: The truncation policy that every machine runs with.
 POLICY: Final = "kip-279"
+#: The spec that the machine with late messages equals.
 WITH_MESSAGES: Final = "strong/fixed-release"
 
 
 def spec_of(base: Original, on_fetch: bool = False) -> Document:
-    return load_document(WITH_MESSAGES if base.has_messages else POLICIES[f"{POLICY}-on-fetch" if on_fetch else POLICY])
+    """Return the shipped spec that the machine equals. With `on_fetch`, its followers truncate on a fetch (KIP-595)."""
+    if base.has_messages:
+        return load_document(WITH_MESSAGES)
+    return load_document(POLICIES[f"{POLICY}-on-fetch" if on_fetch else POLICY])
 
 
 @lru_cache(maxsize=8)
 def full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
-    """The rules of Kafka's model that the machine equals."""
+    """Return the variant of Kafka's full model that the machine equals, at these bounds."""
     document = spec_of(base, on_fetch)
     return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
 
 
 @lru_cache(maxsize=3)
 def definition_of(base: Original) -> Any:
-    """The function that stages it. The file is ours and frozen, so it needs no inspection."""
+    """Return the function that stages the machine. The file is ours and frozen, so it needs no inspection."""
     return run(base.path, written_in_language("machine", ""), ast.parse(base.path.read_bytes()))[FUNCTION]
 
 
 def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> Any:
+    """Call the machine's function with these bounds, which may be unknown. The one with messages has no switch."""
     switches = {} if base.has_messages else {"on_fetch": on_fetch}
     return definition_of(base)(policy=load_policy(POLICY), **switches, **bounds)
 
 
 @lru_cache(maxsize=4)
 def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
-    run = partial(run_original, base, on_fetch, bounds)
-    return with_kept_steps(run, base, on_fetch, bounds) if base.is_typed else cast("Protocol", run())
+    """Stage the machine. A typed one takes its steps from the cache, if they are there."""
+    stage = partial(run_original, base, on_fetch, bounds)
+    if base.is_typed:
+        return with_kept_steps(stage, base, on_fetch, bounds)
+    return cast("Protocol", stage())
 
 
 def truncates_on_fetch(actions: Container[str]) -> bool:
+    """Whether a copy with these actions finds divergence by a fetch, in place of OffsetsForLeaderEpoch."""
     return "fetch_diverging" in actions and "ask_and_truncate" not in actions
 
 
 def declared_as(cell: Cell) -> str:
-    """`replicas.log`, for any part of a log."""
+    """Return the name of a cell's variable as a spec declares it: `replicas.log`, for any part of any log."""
     return ".".join(cell.path._variable.split(".")[:2])
 
 
 class Pair(Twins):
-    """Raises `ModelError` unless the copy has every variable of the original, with its domain."""
+    """A staged copy beside its staged original, at the same bounds.
+
+    Raises `ModelError` unless the copy has every variable of the original, with its domain, and names its actors.
+    """
 
     def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], place: SourceLocation | None) -> None:
         on_fetch = truncates_on_fetch(copy.action_named)
-        self.copy, self.base, self.kafka = copy, base, full_model(base, Bounds(**bounds), on_fetch)
+        self.copy = copy
+        self.base = base
+        self.kafka = full_model(base, Bounds(**bounds), on_fetch)
         super().__init__(copy, _original(base, on_fetch, **bounds))
         #: The copy's number for each cell of the original.
         self.shared = _shared(self.original, copy, place)
+        _want_parameters(self.original, copy)
+        #: The actions that have a custom step.
         self.edited = {each.action for each in copy.steps if self.is_custom(each)}
+        #: The cells that the original lacks.
         self.added = [cell for cell in copy.cells if cell.number not in self.shared]
         if base.is_typed:
             want_actors(copy, self.original)
-        for action in (each for each in copy.actions if each._by and not base.is_typed):
-            instead = "Move your edits to a file from tidegauge new NAME --machine, or remove by="
-            raise ModelError("the actors of this copy cannot be checked", where=action.place, instead=instead)
+        elif with_actor := [each for each in copy.actions if each._by]:
+            raise ModelError(
+                "the actors of this copy cannot be checked",
+                where=with_actor[0].place,
+                instead="Move your edits to a file from tidegauge new NAME --machine, or remove by=",
+            )
 
     def parties(self, step: Step) -> dict[str, str]:
+        """Return who takes a step, as `actors.parties` does. It may be of an action that the copy has removed."""
+        if not self.base.is_typed:
+            return {}
         machine = self.copy if step.action in self.copy.action_named else self.original
-        return parties(machine, self.original, step) if self.base.is_typed else {}
+        return parties(machine, self.original, step)
 
     def effect(self, step: Step, before: State, after: State) -> State | None:
-        """Where the original's step would lead if it were enabled, with the copy's new variables from `after`. None
-        if it has no such step, or would leave a domain."""
+        """Return the state to which the step's twin would lead from `before`, even if it is not enabled there.
+
+        The copy's new variables have their values from `after`. Return None if there is no twin, or if it would leave
+        a domain.
+        """
         if (twin := self.twin(step)) is None:
             return None
         values = {cell: before[cell] for cell in self.shared}
         values |= {each.cell: int(evaluate(each.value, before)) for each in twin.updates}
-        is_valid = all(value in self.copy.cells[cell].domain.codes() for cell, value in values.items())
-        return tuple(values.get(cell, value) for cell, value in enumerate(after)) if is_valid else None
+        if not all(value in self.copy.cells[cell].domain.codes() for cell, value in values.items()):
+            return None
+        return tuple(values.get(cell, value) for cell, value in enumerate(after))
 
 
 def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) -> list[int]:
+    """Return the copy's number for each cell of the original. Raises `ModelError` if the copy lacks one."""
     numbers = {(cell.path, cell.domain): cell.number for cell in copy.cells}
-    why = "Kafka's properties and lemmas read the original's variables"
-    for name in (cell.path._variable for cell in original.cells if (cell.path, cell.domain) not in numbers):
-        what = "changes the domain of" if any(each.path._variable == name for each in copy.cells) else "lacks"
-        instead = "Declare it as the original does, even if it is unused. You may add others"
-        raise ModelError(f"the machine {what} the variable {name}", where=place, why=why, instead=instead)
-    for action in (each for each in copy.actions if each.name in original.action_named):
+    for cell in original.cells:
+        if (cell.path, cell.domain) not in numbers:
+            name = cell.path._variable
+            what = "changes the domain of" if cells_of(copy, name) else "lacks"
+            raise ModelError(
+                f"the machine {what} the variable {name}",
+                where=place,
+                why="Kafka's properties and lemmas read the original's variables",
+                instead="Declare it as the original does, even if it is unused. You may add others",
+            )
+    return [numbers[cell.path, cell.domain] for cell in original.cells]
+
+
+def _want_parameters(original: Protocol, copy: Protocol) -> None:
+    """Raise `ModelError` unless each of Kafka's actions begins with the original's parameters, which find its twins."""
+    for action in copy.actions:
+        if action.name not in original.action_named:
+            continue
         usual = [each.name for each in original.action_named[action.name].parameters]
         if [each.name for each in action.parameters[: len(usual)]] != usual:
-            instead = f"Start them with state, {', '.join(usual)}, or give the action another name"
-            raise ModelError(f"{action.name} lacks the original's parameters", where=action.place, instead=instead)
-    return [numbers[cell.path, cell.domain] for cell in original.cells]
+            raise ModelError(
+                f"{action.name} lacks the original's parameters",
+                where=action.place,
+                instead=f"Start them with state, {', '.join(usual)}, or give the action another name",
+            )

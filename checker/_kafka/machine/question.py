@@ -1,15 +1,20 @@
 """What a copy must leave alone for its verdict to mean what the original's does. This is trusted code.
 
-`_core/restrictions` finds the original's steps that a copy blocks. These rules are for those that it takes, including
-new ones and those that the original would refuse. Each is decided over all states, reachable or not.
+An edit can make a property hold without fixing anything. For example, if a commit no longer sets `acknowledged`, then
+no acknowledged record is ever lost. Such an edit *changes the question*, and the spec must declare it.
+
+`_core/restrictions` finds the original's steps that a copy blocks. The rules here are for the steps that it takes,
+including new ones and those that the original would refuse. Each gives the states from which a step breaks it, and the
+caller asks SAT whether there is such a state, reachable or not.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import starmap
-from typing import Any, Final, cast
+from typing import Any, Final, TypeAlias, cast
 
+from tidegauge.checker._kafka.machine.cells import effect, has_no_error, lowest, value_after
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.checker.spec._internal.edits import Weakening
@@ -20,63 +25,86 @@ from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
 from tidegauge.model.language.protocol import Step
 
-_OF_CRASHES: Final = ("crashes_left", "losses_left", "recovering")
+#: A step that assigns one of these is a crash.
+_BUDGETS: Final = ("crashes_left", "losses_left")
+_OF_CRASHES: Final = (*_BUDGETS, "recovering")
+#: No broker knows these.
 _HISTORY: Final = ("acknowledged", *_OF_CRASHES)
 _LEADERS: Final = ("quorum.leader", "quorum.leader_epoch", "replicas.leader", "replicas.leader_epoch")
-#: Where both machines take a step, they must agree on these.
+#: Where both machines take a step, they must agree on these. Each has the reason, as a report gives it.
 _FIXED: Final = {
-    **dict.fromkeys(("crashes_left", "losses_left", "next_record", "next_epoch"), "which counts towards a bound"),
+    **dict.fromkeys((*_BUDGETS, "next_record", "next_epoch"), "which counts towards a bound"),
     **dict.fromkeys((*_LEADERS, "requests.leader"), "which decides whose log Durability reads"),
     **dict.fromkeys(("replicas.up", "quorum.fenced"), "which records a fault"),
 }
 
+#: The variable to declare, what the action does wrong, and the states from which it does so.
+_Breach: TypeAlias = tuple[str, str, ex.Expr]
 
-def _passes(state: Any, after: Any, replica: Any, offset: Any) -> Truth:
-    """Whether a leader's high watermark passes the offset."""
-    old, new = state.replicas[replica], after.replicas[replica]
-    leads = (old.leader == replica) | (new.leader == replica)
-    return all_of(leads, old.high_watermark <= offset, offset < new.high_watermark)
+
+# The rules are invariants of a step, in the modelling language. They compare the `state` before it with that `after`.
+
+
+def _commits(state: Any, after: Any) -> Iterator[tuple[Truth, Any, Any]]:
+    """Yield for each broker and offset: whether the step commits it, the broker's log afterwards, and the offset.
+
+    To commit is to move the high watermark past the offset, as the leader before or after the step.
+    """
+    for replica in state.replicas:
+        old = state.replicas[replica]
+        new = after.replicas[replica]
+        leads = (old.leader == replica) | (new.leader == replica)
+        for at in new.log.offsets:
+            yield all_of(leads, old.high_watermark <= at, at < new.high_watermark), new.log, at
 
 
 def _acknowledges(state: Any, after: Any, record: Any) -> Truth:
+    """Whether the step commits the record, and `acknowledged` then has it at that offset."""
     return any_of(
-        all_of(_passes(state, after, each, at), log.has(at), log[at].id == record, after.acknowledged[record] == at)
-        for each in state.replicas
-        for log in [after.replicas[each].log]
-        for at in log.offsets
+        all_of(is_commit, log.has(at), log[at].id == record, after.acknowledged[record] == at)
+        for is_commit, log, at in _commits(state, after)
     )
 
 
 def commits_are_acknowledged(state: Any, after: Any) -> Truth:
-    done = [(record, _acknowledges(state, after, record)) for record in state.acknowledged]
+    """Each offset that the step commits has a record, which the step acknowledges."""
+    records = [(record, _acknowledges(state, after, record)) for record in state.acknowledged]
     return all_of(
-        implies(_passes(state, after, each, at), log.has(at) & any_of((log[at].id == one) & yes for one, yes in done))
-        for each in state.replicas
-        for log in [after.replicas[each].log]
-        for at in log.offsets
+        implies(is_commit, log.has(at) & any_of((log[at].id == record) & is_done for record, is_done in records))
+        for is_commit, log, at in _commits(state, after)
     )
 
 
 def only_commits_are_acknowledged(state: Any, after: Any) -> Truth:
-    old, new = state.acknowledged, after.acknowledged
-    return all_of((old[record] == new[record]) | _acknowledges(state, after, record) for record in old)
+    """A record's entry in `acknowledged` changes only when the record is committed."""
+    return all_of(
+        (state.acknowledged[record] == after.acknowledged[record]) | _acknowledges(state, after, record)
+        for record in state.acknowledged
+    )
 
 
 def _crashes(state: Any, after: Any, replica: Any) -> Truth:
+    """Whether the step stops this broker, and uses up one crash."""
     return all_of(state.replicas[replica].up, ~after.replicas[replica].up, after.crashes_left == state.crashes_left - 1)
 
 
 def crashes_are_counted(state: Any, after: Any) -> Truth:
+    """`crashes_left` changes only by one, when a broker crashes."""
     return any_of(after.crashes_left == state.crashes_left, *(_crashes(state, after, each) for each in state.replicas))
 
 
 def losses_are_counted(state: Any, after: Any) -> Truth:
-    old, new = state.replicas, after.replicas
-    loses = any_of(_crashes(state, after, each) & (new[each].log.length < old[each].log.length) for each in old)
+    """`losses_left` changes only by one, when a crash shortens a log."""
+    loses = any_of(
+        _crashes(state, after, each) & (after.replicas[each].log.length < state.replicas[each].log.length)
+        for each in state.replicas
+    )
     return any_of(after.losses_left == state.losses_left, loses & (after.losses_left == state.losses_left - 1))
 
 
 def recovery_ends_in_the_isr(state: Any, after: Any) -> Truth:
+    """A broker is `recovering` from its crash until it is up and joins the ISR, and at no other time."""
+
     def is_recovering(each: Any) -> Truth:
         rejoins = all_of(~state.quorum.isr.has(each), after.quorum.isr.has(each), after.replicas[each].up)
         return any_of(state.recovering.has(each), _crashes(state, after, each)) & ~rejoins
@@ -85,79 +113,112 @@ def recovery_ends_in_the_isr(state: Any, after: Any) -> Truth:
 
 
 def new_records_have_new_ids(state: Any, after: Any) -> Truth:
-    """The properties know a record by its id, so another with the same id would hide its loss."""
+    """Each record of a leader was in some log at that offset, or is appended now and uses up the next id.
 
-    def is_right(leader: Any, at: Any) -> Truth:
-        own, end = after.replicas[leader], state.replicas[leader].log.length
-        known = any_of(each.log.has(at) & (each.log[at].id == own.log[at].id) for each in state.replicas.values())
-        is_new = all_of(end <= at, own.log[at].id == state.next_record + at - end, own.log[at].id < after.next_record)
-        return implies((own.leader == leader) & own.log.has(at), known | is_new)
+    The properties know a record by its id, so another with the same id would hide its loss.
+    """
 
-    rights = (is_right(each, at) for each in state.replicas for at in state.replicas[each].log.offsets)
-    return all_of(state.next_record <= after.next_record, *rights)
+    def has_right_id(leader: Any, at: Any) -> Truth:
+        own = after.replicas[leader]
+        record = own.log[at].id
+        old_end = state.replicas[leader].log.length
+        is_known = any_of(each.log.has(at) & (each.log[at].id == record) for each in state.replicas.values())
+        is_new = all_of(old_end <= at, record == state.next_record + at - old_end, record < after.next_record)
+        return implies((own.leader == leader) & own.log.has(at), is_known | is_new)
+
+    ids_are_right = (has_right_id(each, at) for each in state.replicas for at in state.replicas[each].log.offsets)
+    return all_of(state.next_record <= after.next_record, *ids_are_right)
 
 
 def records_are_counted(state: Any, after: Any) -> Truth:
-    old, new, used = state.replicas, after.replicas, after.next_record - state.next_record
-    return any_of((used <= 0) | ((new[e].leader == e) & (new[e].log.length == old[e].log.length + used)) for e in old)
+    """`next_record` grows only by the number of records that a leader appends."""
+    used = after.next_record - state.next_record
+    return any_of(
+        (used <= 0) | ((own.leader == each) & (own.log.length == state.replicas[each].log.length + used))
+        for each, own in after.replicas.items()
+    )
 
 
 def elections_are_announced(state: Any, after: Any) -> Truth:
-    old, new, epoch = state.quorum, after.quorum, state.next_epoch
+    """The controller's leader changes only with the next epoch, and `requests` has the leader of each epoch."""
+    old = state.quorum
+    new = after.quorum
+    epoch = state.next_epoch
     stays = all_of(new.leader == old.leader, new.leader_epoch == old.leader_epoch, after.next_epoch == epoch)
     elects = (new.leader_epoch == epoch) & (after.next_epoch == epoch + 1)
-    named = ((at, where(elects & (epoch == at), new.leader, state.requests[at].leader)) for at in state.requests)
-    return all_of(stays | elects, *(after.requests[at].leader == leader for at, leader in named))
+    are_announced = (
+        after.requests[at].leader == where(elects & (epoch == at), new.leader, state.requests[at].leader)
+        for at in state.requests
+    )
+    return all_of(stays | elects, *are_announced)
 
 
 def leaders_are_elected(state: Any, after: Any) -> Truth:
-    """Durability reads a leader's log only in the controller's epoch, so it would miss one that appoints itself."""
+    """A broker starts to lead only in an epoch for which the controller has named it, and never in an earlier one.
 
-    def may_lead(replica: Any, old: Any, epoch: Any) -> Truth:
+    Durability reads a leader's log only in the controller's epoch, so it would miss one that appoints itself.
+    """
+
+    def may_lead(replica: Any, epoch: Any) -> Truth:
+        old = state.replicas[replica]
         is_named = any_of((epoch == at) & (after.requests[at].leader == replica) for at in after.requests)
         return any_of((old.leader == replica) & (old.leader_epoch == epoch), is_named & (old.leader_epoch <= epoch))
 
-    old, new = state.replicas, after.replicas
-    return all_of(implies(new[each].leader == each, may_lead(each, old[each], new[each].leader_epoch)) for each in old)
+    return all_of(implies(new.leader == each, may_lead(each, new.leader_epoch)) for each, new in after.replicas.items())
 
 
 def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     """A sender cannot take a request back. It ends with a new partition epoch, a refusal, or its sender's epoch."""
-    old, new = state.quorum, after.quorum
     brokers = [(state.replicas[each], after.replicas[each]) for each in state.replicas]
-    # The machine has no partition epoch: `change_isr` outdates every request, and a sender may learn of that at once.
-    forgotten = sum(where(own.proposal.isr == then.proposal.isr, 0, 1) for own, then in brokers)
-    outdates_all = all_of(forgotten <= 1, *(~then.proposal.stands for _, then in brokers))
+    # The machine has no partition epoch: `change_isr` outdates every request, and one sender may learn of that at once.
+    forgotten = sum(where(old.proposal.isr == new.proposal.isr, 0, 1) for old, new in brokers)
+    outdates_all = all_of(forgotten <= 1, *(~new.proposal.stands for _, new in brokers))
 
-    def stays(own: Any, then: Any) -> Truth:
-        request, is_gone = own.proposal, (own.up & ~then.up) | (own.leader_epoch < then.leader_epoch)
-        is_decided = (request.isr == new.isr) | request.isr.any(old.fenced.has)
-        return any_of(~request.stands, request.isr.is_empty, then.proposal == request, is_gone, is_decided)
+    def stays_or_ends(old: Any, new: Any) -> Truth:
+        request = old.proposal
+        sender_moves_on = (old.up & ~new.up) | (old.leader_epoch < new.leader_epoch)
+        # The controller has this ISR, or would refuse it for a fenced member.
+        is_decided = (request.isr == after.quorum.isr) | request.isr.any(state.quorum.fenced.has)
+        return any_of(~request.stands, request.isr.is_empty, new.proposal == request, sender_moves_on, is_decided)
 
     return any_of(
-        old.isr != new.isr, old.leader_epoch != new.leader_epoch, outdates_all, all_of(starmap(stays, brokers))
+        state.quorum.isr != after.quorum.isr,
+        state.quorum.leader_epoch != after.quorum.leader_epoch,
+        outdates_all,
+        all_of(starmap(stays_or_ends, brokers)),
     )
 
 
 def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:
-    """Until a new partition epoch, which the leader has yet to read, or until the follower that they name restarts."""
-    old, new = state.quorum, after.quorum
-    stays = old.late_copies.all(lambda e: new.late_copies.has(e) | (~state.replicas[e].up & after.replicas[e].up))
+    """A late copy of an ISR request stays until the follower that it names restarts, or a partition epoch begins."""
+    new = after.quorum
+    stays = state.quorum.late_copies.all(
+        lambda each: new.late_copies.has(each) | (~state.replicas[each].up & after.replicas[each].up)
+    )
+    # A new partition epoch leaves a record that the leader has yet to read, unless there is an election or no leader.
     is_logged = any_of((new.leader_epoch <= at) & ~after.unread[at][0].isr.is_empty for at in after.unread)
-    return any_of(stays, is_logged, state.next_epoch != after.next_epoch, ~new.isr.any(lambda e: new.leader == e))
+    has_leader = new.isr.any(lambda each: new.leader == each)
+    return any_of(stays, is_logged, state.next_epoch != after.next_epoch, ~has_leader)
 
 
 def announcements_stay_in_flight(state: Any, after: Any) -> Truth:
+    """The ISR that the controller has announced for an epoch stays as it is, until a broker leads that epoch."""
+
     def is_read(epoch: Any) -> Truth:
         return any_of((own.leader == each) & (own.leader_epoch == epoch) for each, own in after.replicas.items())
 
-    kept = ((at, after.requests[at].isr == state.requests[at].isr) for at in state.requests)
-    return all_of(any_of(is_kept, state.next_epoch <= at, is_read(at)) for at, is_kept in kept)
+    return all_of(
+        any_of(after.requests[at].isr == state.requests[at].isr, state.next_epoch <= at, is_read(at))
+        for at in state.requests
+    )
 
 
 def only_running_brokers_are_unfenced(state: Any, after: Any) -> Truth:
-    old, new = state.quorum.fenced, after.quorum.fenced
-    return all_of(implies(old.has(each) & ~new.has(each), after.replicas[each].up) for each in state.replicas)
+    """A broker that the step unfences is up afterwards."""
+    return all_of(
+        implies(state.quorum.fenced.has(each) & ~after.quorum.fenced.has(each), after.replicas[each].up)
+        for each in state.replicas
+    )
 
 
 #: Each with the variable to declare, and what an action does that breaks it.
@@ -179,31 +240,50 @@ RULES: Final = {
 
 
 def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
-    """The original's steps break the rules only in unreachable states. There, a copy may do so too."""
-    copy, applied = pair.copy, [e for e in RULES if pair.base.has_messages or e is not late_copies_stay_in_flight]
-    rules = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
-    for usual, cell in enumerate(copy.cells[at] for at in pair.shared):
-        is_new = {each[cell.number] for each in copy.initial} - {each[usual] for each in pair.original.initial}
-        if is_new and (name := declared_as(cell)) in (*_HISTORY, "next_record", "next_epoch"):
-            yield Weakening(START, name, f"set another initial value of {name}", lines.behind("initial", []), ex.TRUE)
-    for step in (each for each in copy.steps if each.action in pair.edited):
+    """Yield each way in which the copy may change the question, with the states in which it would."""
+    copy = pair.copy
+    applied = [each for each in RULES if pair.base.has_messages or each is not late_copies_stay_in_flight]
+    staged = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
+    yield from _initial_values(pair, lines)
+    for step in copy.steps:
+        if step.action not in pair.edited:
+            continue
         twin = pair.twin(step)
-        violations = (cast("StepInvariant", each).violation for each in rules.invariants)
-        broken = (ex.conjunction((each(step), ex.negate(each(twin)) if twin else ex.TRUE)) for each in violations)
-        found = [(*RULES[rule], states) for rule, states in zip(applied, broken, strict=True)]
-        for name, what, states in (*(_changes(pair, step, twin) if twin else ()), *found, *_saves(pair, step)):
+        breaches: list[_Breach] = []
+        if twin:
+            breaches += _changes(pair, step, twin)
+        for rule, each in zip(applied, staged.invariants, strict=True):
+            violation = cast("StepInvariant", each).violation
+            # The original's steps break the rules only in unreachable states. There, a copy may do so too.
+            states = ex.conjunction((violation(step), ex.negate(violation(twin)) if twin else ex.TRUE))
+            breaches.append((*RULES[rule], states))
+        breaches += _saves(pair, step)
+        for name, what, states in breaches:
             cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
             yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells), states)
         yield from _reads(pair, step, lines)
 
 
-def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.Expr]]:
-    own, usual = ({each.cell: each.value for each in one.updates} for one in (step, twin))
-    works = (ex.negate(error) for each in step.updates for error, _ in each.errors)  # a check reports model errors
-    both = ex.conjunction((step.enabled, ex.TRUE if step.action == "lose_power" else twin.enabled, *works))
+def _initial_values(pair: Pair, lines: Lines) -> Iterator[Weakening]:
+    """Yield a finding for each cell of history or of a counter that can start with a value that the original lacks."""
+    for usual, own in enumerate(pair.shared):
+        name = declared_as(pair.copy.cells[own])
+        new_values = {each[own] for each in pair.copy.initial} - {each[usual] for each in pair.original.initial}
+        if new_values and name in (*_HISTORY, "next_record", "next_epoch"):
+            yield Weakening(START, name, f"set another initial value of {name}", lines.behind("initial", []), ex.TRUE)
+
+
+def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[_Breach]:
+    """Yield where the step differs from its twin in a variable that is not the design's to choose."""
+    own = effect(step)
+    usual = effect(twin)
+    # A crash must do the same even where the original's guard would refuse it.
+    twin_runs = ex.TRUE if step.action == "lose_power" else twin.enabled
+    both_run = ex.conjunction((step.enabled, twin_runs, has_no_error(step)))
     for cell in (pair.copy.cells[at] for at in pair.shared if own.get(at) is not usual.get(at)):
-        new, old = own.get(cell.number, cell.read()), usual.get(cell.number, cell.read())
-        name, harm = cell.path._variable, ex.TRUE
+        name = cell.path._variable
+        new = value_after(step, cell)
+        is_harmful = ex.TRUE
         if step.action == "lose_power":
             why = "which is part of what the fault does"
         elif name in _FIXED:
@@ -213,34 +293,52 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
         elif (step.action, name) == ("controller_accepts_late_copy", "quorum.isr"):
             why = "although the controller cannot tell a late copy from another request"
         elif name == "acknowledged":  # a step may commit more records than the original's, but not fewer
-            why, harm = "which may then lack a record", ex.equal(new, ex.constant(cell.domain.low))
+            why = "which may then lack a record"
+            is_harmful = ex.equal(new, ex.constant(cell.domain.low))
         else:
             continue
-        states = ex.conjunction((both, ex.negate(ex.equal(new, old)), harm))
+        states = ex.conjunction((both_run, ex.negate(ex.equal(new, value_after(twin, cell))), is_harmful))
         yield declared_as(cell), f"differ from the original in {declared_as(cell)}, {why}", states
 
 
-def _saves(pair: Pair, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
-    """No code runs in a crash, so it sends nothing, and a new variable can depend only on what survives it."""
-    cells, left = pair.copy.cells, {each.cell: each.value for each in step.updates if each.cell in pair.shared}
-    if step.action == "lose_power" or any(cells[at].path._variable in _OF_CRASHES[:2] for at in left):
-        for each in (each for each in step.updates if each.cell not in left):
-            name, same = declared_as(cells[each.cell]), ex.equal(each.value, substituted(each.value, left))
-            yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(same)))
-            if (cell := cells[each.cell]).path.names[0] in networks(pair.copy.variables):
-                kept = (
-                    ex.equal(each.value, one) for one in (cell.read(), ex.constant(cell.domain.low, cell.domain.sort))
-                )
-                yield name, f"send {name} as it crashes", ex.conjunction((step.enabled, *map(ex.negate, kept)))
+def _saves(pair: Pair, step: Step) -> Iterator[_Breach]:
+    """Yield where a crash saves in a new variable what it destroys, or sends a message. No code runs in a crash.
+
+    For example, `own.flag = kept < len(own.log)` tells the broker that it has lost records.
+    """
+    cells = pair.copy.cells
+    # What the step leaves in the original's variables.
+    left = {each.cell: each.value for each in step.updates if each.cell in pair.shared}
+    is_crash = step.action == "lose_power" or any(cells[at].path._variable in _BUDGETS for at in left)
+    if not is_crash:
+        return
+    for at, value in effect(step).items():
+        if at in left:
+            continue
+        cell = cells[at]
+        name = declared_as(cell)
+        # The value must be the same if it is computed from what survives.
+        is_same = ex.equal(value, substituted(value, left))
+        yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(is_same)))
+        if cell.path.names[0] in networks(pair.copy.variables):  # it may keep a message, or lose it
+            is_new = (ex.negate(ex.equal(value, each)) for each in (cell.read(), lowest(cell)))
+            yield name, f"send {name} as it crashes", ex.conjunction((step.enabled, *is_new))
 
 
 def _reads(pair: Pair, step: Step, lines: Lines) -> Iterator[Weakening]:
-    """A design that reads history knows what no broker can. Only the guard of a crash may read that of crashes."""
-    history = {cell.number: name for cell in pair.copy.cells if (name := cell.path._variable) in _HISTORY}
-    allowed = _OF_CRASHES if any(history.get(each.cell) in _OF_CRASHES[:2] for each in step.updates) else ()
-    uses = [(each.expr, each.place, allowed) for each in step.guard]
+    """Yield a finding for each read of history, which no broker knows.
+
+    Only the guard of a crash may read the history of crashes. An assignment to history may read any history.
+    """
+    history = {cell.number: cell.path._variable for cell in pair.copy.cells if cell.path._variable in _HISTORY}
+    guard_may_read: tuple[str, ...] = ()
+    if any(history.get(each.cell) in _BUDGETS for each in step.updates):
+        guard_may_read = _OF_CRASHES
+    # Each use is an expression, its line, and the history that it may read.
+    uses = [(each.expr, each.place, guard_may_read) for each in step.guard]
     uses += [(each.value, each.place, ()) for each in step.updates if each.cell not in history]
-    for expr, place, excused in uses:
-        for name in sorted({history[at] for at in ex.cells_read(expr) if at in history}.difference(excused)):
+    for expr, place, allowed in uses:
+        read = {history[at] for at in ex.cells_read(expr) if at in history}
+        for name in sorted(read.difference(allowed)):
             what = f"read {name}, which is history that no broker knows"
             yield Weakening(step.action, name, what, lines.behind(step.action, [place]), step.enabled)

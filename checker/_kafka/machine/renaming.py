@@ -9,12 +9,13 @@ from symtable import SymbolTable, symtable
 
 
 def comparable(node: object, renamed: Mapping[str, str]) -> str:
+    """Return a syntax tree as text without positions, in which the names in `renamed` are replaced."""
     match node:
         case ast.Name(name):
             return renamed.get(name, name)
         case ast.arg(name, annotation):
             return f"{renamed.get(name, name)}: {comparable(annotation, renamed)}"
-        case ast.Subscript(ast.Name("Optional"), inner):
+        case ast.Subscript(ast.Name("Optional"), inner):  # the same as `inner | None`
             return comparable(ast.BinOp(inner, ast.BitOr(), ast.Constant(None)), renamed)
         case ast.AST():
             return type(node).__name__ + comparable([value for _, value in ast.iter_fields(node)], renamed)
@@ -24,31 +25,40 @@ def comparable(node: object, renamed: Mapping[str, str]) -> str:
 
 
 def renamed_locals(own: ast.FunctionDef, usual: ast.FunctionDef) -> dict[str, str]:
-    """The original's names for the copy's locals. The pairing is a guess, but it cannot hide an edit: each pair has two
-    names that only one of the functions uses, so the renaming never changes what the copy does."""
-    ours, theirs = _names(own), _names(usual)
-    if ours.keys() <= theirs.keys() or any(isinstance(each, ast.Nonlocal) for each in ast.walk(own)):
+    """Return the original's name for each local that the copy's function has renamed.
+
+    The pairing is a guess, but it cannot hide an edit. Each pair has two names that only one of the functions uses, so
+    the renaming never changes what the copy does.
+    """
+    ours = _names(own)
+    theirs = _names(usual)
+    if ours.keys() <= theirs.keys():
+        return {}
+    if any(isinstance(each, ast.Nonlocal) for each in ast.walk(own)):  # it may assign a name that is not its own
         return {}
     outer = _globals(symtable(ast.unparse(own), own.name, "exec"))
     new = [name for name, is_bound in ours.items() if is_bound and name not in outer]
     old = [name for name, is_bound in theirs.items() if is_bound]
-    blocks = SequenceMatcher(None, new, old, autojunk=False).get_opcodes()
-    pairs = (
-        pair for _, start, end, first, last in blocks for pair in zip(new[start:end], old[first:last], strict=False)
-    )
+    # Align the two lists by the names that they share, and pair the others by position.
+    pairs: list[tuple[str, str]] = []
+    for _, new_start, new_end, old_start, old_end in SequenceMatcher(None, new, old, autojunk=False).get_opcodes():
+        pairs += zip(new[new_start:new_end], old[old_start:old_end], strict=False)
     return {name: other for name, other in pairs if name not in theirs and other not in ours}
 
 
 def _names(function: ast.FunctionDef) -> dict[str, bool]:
-    """In the order of the text, each with whether the function binds it."""
+    """Return the names in a function in the order of its text, each with whether the function binds it."""
     found: dict[str, bool] = {}
     nodes = (each for each in ast.walk(function) if isinstance(each, ast.Name | ast.arg))
     for node in sorted(nodes, key=lambda each: (each.lineno, each.col_offset)):
-        name, binds = (node.arg, True) if isinstance(node, ast.arg) else (node.id, isinstance(node.ctx, ast.Store))
-        found[name] = found.get(name, False) or binds
+        if isinstance(node, ast.arg):
+            found[node.arg] = True
+        else:
+            found[node.id] = found.get(node.id, False) or isinstance(node.ctx, ast.Store)
     return found
 
 
 def _globals(table: SymbolTable) -> set[str]:
+    """Return the names that are global in this scope, or in any scope inside it."""
     own = {each.get_name() for each in table.get_symbols() if each.is_global()}
     return own.union(*map(_globals, table.get_children()))

@@ -11,15 +11,32 @@ from tidegauge.model.language.show import differences
 
 
 def edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[str, State | None, str] | None:
-    """As `Protocol._edited_step`."""
-    copy, own = pair.copy, pair.copy.action_named.get(step.action)
-    if not own or own.describe or own.name not in pair.edited:
+    """Describe a step of an edited action, unless that has a sentence of its own. This is `Protocol._edited_step`.
+
+    Return its actor, the next state for which the original's sentence is true, if any, and sentences on the rest.
+    """
+    copy = pair.copy
+    action = copy.action_named.get(step.action)
+    if not action or action.describe or action.name not in pair.edited:
         return None
     usual = pair.effect(step, before, after)
+
+    # It "sets" the variables that the original's step does not cover: the new ones, or all if there is no such step.
     unset = tuple(before[at] if usual is None or at not in pair.shared else value for at, value in enumerate(after))
-    news = (each for each in differences(copy, unset, after) if each.path.split(".")[0] not in networks(copy.variables))
-    sets = listed([f"{each.path}={each.after}" for each in news])
-    leaves = listed([f"{e.path}={e.after} (not {e.before})" for e in differences(copy, usual or after, after)])
-    further = (sets and f" It sets {sets}.") + (leaves and f" The edit leaves {leaves}.")
-    fits = usual == after or ((twin := pair.twin(step)) and evaluate(twin.enabled, before))
-    return "" if own._is_fault else next(iter(pair.parties(step)), ""), usual if fits else None, further
+    sets = [
+        f"{each.path}={each.after}"
+        for each in differences(copy, unset, after)
+        if each.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
+    ]
+    # It "leaves" another value than the original's step would.
+    leaves = [f"{each.path}={each.after} (not {each.before})" for each in differences(copy, usual or after, after)]
+    further = ""
+    if sets:
+        further += f" It sets {listed(sets)}."
+    if leaves:
+        further += f" The edit leaves {listed(leaves)}."
+
+    twin = pair.twin(step)
+    is_like_original = usual == after or (twin and evaluate(twin.enabled, before))
+    actor = "" if action._is_fault else next(iter(pair.parties(step)), "")
+    return actor, usual if is_like_original else None, further

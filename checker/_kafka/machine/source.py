@@ -19,7 +19,7 @@ from tidegauge.checker._kafka.machine.original import (
     truncates_on_fetch,
 )
 from tidegauge.checker._kafka.machine.staging import in_part
-from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED
+from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED, Original
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.machine.world import with_losses
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
@@ -31,58 +31,76 @@ from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import definition
 
+#: The bounds that every machine has, with their defaults.
 BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2, "min_insync": 2}
 
 
 @dataclass(frozen=True)
 class MachineSource(UserSource):
-    """With `is_original`, it stands for the machine that its file is a copy of. With `is_bare`, it has
-    only invariants, lemmas and steps, and perhaps `only` those of some actions. With `is_crowd`, the cluster is unknown
-    in its symbolic form. The network also loses the kinds of message in `losing`."""
+    """A copy of a machine. Its further fields select another form of it."""
 
     _is_machine = True
-    is_original: bool = False
-    is_bare: bool = False
-    losing: tuple[str, ...] = ()
-    only: frozenset[str] | None = None
-    is_crowd: bool = False
+    is_original: bool = False  # it stands for the machine that its file is a copy of
+    is_bare: bool = False  # it has only invariants, lemmas and steps, which is all that induction needs
+    losing: tuple[str, ...] = ()  # further kinds of message that the network loses
+    only: frozenset[str] | None = None  # it has the steps of only these actions
+    is_crowd: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
 
     @property
     def size(self) -> dict[str, int]:
-        """Without the bounds that the copy adds."""
+        """Its bounds, without those that the copy adds."""
         return {name: value for name, value in self.sizes if name in BOUNDS}
 
+    @property
+    def base(self) -> Original:
+        """The machine that its file is a copy of."""
+        return self.lines().original
+
     def pair(self) -> Pair:
+        """Return the staged copy beside its original."""
         return self._parts()[0]
 
     def lines(self) -> Lines:
+        """Return the differences in the text. They do not depend on the bounds, so the cache's key has none."""
         return _lines(UserSource(self.name, self.path, self.function), self._definition())
 
     @prints_aside()
     def as_written(self) -> Protocol:
-        full_model(self.lines().original, Bounds(**self.size))._require_size()
+        """Stage the copy without Kafka's properties and lemmas."""
+        full_model(self.base, Bounds(**self.size))._require_size()
         if self.only is not None:
             return in_part(partial(self.called, {}), self.only)
         copy = self._called_with(self._policy())
-        is_users = self.lines().involves_edit  # the original's own thresholds are not reported
-        margins = {owner: {at: sites[at] for at in sites if is_users(at[1])} for owner, sites in copy._margins.items()}
-        return replace(with_losses(copy, self.losing) if self.losing else copy, _margins=margins)
+        # Keep the margins of only those comparisons that involve an edit. The original's thresholds are not reported.
+        involves_edit = self.lines().involves_edit
+        margins = {
+            owner: {site: uses for site, uses in sites.items() if involves_edit(site[1])}
+            for owner, sites in copy._margins.items()
+        }
+        if self.losing:
+            copy = with_losses(copy, self.losing)
+        return replace(copy, _margins=margins)
 
     def called(self, bounds: Mapping[str, Any]) -> Any:
+        """Run the file with these bounds in place of its own, and without any cache."""
         if self.is_original:
             on_fetch = truncates_on_fetch(self.pair().copy.action_named)
-            return run_original(self.lines().original, on_fetch, {**self.size, **bounds})
+            return run_original(self.base, on_fetch, {**self.size, **bounds})
         return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy()})
 
     def _policy(self) -> dict[str, Any]:
+        """Return the argument `policy`, if the copy has that parameter and gives it no default."""
         is_needed = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
         return {"policy": load_policy(POLICY)} if is_needed else {}
 
     def protocol(self) -> Protocol:
+        """Stage the copy as a variant of Kafka."""
         if self.is_bare:
-            return with_claims(self.as_written(), self.lines().original, Bounds(**self.size))
+            return with_claims(self.as_written(), self.base, Bounds(**self.size))
         pair, variant = self._parts()
-        return replace(pair.original, _on_request=variant._on_request) if self.is_original else self._checked(variant)
+        if self.is_original:
+            return replace(pair.original, _on_request=variant._on_request)
+        return self._checked(variant)
 
     def names(self) -> dict[str, Any]:
         return {**HELPERS, **super().names()}
@@ -94,18 +112,20 @@ class MachineSource(UserSource):
         return super().with_bounds(changes, owner)
 
     def _parts(self) -> tuple[Pair, Protocol]:
+        """Return the pair and the variant. Two fields do not affect them, and are cleared so that they are shared."""
         return _staged(replace(self, is_original=False, is_crowd=False), self._definition())
 
 
 @lru_cache(maxsize=8)
 def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
-    """An edit of the file gives another `function`."""
-    pair = Pair(source.as_written(), source.lines().original, source.size, definition(function))
+    """Stage the copy and its original. `function` is part of the key, since an edit of the file gives another."""
+    pair = Pair(source.as_written(), source.base, source.size, definition(function))
     return pair, as_variant(pair, definition(function), source.lines())
 
 
 @lru_cache(maxsize=2)
 def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
+    """Compare the user's files with the original. `_function` is only part of the key, as for `_staged`."""
     return Lines(source.path, source._syntax(), [*source._syntax_of_files(first=1).items()])
 
 
@@ -114,23 +134,35 @@ def _defaults(function: Callable[..., Any]) -> dict[str, Any]:
 
 
 def machine_source(name: str, path: Path) -> MachineSource:
-    """Further parameters with a number as their default are bounds too. Runs the file."""
+    """Load a copy, which runs its file. Any further parameter with an integer as its default is a bound too."""
     if any(path.resolve() == each.path.resolve() for each in (UNSTAMPED, *STAMPED.values())):
         raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
-    blank = MachineSource(name, path, FUNCTION)
-    if not callable(function := blank._definition()):
-        raise ModelError(f"{blank.function} is no function", where=SourceLocation(str(path), 0))
-    own, usual = _defaults(function), _defaults(definition_of(blank.lines().original))
-    changed = min(([each for each in BOUNDS if own.get(each) != one[each]] for one in (BOUNDS, usual)), key=len)
-    for bound in changed:
-        if bound not in own and (where := blank.lines().behind(bound, [])).file != str(path):
-            instead = f"Move all parameters, and the types that use them, back to {path.name}"
-            raise ModelError(f"the parameter {bound} is declared in a second module", where=where, instead=instead)
-        raise ModelError(
-            f"the machine changes the parameter {bound}",
-            where=blank.lines().behind(bound, []) if blank.lines().original.is_typed else definition(function),
-            why="The bounds are part of the question",
-            instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
-        )
+    source = MachineSource(name, path, FUNCTION)
+    function = source._definition()
+    if not callable(function):
+        raise ModelError(f"{source.function} is no function", where=SourceLocation(str(path), 0))
+    own = _defaults(function)
+    usual = _defaults(definition_of(source.base))
+    # The machine of 0.6.0 has other defaults than `BOUNDS`. A copy may have either, and is compared with the nearer.
+    differing = ([each for each in BOUNDS if own.get(each) != defaults[each]] for defaults in (BOUNDS, usual))
+    if changed := min(differing, key=len):
+        raise _changed_bound(source, function, changed[0])
     further = {key: value for key, value in own.items() if type(value) is int and key not in usual}
-    return replace(blank, sizes=tuple((BOUNDS | further).items()))
+    return replace(source, sizes=tuple((BOUNDS | further).items()))
+
+
+def _changed_bound(source: MachineSource, function: Callable[..., Any], bound: str) -> ModelError:
+    """Return the error for a copy that has moved or removed a bound, or has changed its default."""
+    place = source.lines().behind(bound, [])
+    if bound not in _defaults(function) and place.file != str(source.path):
+        return ModelError(
+            f"the parameter {bound} is declared in a second module",
+            where=place,
+            instead=f"Move all parameters, and the types that use them, back to {source.path.name}",
+        )
+    return ModelError(
+        f"the machine changes the parameter {bound}",
+        where=place if source.base.is_typed else definition(function),
+        why="The bounds are part of the question",
+        instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
+    )

@@ -18,14 +18,14 @@ _KIND: Final = "originals"
 
 
 class _StepsOf(frozenset[str]):
-    """Has the steps of some actions, as traces name them."""
+    """A set of actions that also contains their steps, as traces name them: with `write`, it has `write(leader=A)`."""
 
     def __contains__(self, step: object) -> bool:
         return super().__contains__(str(step).partition("(")[0])
 
 
 def in_part(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
-    """What `run` makes of a machine's file, with the steps of only these actions, and without liveness."""
+    """Call `run`, which runs a machine's file. Stage the steps of only these actions, and no liveness property."""
     with switched(UNSTAGED, partial(_staged, _StepsOf(actions))):
         return cast("Protocol", run())
 
@@ -33,7 +33,7 @@ def in_part(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
 def _staged(
     only: _StepsOf, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any
 ) -> Protocol:
-    """Takes the place of `protocol`."""
+    """Stage `only` some steps. This takes the place of the call of `protocol` with which the file ends."""
     with switched(UNSTAGED, None):
         return protocol(
             FUNCTION,
@@ -48,14 +48,19 @@ def _staged(
 
 
 def with_kept_steps(run: Callable[[], Any], *identity: object) -> Protocol:
-    """Only for a file of ours, since the key has our sources and no more of the file than its `identity`."""
+    """Call `run`, which stages a machine, but take the steps from the cache if they are there.
+
+    This is only for a file of ours. The key covers our sources, and says no more about the file than `identity` does.
+    """
     cache = IN_USE.get()
     key = key_of(source_hash(), repr(identity)) if cache.directory else ""
     if kept := cache.load(_KIND, key):
-        bare, (steps, possible) = in_part(run, ()), pickle.loads(kept)  # the cache is trusted
+        bare = in_part(run, ())  # the rest has functions, which cannot be stored
+        steps, possible = pickle.loads(kept)  # the cache is trusted
         actions = tuple(replace(each, possible=each.name in possible) for each in bare.actions)
         return replace(bare, actions=actions, steps=steps)
     whole: Protocol = run()
     if cache.directory:
-        cache.store(_KIND, key, pickle.dumps((whole.steps, [each.name for each in whole.actions if each.possible])))
+        possible = [each.name for each in whole.actions if each.possible]
+        cache.store(_KIND, key, pickle.dumps((whole.steps, possible)))
     return whole

@@ -1,4 +1,12 @@
-"""The comparisons from which lemmas about a copy's new messages and variables are guessed. None is trusted."""
+"""The comparisons from which lemmas about a copy's new messages and variables are guessed. None is trusted.
+
+An *atom* is one comparison, such as `m.epoch < state.quorum.leader_epoch`. It is kept as Python, for the user to paste,
+and as an expression, for the prover. A *subject* is what one guessed lemma is about: every broker, every pair of
+brokers, or every message of one kind. It has an *instance* for each of those, and all instances have the same atoms.
+
+Throughout, `path` is the names that lead to a cell, such as `("replicas", "A", "up")`, and `text` is the Python for it,
+such as `state.replicas[replica].up`.
+"""
 
 from __future__ import annotations
 
@@ -7,202 +15,258 @@ from dataclasses import replace
 from itertools import combinations, permutations
 from typing import Final, NamedTuple, cast
 
+from tidegauge.checker._kafka.machine.cells import lowest
 from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.checker.spec._internal.guesses import Atom, Subject
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import COPIES, Kind, networks
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
 
-#: With these bounds, an epoch, an offset and a record's id have different domains.
+#: With these bounds, an epoch, an offset and a record's id have different domains. So a domain shows what a number is.
 DISTINCT: Final = {"log_size": 7, "epochs": 12, "records": 14}
-_EPOCH: Final = DISTINCT["epochs"] - 1
+_LAST_EPOCH: Final = DISTINCT["epochs"] - 1
 _IMPORTS: Final = "from tidegauge.model.kafka.argument import floor, may_start\nfrom tidegauge.model.plain import lemma"
 #: Of the original's variables, those that new ones are compared with.
 _COMPARED: Final = ("log", "high_watermark", "leader", "leader_epoch", "up", "isr", "positions", "epoch_start")
-_LEMMA: Final = "@lemma\ndef guessed_{name}(state: State) -> bool:\n"
-_FITS: Final = "    def fits({parameters}) -> bool:\n        return (\n            {{}}\n        )\n\n    return {each}"
+#: The source of a lemma. Its clauses go between the doubled braces, once they are guessed.
+_LEMMA: Final = """\
+@lemma
+def guessed_{name}(state: State) -> bool:
+    def fits({parameters}) -> bool:
+        return (
+            {{}}
+        )
+
+    return {all_fit}"""
 
 
 class _Value(NamedTuple):
-    """Its `domain` is that at the distinct bounds."""
+    """A scalar that atoms compare."""
 
     text: str
     expr: ex.Expr
-    domain: Scalar
-    is_new: bool
+    domain: Scalar  # at the `DISTINCT` bounds
+    is_new: bool  # whether the copy has added it
 
 
-#: By the Python for a replica, such as `m.sender`, the replica's name.
+#: The brokers of one instance, each by its *role*, which is the Python for it: `{"m.sender": "A", "m.receiver": "B"}`.
 _Parties = Mapping[str, str]
 _Atoms = dict[Atom, ex.Expr]
 
 
 class Subjects:
-    """`variables` are the copy's at the distinct bounds."""
+    """Iterates over the subjects of a copy. `variables` are the copy's at the `DISTINCT` bounds."""
 
     def __init__(self, pair: Pair, variables: Mapping[str, Domain]) -> None:
-        self._pair, self._variables, self._new = pair, variables, {cell.path.names for cell in pair.added}
+        self._pair = pair
+        self._variables = variables
+        self._new = {cell.path.names for cell in pair.added}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
         self._replica = self._cells["quorum", "leader"].domain.without_none
 
     def __iter__(self) -> Iterator[Subject]:
-        names = [*map(self._replica.show, self._replica.codes())]
-        yield self._unchanging(names)
-        yield self._of_brokers("brokers", [{"replica": name} for name in names], "for replica in Replica")
-        if any(at[0] == "replicas" and {*at[2:]} & {*names} for at in self._new):
-            pairs = [{"replica": one, "other": other} for one, other in permutations(names, 2)]
+        brokers = [*map(self._replica.show, self._replica.codes())]
+        yield self._unchanging(brokers)
+        yield self._of_brokers("brokers", [{"replica": name} for name in brokers], "for replica in Replica")
+        # Pairs are of use only if a broker has a new variable with an entry for each broker.
+        if any(path[0] == "replicas" and {*path[2:]} & {*brokers} for path in self._new):
+            pairs = [{"replica": one, "other": other} for one, other in permutations(brokers, 2)]
             yield self._of_brokers("pairs", pairs, "for replica in Replica for other in Replica if other != replica")
         for variable, domain in networks(self._pair.copy.variables).items():
             yield from (self._of_messages(variable, kind) for kind in domain._kinds.values())
 
     def _unchanging(self, brokers: list[str]) -> Subject:
-        """An edit may leave any variable unused, such as the eligible replicas."""
+        """Return the subject whose atoms say that a field of the controller or of a broker has its lowest value.
+
+        An edit may leave any variable unused, such as the eligible replicas.
+        """
 
         def atoms(broker: str) -> _Atoms:
-            own = self._lowest(self._record("replicas"), ("replicas", broker), "state.replicas[replica]")
-            return dict((*self._lowest(self._record("quorum"), ("quorum",), "state.quorum"), *own))
+            of_controller = self._lowest(self._record("quorum"), ("quorum",), "state.quorum")
+            of_broker = self._lowest(self._record("replicas"), ("replicas", broker), "state.replicas[replica]")
+            return dict((*of_controller, *of_broker))
 
-        fits = _FITS.format(parameters="replica: Replica", each="all(fits(replica) for replica in Replica)")
-        subject = _subject(_LEMMA.format(name="constants") + fits, [(ex.TRUE, atoms(each)) for each in brokers])
-        return replace(subject, has_pairs=False)
+        source = _LEMMA.format(
+            name="constants", parameters="replica: Replica", all_fit="all(fits(replica) for replica in Replica)"
+        )
+        return replace(_subject(source, [(ex.TRUE, atoms(each)) for each in brokers]), has_pairs=False)
 
-    def _lowest(self, domain: Domain, names: tuple[str, ...], text: str) -> Iterator[tuple[Atom, ex.Expr]]:
-        cells = (cell for at, cell in self._cells.items() if at[: len(names)] == names)
-        is_lowest = ex.conjunction(ex.equal(e.read(), ex.constant(e.domain.low, e.domain.sort)) for e in cells)
+    def _lowest(self, domain: Domain, path: tuple[str, ...], text: str) -> Iterator[tuple[Atom, ex.Expr]]:
+        """Yield for each set and scalar in a record the atom that it has its lowest value."""
+        cells = (cell for names, cell in self._cells.items() if names[: len(path)] == path)
+        is_lowest = ex.conjunction(ex.equal(cell.read(), lowest(cell)) for cell in cells)
         if isinstance(domain, Record):
             for name, part in domain.fields.items():
-                yield from self._lowest(part, (*names, name), f"{text}.{name}")
+                yield from self._lowest(part, (*path, name), f"{text}.{name}")
         elif isinstance(domain, Set | Bool):
-            yield Atom(f"not {text}", f"bool({text})", True), is_lowest
+            yield Atom(f"not {text}", f"bool({text})", is_new=True), is_lowest
         elif isinstance(domain, Scalar):
             yield _equality(text, repr(domain.to_json(domain.low))), is_lowest
 
-    def _of_brokers(self, name: str, parties: list[dict[str, str]], loops: str) -> Subject:
-        instances = [self._atoms(self._of_parties(each), each) for each in parties]
-        for each, atoms in zip(parties, instances, strict=True):
-            for other in ("state.quorum", *(f"state.replicas[{at}]" for at in each if at != "replica")):
-                where = ("quorum",) if other == "state.quorum" else ("replicas", each["other"])
-                same = ex.equal(*(self._read(*at, "leader_epoch") for at in (where, ("replicas", each["replica"]))))
-                atoms[_equality(f"{other}.leader_epoch", "state.replicas[replica].leader_epoch", False)] = same
-        roles = ", ".join(parties[0])
-        fits = _FITS.format(
-            parameters=", ".join(f"{at}: Replica" for at in parties[0]), each=f"all(fits({roles}) {loops})"
+    def _of_brokers(self, name: str, choices: list[dict[str, str]], loops: str) -> Subject:
+        """Return the subject of each `replica`, or of each `replica` and `other`. `loops` is the Python for that."""
+        instances = []
+        for parties in choices:
+            atoms = self._atoms(self._of_parties(parties), parties)
+            # Add whether the replica is in the controller's epoch, and in the other broker's.
+            epochs = {"state.quorum": self._read("quorum", "leader_epoch")}
+            if "other" in parties:
+                epochs["state.replicas[other]"] = self._epoch_of(parties["other"])
+            for text, epoch in epochs.items():
+                atom = _equality(f"{text}.leader_epoch", "state.replicas[replica].leader_epoch", is_new=False)
+                atoms[atom] = ex.equal(epoch, self._epoch_of(parties["replica"]))
+            instances.append((ex.TRUE, atoms))
+        source = _LEMMA.format(
+            name=name,
+            parameters=", ".join(f"{role}: Replica" for role in choices[0]),
+            all_fit=f"all(fits({', '.join(choices[0])}) {loops})",
         )
-        return _subject(_LEMMA.format(name=name) + fits, [(ex.TRUE, each) for each in instances])
+        return _subject(source, instances)
 
     def _of_messages(self, variable: str, kind: Kind) -> Subject:
-        distinct, instances = networks(self._variables)[variable]._kinds[kind.name], []
+        """Return the subject of each message `m` of one kind. An instance is one key, if a message has that key."""
+        distinct = networks(self._variables)[variable]._kinds[kind.name]
+        instances = []
         for key in kind.every_key():
-            codes = dict(zip(kind.address, key, strict=False))
+            codes = dict(zip(kind.address, key, strict=False))  # without its position under `per_pair`
             slot = (variable, kind.name, *(each.show(code) for each, code in zip(kind.keys.values(), key, strict=True)))
-            parties = {
-                f"m.{name}": self._replica.show(codes[name]) for name in codes if kind.keys[name] == self._replica
-            }
-            keys = ((name, ex.constant(code, kind.keys[name].sort)) for name, code in codes.items())
-            fields = [
-                _Value(f"m.{name}", e, distinct.keys[name], True) for name, e in keys if f"m.{name}" not in parties
-            ]
+            # A key field that names a broker is a party. Any other is a constant in this instance.
+            parties = {}
+            fields = []
+            for name, code in codes.items():
+                if kind.keys[name] == self._replica:
+                    parties[f"m.{name}"] = self._replica.show(code)
+                else:
+                    constant = ex.constant(code, kind.keys[name].sort)
+                    fields.append(_Value(f"m.{name}", constant, distinct.keys[name], is_new=True))
             for name, domain in distinct.payload.items():
                 fields += self._parts(domain, (*slot, name), f"m.{name}", parties)
-            atoms = self._atoms([*fields, *self._of_parties(parties)], parties)
-            for epoch in (each for each in fields if each.domain.sort == INT and each.domain.high == _EPOCH):
-                atoms |= self._about_epoch(epoch, parties)
+
+            atoms = self._atoms(fields + self._of_parties(parties), parties)
+            for each in fields:
+                if each.domain.sort == INT and each.domain.high == _LAST_EPOCH:
+                    atoms |= self._about_epoch(each, parties)
             atoms = {atom._replace(is_new=True): each for atom, each in atoms.items()}  # all are about the message
-            instances.append((ex.less(ex.constant(0), self._read(*slot, COPIES)), atoms))
-        fits = _FITS.format(parameters="m", each=f"state.{variable}.{kind.name}.all(fits)")
-        return _subject(_LEMMA.format(name=kind.name) + fits, instances)
+            is_there = ex.less(ex.constant(0), self._read(*slot, COPIES))
+            instances.append((is_there, atoms))
+        source = _LEMMA.format(name=kind.name, parameters="m", all_fit=f"state.{variable}.{kind.name}.all(fits)")
+        return _subject(source, instances)
 
     def _about_epoch(self, epoch: _Value, parties: _Parties) -> _Atoms:
-        atoms = {
-            _equality("state.quorum.leader_epoch", epoch.text): ex.equal(
-                self._read("quorum", "leader_epoch"), epoch.expr
-            )
-        }
-        for role, name in parties.items():
-            own = self._read("replicas", name, "leader_epoch")
+        """Return the atoms about an epoch in a message: who is in it, who was elected for it, and who may start it."""
+        is_current = ex.equal(self._read("quorum", "leader_epoch"), epoch.expr)
+        atoms = {_equality("state.quorum.leader_epoch", epoch.text): is_current}
+        for role, broker in parties.items():
+            own = self._epoch_of(broker)
             atoms[_equality(f"state.replicas[{role}].leader_epoch", epoch.text)] = ex.equal(own, epoch.expr)
-            if not isinstance(epoch.domain, Option):
-                epochs = range(self._cells["next_epoch",].domain.high)
-                leaders = ((at, self._is(self._read("requests", str(at), "leader"), name)) for at in epochs)
-                is_named = ex.disjunction(
-                    ex.conjunction((ex.equal(epoch.expr, ex.constant(at)), e)) for at, e in leaders
-                )
-                atoms[_equality(f"state.requests[{epoch.text}].leader", role)] = is_named
-                may = is_named, self._read("replicas", name, "up"), ex.at_most(self._floor(name), epoch.expr)
-                call = f"may_start(state, {role}, {epoch.text})"
-                atoms[Atom(call, f"not {call}", True)] = ex.conjunction((*may, ex.less(own, epoch.expr)))
+            if isinstance(epoch.domain, Option):  # None is no index of `requests`
+                continue
+            epochs = range(self._cells["next_epoch",].domain.high)
+            leaders = ((at, self._read("requests", str(at), "leader")) for at in epochs)
+            is_elected = ex.disjunction(
+                ex.conjunction((ex.equal(epoch.expr, ex.constant(at)), self._is(leader, broker)))
+                for at, leader in leaders
+            )
+            atoms[_equality(f"state.requests[{epoch.text}].leader", role)] = is_elected
+            # As `may_lead` and `may_start` in `kafka/argument.py`.
+            may_lead = is_elected, self._read("replicas", broker, "up"), ex.at_most(self._floor(broker), epoch.expr)
+            call = f"may_start(state, {role}, {epoch.text})"
+            atoms[Atom(call, f"not {call}", is_new=True)] = ex.conjunction((*may_lead, ex.less(own, epoch.expr)))
         return atoms
 
     # Values
 
-    def _read(self, *names: str) -> ex.Expr:
-        return self._cells[names].read()
+    def _read(self, *path: str) -> ex.Expr:
+        return self._cells[path].read()
 
-    def _is(self, value: ex.Expr, name: str) -> ex.Expr:
-        return ex.equal(value, ex.constant(self._replica.code_of(name), self._replica.sort))
+    def _epoch_of(self, broker: str) -> ex.Expr:
+        return self._read("replicas", broker, "leader_epoch")
 
-    def _floor(self, name: str) -> ex.Expr:
-        up, epoch, registration = (self._read("replicas", name, at) for at in ("up", "leader_epoch", "registration"))
-        return ex.choose(up, ex.maximum_of(epoch, registration), self._read("quorum", "leader_epoch"))
+    def _is(self, value: ex.Expr, broker: str) -> ex.Expr:
+        """Return the condition that the value names this broker."""
+        return ex.equal(value, ex.constant(self._replica.code_of(broker), self._replica.sort))
+
+    def _floor(self, broker: str) -> ex.Expr:
+        """Return the oldest epoch in which a broker may still act, as `floor` in `kafka/argument.py` does."""
+        return ex.choose(
+            self._read("replicas", broker, "up"),
+            ex.maximum_of(self._epoch_of(broker), self._read("replicas", broker, "registration")),
+            self._read("quorum", "leader_epoch"),
+        )
 
     def _of_parties(self, parties: _Parties) -> list[_Value]:
+        """Return the values of the controller and of these brokers, with each broker's `floor`."""
         values = [*self._values(("quorum",), "state.quorum", parties)]
         epoch = next(each.domain.without_none for each in values if each.text == "state.quorum.leader_epoch")
-        for role, name in parties.items():
-            values += self._values(("replicas", name), f"state.replicas[{role}]", parties)
-            values.append(_Value(f"floor(state, {role})", self._floor(name), epoch, False))
+        for role, broker in parties.items():
+            values += self._values(("replicas", broker), f"state.replicas[{role}]", parties)
+            values.append(_Value(f"floor(state, {role})", self._floor(broker), epoch, is_new=False))
         return values
 
     def _record(self, variable: str) -> Record:
+        """Return the record of the controller for `quorum`, and that of one broker for `replicas`."""
         domain = self._variables[variable]
         return cast("Record", domain.value if isinstance(domain, Map) else domain)
 
-    def _values(self, names: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
-        for name, domain in self._record(names[0]).fields.items():
-            parts = self._parts(domain, (*names, name), f"{text}.{name}", parties)
+    def _values(self, path: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
+        """Yield those values of the controller, or of one broker, that are new or in `_COMPARED`."""
+        for name, domain in self._record(path[0]).fields.items():
+            parts = self._parts(domain, (*path, name), f"{text}.{name}", parties)
             yield from (each for each in parts if each.is_new or name in _COMPARED)
 
-    def _parts(self, domain: Domain, names: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
-        """Its scalars, the length of a list, and the parties' entries."""
+    def _parts(self, domain: Domain, path: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
+        """Yield the scalars in a field. Of a list, that is its length, and of a set or dict, the parties' entries."""
         match domain:
             case Record(fields=fields):
                 for name, part in fields.items():
-                    yield from self._parts(part, (*names, name), f"{text}.{name}", parties)
+                    yield from self._parts(part, (*path, name), f"{text}.{name}", parties)
             case Sequence(capacity=capacity):
-                yield from self._parts(Range(0, capacity), (*names, "length"), f"len({text})", parties)
+                yield from self._parts(Range(0, capacity), (*path, "length"), f"len({text})", parties)
             case Set(element) if element == self._replica:
-                for role, name in parties.items():
-                    yield from self._parts(Bool(), (*names, name), f"({role} in {text})", parties)
+                for role, broker in parties.items():
+                    yield from self._parts(Bool(), (*path, broker), f"({role} in {text})", parties)
             case Map(key, value) if key == self._replica:
-                for role, name in parties.items():
+                for role, broker in parties.items():
                     entry = f"{text}.get({role})" if domain._is_sparse else f"{text}[{role}]"
-                    yield from self._parts(value, (*names, name), entry, parties)
+                    yield from self._parts(value, (*path, broker), entry, parties)
             case Scalar():
-                yield _Value(text, self._read(*names), domain, names in self._new)
+                yield _Value(text, self._read(*path), domain, path in self._new)
 
     def _atoms(self, values: list[_Value], parties: _Parties) -> _Atoms:
+        """Return the atoms about each of these values, about each two numbers, and about each two parties."""
         atoms: _Atoms = {}
         for text, expr, domain, is_new in values:
+            # Whether it is true, or whether a new value is None or the lowest number.
             if domain.sort == BOOL:
                 atoms[Atom(text, f"not {text}", is_new)] = expr
             elif isinstance(domain, Option) and is_new:
-                atoms[Atom(f"{text} is None", f"{text} is not None", True)] = ex.equal(
-                    expr, ex.constant(domain.low, expr.sort)
-                )
+                is_none = ex.equal(expr, ex.constant(domain.low, expr.sort))
+                atoms[Atom(f"{text} is None", f"{text} is not None", is_new)] = is_none
             elif domain.sort == INT and is_new:
                 atoms[_equality(text, str(domain.low))] = ex.equal(expr, ex.constant(domain.low))
+            # Which party it names, or which member of a new enumeration it is.
             if domain.without_none == self._replica:
-                atoms |= {_equality(text, role, is_new): self._is(expr, name) for role, name in parties.items()}
+                for role, broker in parties.items():
+                    atoms[_equality(text, role, is_new)] = self._is(expr, broker)
             elif domain.sort not in (BOOL, INT) and is_new:
-                named = ((code, f'"{domain.show(code)}"') for code in domain.without_none.codes())
-                atoms |= {_equality(text, name): ex.equal(expr, ex.constant(code, expr.sort)) for code, name in named}
+                for code in domain.without_none.codes():
+                    atoms[_equality(text, f'"{domain.show(code)}"')] = ex.equal(expr, ex.constant(code, expr.sort))
+
         for one, other in permutations((each for each in values if each.domain.sort == INT), 2):
+            # Compare an epoch only with an epoch, an offset with an offset, and so on.
             if (one.is_new or other.is_new) and one.domain.high == other.domain.high:
-                left, right = (f"number({e.text})" if isinstance(e.domain, Option) else e.text for e in (one, other))
-                atoms[Atom(f"{left} < {right}", f"{right} <= {left}", True)] = ex.less(one.expr, other.expr)
+                left = _as_number(one)
+                right = _as_number(other)
+                atoms[Atom(f"{left} < {right}", f"{right} <= {left}", is_new=True)] = ex.less(one.expr, other.expr)
+
         for first, second in combinations(sorted(parties), 2):
-            atoms[_equality(first, second, False)] = ex.truth(parties[first] == parties[second])
+            atoms[_equality(first, second, is_new=False)] = ex.truth(parties[first] == parties[second])
         return atoms
+
+
+def _as_number(value: _Value) -> str:
+    """Return Python for the value that can be ordered. The machine's `number` turns None into -1."""
+    return f"number({value.text})" if isinstance(value.domain, Option) else value.text
 
 
 def _equality(left: str, right: str, is_new: bool = True) -> Atom:
@@ -210,8 +274,9 @@ def _equality(left: str, right: str, is_new: bool = True) -> Atom:
 
 
 def _subject(source: str, instances: list[tuple[ex.Expr, _Atoms]]) -> Subject:
-    """A clause may be limited to when two parties are in one epoch, or to when a broker leads."""
+    """Make a subject of a lemma's source and its instances, each with the condition that it exists."""
     atoms = [*instances[0][1]]
+    # A clause may be limited to when two epochs are equal, or to when a broker leads.
     contexts = [
         at
         for at, each in enumerate(atoms)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Collection, Mapping
+from pathlib import Path
 from typing import Any, cast
 
 from tidegauge.checker._kafka.machine.lines import FUNCTION
@@ -26,63 +27,93 @@ from tidegauge.model.language.marks import PredicateFunction, Role
 
 
 def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
-    """Takes the place of `protocol`."""
+    """Collect the parts unstaged. This takes the place of the call of `protocol` with which the file ends."""
     functions = [*claims["invariants"], *claims["lemmas"]]
     return Form(variables_of(variables), start, [*actions], functions, domains or {}, rules or {})
 
 
 def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
-    """Runs the file at these bounds, and stages none of its functions."""
+    """Run the file at these bounds, and stage none of its functions."""
     with switched(UNSTAGED, _unstaged):
         copy: Form = source.called(bounds)
     return copy
 
 
 def _want_one_meaning(source: MachineSource) -> None:
-    """Refuse what could run otherwise with unknown bounds. A `try` or a type test can learn that a bound is unknown.
-    And the actions run only after the whole file, so a statement after `protocol(...)` would change them in this form
-    alone."""
-    why = "Proofs for all sizes and the export to TLA+ run the file without values for its bounds"
+    """Raise `ModelError` for code that could do something else with unknown bounds than with known ones."""
     trees = source._syntax_of_files()
+    refused = (
+        # These two can learn that a bound is unknown.
+        (_is_try, "the file has a try statement", "Test with if"),
+        (_tests_type, "the file tests a Python type", "Test a value"),
+        # This one could run code after the real `protocol`.
+        (_defines_protocol, "the file defines its own protocol", "Use another name"),
+    )
     for path, tree in trees.items():
-        for node in (each for each in ast.walk(tree) if isinstance(each, ast.Try | ast.TryStar)):
-            where = SourceLocation(str(path), node.lineno)
-            raise ModelError("the file has a try statement", where=where, why=why, instead="Test with if")
-        for test in filter(_tests_type, ast.walk(tree)):
-            where = SourceLocation(str(path), getattr(test, "lineno", 0))
-            raise ModelError("the file tests a Python type", where=where, why=why, instead="Test a value")
-        for other in filter(_defines_protocol, ast.walk(tree)):  # it could run code after the real one
-            where = SourceLocation(str(path), getattr(other, "lineno", 0))
-            raise ModelError("the file defines its own protocol", where=where, why=why, instead="Use another name")
-    tree = next(iter(trees.values()))
-    bodies = [each.body for each in tree.body if isinstance(each, ast.FunctionDef) and each.name == FUNCTION]
-    last = (tree.body if source.lines().original.is_typed else [tree.body, *bodies][-1])[-1]
-    if getattr(call := getattr(getattr(last, "value", None), "func", None), "id", "") != "protocol":
-        where, instead = SourceLocation(str(source.path), last.lineno), "Move other statements before that call"
-        raise ModelError("the machine does not end with protocol(...)", where=where, why=why, instead=instead)
-    if isinstance(last, ast.AnnAssign) and not isinstance(last.annotation, ast.Name | ast.Constant):  # it runs last
-        where, instead = SourceLocation(str(source.path), last.lineno), "Write one name, or put it in quotes"
-        raise ModelError("the annotation of the last statement is code", where=where, why=why, instead=instead)
-    parts = [call, getattr(last, "target", None), *getattr(last, "targets", ())]
-    own = {name: name.id for part in filter(None, parts) for name in _names(part)}
-    for name in (each for each in _names(tree) if each.id in own.values() and each not in own):
-        where, instead = SourceLocation(str(source.path), name.lineno), "Use that name in the last statement only"
-        raise ModelError(f"the machine uses {name.id} before its end", where=where, why=why, instead=instead)
+        for is_refused, what, instead in refused:
+            if node := next(filter(is_refused, ast.walk(tree)), None):
+                raise _refusal(path, node, what, instead)
+    _want_protocol_last(source, next(iter(trees.values())))
+
+
+def _want_protocol_last(source: MachineSource, tree: ast.Module) -> None:
+    """Raise `ModelError` unless the call of `protocol` is the last thing that the machine does.
+
+    Ordinary staging runs the actions inside that call, but this form runs them after the whole file. So anything that
+    happens after the call would change them in this form alone.
+    """
+    last = tree.body[-1]
+    if not source.base.is_typed:  # the machine of 0.6.0 is one function
+        for each in tree.body:
+            if isinstance(each, ast.FunctionDef) and each.name == FUNCTION:
+                last = each.body[-1]
+    called = getattr(getattr(last, "value", None), "func", None)
+    if getattr(called, "id", "") != "protocol":
+        what = "the machine does not end with protocol(...)"
+        raise _refusal(source.path, last, what, "Move other statements before that call")
+
+    # In `name: annotation = protocol(...)`, the annotation runs after the call.
+    if isinstance(last, ast.AnnAssign) and not isinstance(last.annotation, ast.Name | ast.Constant):
+        what = "the annotation of the last statement is code"
+        raise _refusal(source.path, last, what, "Write one name, or put it in quotes")
+
+    # So does the assignment, so no other code may use its names. Nor may any other code use `protocol`.
+    parts = [called, getattr(last, "target", None), *getattr(last, "targets", ())]
+    own = {node: node.id for part in filter(None, parts) for node in _names(part)}
+    for node in _names(tree):
+        if node.id in own.values() and node not in own:
+            what = f"the machine uses {node.id} before its end"
+            raise _refusal(source.path, node, what, "Use that name in the last statement only")
+
+
+def _refusal(path: Path, node: ast.AST, what: str, instead: str) -> ModelError:
+    return ModelError(
+        what,
+        where=SourceLocation(str(path), getattr(node, "lineno", 0)),
+        why="Proofs for all sizes and the export to TLA+ run the file without values for its bounds",
+        instead=instead,
+    )
+
+
+def _is_try(node: ast.AST) -> bool:
+    return isinstance(node, ast.Try | ast.TryStar)
 
 
 def _tests_type(node: ast.AST) -> bool:
+    """Whether the node can find out the Python type of a value. `getattr` can if it has a default."""
     if isinstance(node, ast.Call):
-        return (name := ast.unparse(node.func)) in ("isinstance", "type", "hasattr") or (name, len(node.args)) == (
-            "getattr",
-            3,
-        )
+        name = ast.unparse(node.func)
+        return name in ("isinstance", "type", "hasattr") or (name == "getattr" and len(node.args) == 3)
     return isinstance(node, ast.MatchClass) or getattr(node, "attr", "") == "__class__"
 
 
 def _defines_protocol(node: ast.AST) -> bool:
+    """Whether the node binds the name `protocol`, by an assignment, by `import … as`, or by a definition."""
     if isinstance(node, ast.Name):
         return node.id == "protocol" and isinstance(node.ctx, ast.Store)
-    return getattr(node, "asname" if isinstance(node, ast.alias) else "name", "") == "protocol"
+    if isinstance(node, ast.alias):
+        return node.asname == "protocol"
+    return getattr(node, "name", "") == "protocol"
 
 
 def _names(tree: ast.AST) -> list[ast.Name]:
@@ -90,33 +121,44 @@ def _names(tree: ast.AST) -> list[ast.Name]:
 
 
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
-    """The bounds that the copy adds keep their values. Raises `ModelError` if its declarations need a bound's value."""
+    """Return the copy's symbolic form, and its unknown bounds, each with its least value.
+
+    The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
+    the value of another.
+    """
     _want_one_meaning(source)
-    base, size = source.lines().original, Bounds(**source.size)
+    base = source.base
+    size = Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
-    unknown |= {CROWD: 1, QUORUM: 1} if source.is_crowd else {}
+    if source.is_crowd:
+        unknown |= {CROWD: 1, QUORUM: 1}
     copy = unstaged_copy(source, {name: bound(name, least) for name, least in unknown.items()})
     if source.is_crowd and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
+
+    # The lemmas and the main properties are Kafka's. A term that the copy restates is no claim: it goes into the rules.
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)
-    theirs = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]
+    kafkas_claims = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]
+    own_claims = [each for each in copy.functions if each.name not in MAIN and not isinstance(each, Restated)]
     mechanisms = {**with_terms(kafka.mechanisms, Terms(terms_among(copy.functions))), **copy.mechanisms}
 
     def readings() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
-        lemmas = [each for each in theirs if each.role is Role.LEMMA]
+        """Return the variants of Kafka's lemmas by name, each with its mechanisms."""
+        lemmas = [each for each in kafkas_claims if each.role is Role.LEMMA]
         found = other_readings(source.pair(), lemmas, mechanisms)
-        # With the one that counts, z3 takes minutes and often gives up.
+        # With the lemma that counts replicas, z3 takes minutes and often gives up.
         return {name: (each, rules) for name, each, rules in found if each is not enough_replicas_keep_commits}
 
-    return Form(
+    form = Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,
         [noting_visible(each, base.is_typed) for each in copy.action_functions],
-        [*theirs, *(each for each in copy.functions if each.name not in MAIN and not isinstance(each, Restated))],
+        kafkas_claims + own_claims,
         {**kafka.domains, **copy.domains},
         mechanisms,
         kafka.meanings,
         kafka.hint_functions,
         readings,
-    ), unknown
+    )
+    return form, unknown

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from tidegauge.checker._core.trace.reason import quoted
-from tidegauge.checker._kafka.machine.original import declared_as, full_model, spec_of
+from tidegauge.checker._kafka.machine.original import Pair, declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.stamps import SMALL
@@ -33,11 +33,13 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
 
+#: What the machine with late messages merges into one step.
 _WITH_MESSAGES = (
     "a fetch and its response, which is lost or comes at once",
     "sending and refusing an AlterPartition with an old partition epoch",
     "the late fetches of one follower, of which only the last is kept",
 )
+#: A run that loses a record if A can commit it without C.
 _LAGGING = (
     "write(leader=A)",
     "fetch_record(follower=B, leader=A)",
@@ -49,7 +51,7 @@ _LAGGING = (
 
 
 class MachineTraits(Traits):
-    """`Traits` documents the methods."""
+    """The answers for a spec whose protocol is a copy of a machine. `Traits` documents the methods."""
 
     source: MachineSource
     glosses = KafkaTraits.glosses
@@ -57,7 +59,8 @@ class MachineTraits(Traits):
 
     @property
     def _kafka(self) -> KafkaTraits:
-        return KafkaTraits(full_model(self.source.lines().original, Bounds(**self.source.size)))
+        """The answers for the variant of the full model that the original equals."""
+        return KafkaTraits(full_model(self.source.base, Bounds(**self.source.size)))
 
     def stretched_bounds(self) -> dict[str, str]:
         return self._kafka.stretched_bounds()
@@ -69,7 +72,7 @@ class MachineTraits(Traits):
         return self._kafka.smaller_bounds()
 
     def merged_steps(self) -> list[str]:
-        merged = _WITH_MESSAGES if self.source.lines().original.has_messages else ["a fetch and its response"]
+        merged = _WITH_MESSAGES if self.source.base.has_messages else ["a fetch and its response"]
         return [*self._kafka.merged_steps(), *merged]
 
     def unreleased_fixes(self) -> list[str]:
@@ -87,16 +90,18 @@ class MachineTraits(Traits):
         return symbolic_machine(self.source, fixed)
 
     def require_sizeless(self) -> None:
-        """Code without a symbolic form gets a bounded verdict."""
+        """Refuse nothing: code without a symbolic form gets a bounded verdict."""
 
     def edits(self) -> MachineEdits:
         return MachineEdits(self.source)
 
     def completed(self, document: Document) -> Document:
-        """Every property of the file is checked and must hold, and no restriction is declared."""
-        known, usual = self.source.vocabulary(), spec_of(self.source.lines().original)
+        """Fill in the spec's defaults: each property of the file is checked and must hold, and nothing is declared."""
+        known = self.source.vocabulary()
+        usual = spec_of(self.source.base)
+        # The default is a proof for all sizes, unless one of these keys shows that the spec is about certain sizes.
         sized = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
-        is_sizeless = self.source.lines().original.is_typed and not any(each in document.lines for each in sized)
+        is_sizeless = self.source.base.is_typed and not any(each in document.lines for each in sized)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
             "method": SIZELESS if is_sizeless else QUICK,
@@ -107,9 +112,11 @@ class MachineTraits(Traits):
             RESTRICTS: [],
         }
         data = {**defaults, **document.data}
+        # A value of another type is left as it is, for the loader to report.
         if isinstance(chosen := data[INVARIANTS], list):  # naming one's own must not drop Durability
             data[INVARIANTS] = [*chosen, *(name for name in MAIN if name not in chosen)]
-        if isinstance(live := data[PROGRESS], list) and live and RECOVERABILITY not in live:  # only [] leaves it out
+        live = data[PROGRESS]
+        if isinstance(live, list) and live and RECOVERABILITY not in live:  # only [] leaves it out
             data[PROGRESS] = [*live, RECOVERABILITY]
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(stated := data.get(EXPECT, {}), dict):
@@ -119,22 +126,32 @@ class MachineTraits(Traits):
 
 
 class MachineEdits:
-    """`Edits` documents the methods."""
+    """How a copy differs from its original. `Edits` documents the methods."""
 
     lagging: Sequence[tuple[str, ...]] = (_LAGGING,)
 
     def __init__(self, source: MachineSource) -> None:
-        self._source, self._lines = source, source.lines()
-        self.as_written, self.is_edited, self.diff = source.as_written, self._lines.is_edited, self._lines.diff
-        self.sketch, self.quote = self._lines.original.sketch, self._lines.quote
+        self._source = source
+        self._lines = source.lines()
+        # These parts of the interface are only passed on.
+        self.as_written = source.as_written
+        self.is_edited = self._lines.is_edited
+        self.diff = self._lines.diff
+        self.quote = self._lines.quote
+        self.sketch = self._lines.original.sketch
         self.records = self._lines.original.records
+
+    @property
+    def _pair(self) -> Pair:
+        """The staged copy and original. They are staged on first use, since some questions need only the text."""
+        return self._source.pair()
 
     def in_any_cluster(self) -> MachineSource | None:
         return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
-        left = self._source.pair().copy.action_named.keys() - actions
-        return replace(self._source, only=frozenset(left | self.world().crashes()))
+        kept = self._pair.copy.action_named.keys() - actions
+        return replace(self._source, only=frozenset(kept | self.world().crashes()))
 
     def crash_line(self) -> SourceLocation:
         return self.line("lose_power", None)
@@ -148,9 +165,12 @@ class MachineEdits:
         return ""
 
     def like_the_original(self) -> Collection[str]:
-        pair = self._source.pair()
+        pair = self._pair
+        if not pair.base.is_typed:
+            return ()
+        # The actions with a step that only one of the two has. A missing step is not custom, so `edited` lacks those.
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
-        return pair.original.action_named.keys() - pair.edited - differing if pair.base.is_typed else ()
+        return pair.original.action_named.keys() - pair.edited - differing
 
     def with_action_at(self, place: SourceLocation) -> Protocol:
         owner = self._lines.owner(place)
@@ -158,35 +178,35 @@ class MachineEdits:
         return part if owner in part.action_named else self.as_written()
 
     def variables(self) -> Collection[str]:
-        return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
+        return dict.fromkeys(map(declared_as, self._pair.copy.cells))
 
     def actions(self) -> Collection[str]:
-        return [*filter(self._lines.reaches_edit, self._source.pair().copy.action_named)]
+        return [*filter(self._lines.reaches_edit, self._pair.copy.action_named)]
 
     def new_actions(self) -> Collection[str]:
-        pair = self._source.pair()
+        pair = self._pair
         return [name for name in pair.copy.action_named if name not in pair.original.action_named]
 
     def largest_number(self) -> int:
-        source, bounded = self._source, {cell.domain.without_none for cell in self._source.pair().original.cells}
-        parts = (
-            (cell.domain, *(getattr(e, "domain", cell.domain) for e in cell.path.parts)) for cell in source.pair().added
-        )
-        domains = (each.high for some in parts for each in some if each.without_none not in bounded)
-        # These may be computed, or come from another file. Smaller ones are mostly the bounds themselves.
-        sites = (uses for each in source.pair().copy._margins.values() for uses in each.values())
-        met = (e.value for uses in sites for one, _, other, _ in uses for e in (one, other) if e.is_constant)
-        compared = (each for each in map(abs, met) if each > max(source.size.values()))
-        return max(
-            self._lines.largest_number(),
-            *domains,
-            *compared,
-            *(n for at, n in source.sizes if at not in source.size),
-            0,
-        )
+        size = self._source.size
+        numbers = [0, self._lines.largest_number()]
+        numbers += (value for name, value in self._source.sizes if name not in size)
+
+        # The new domains, of values and of keys. Those that the original has too grow with the bounds.
+        usual = {cell.domain.without_none for cell in self._pair.original.cells}
+        for cell in self._pair.added:
+            domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in cell.path.parts))
+            numbers += (each.high for each in domains if each.without_none not in usual)
+
+        # The constants in edited comparisons, which may be computed or come from another file.
+        comparisons = (each for sites in self._pair.copy._margins.values() for uses in sites.values() for each in uses)
+        for left, _, right, _ in comparisons:
+            constants = (abs(each.value) for each in (left, right) if each.is_constant)
+            numbers += (each for each in constants if each > max(size.values()))  # smaller ones are mostly the bounds
+        return max(numbers)
 
     def world(self) -> World:
-        return World(self._source.pair())
+        return World(self._pair)
 
     def losing(self, kinds: Collection[str]) -> MachineSource:
         return replace(self._source, losing=tuple(kinds))
@@ -201,10 +221,10 @@ class MachineEdits:
 
         if not self._lines.original.is_typed:
             return []
-        return [*Subjects(self._source.pair(), unstaged_copy(self._source, DISTINCT).variables)]
+        return [*Subjects(self._pair, unstaged_copy(self._source, DISTINCT).variables)]
 
     def terms_in(self, lemma: str) -> list[str]:
-        return terms_in(self._source.pair(), self._source.protocol(), lemma)
+        return terms_in(self._pair, self._source.protocol(), lemma)
 
     def plain_history(self) -> Expr:
         return repeats_acknowledged(self._source.protocol())
@@ -215,44 +235,64 @@ class MachineEdits:
     def weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses
 
-        yield from weakenings(self._source.pair(), self._lines)
-        yield from remote_uses(self._source.pair(), self._lines)
+        yield from weakenings(self._pair, self._lines)
+        yield from remote_uses(self._pair, self._lines)
 
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         return self._lines.behind(action, [place])
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
-        pair = self._source.pair()
+        pair = self._pair
         if steps and tuple(states[0][at] for at in pair.shared) not in pair.original.initial:
             yield Deviation(1, self.line("initial", None), None, "The original does not start in the state before it.")
         for number, (step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
-            twin, usual = pair.twin(step), pair.effect(step, before, after)
-            theirs = twin.guard if twin else ()
-            own = [each.expr for each in step.guard if all(each.expr is not other.expr for other in theirs)]
-            unmet = [each for each in theirs if not evaluate(each.expr, before)]
-            for each in unmet:
-                place, code = self.line(step.action, each.place), quoted(each.place) if each.place else ""
-                is_shown = not each.place or each.place.source().partition("  #")[0] in " ".join(self.diff(place))
-                text = f"The original refuses this step{'' if is_shown else f' by `{code}`'}."
-                yield Deviation(number, place, before, text, (each.expr, *own))
-            undone = {at: (usual if usual and at in pair.shared else before)[at] for at in range(len(pair.copy.cells))}
-            cells = (at for at, value in undone.items() if value != after[at])
-            lines = {
-                at: self._lines.of_effect(step, twin, [at]) if twin else self.line(step.action, None) for at in cells
-            }
-            for place in dict.fromkeys(lines.values()):
-                other = tuple(undone[at] if lines.get(at) == place else value for at, value in enumerate(after))
-                details = () if twin else (*self._details(number, step, before, after),)
-                yield Deviation(number, place, other, "", () if twin else (*own,), details)
+            # The state without the edit. The original has none of the new variables, so they stay as they were.
+            usual = pair.effect(step, before, after) or before
+            unedited = [usual[at] if at in pair.shared else before[at] for at in range(len(pair.copy.cells))]
+            differing = [at for at, value in enumerate(unedited) if value != after[at]]
+            if twin := pair.twin(step):
+                yield from self._refusals(number, step, twin, before)
+                lines = {at: self._lines.of_effect(step, twin, [at]) for at in differing}
+                for place, undone in _undone_by_line(lines, unedited, after):
+                    yield Deviation(number, place, undone)
+            elif differing:  # a new step is one edit as a whole
+                undone = (*unedited, *after[len(unedited) :])
+                guards = tuple(each.expr for each in step.guard)
+                details = tuple(self._details(number, step, before, after))
+                yield Deviation(number, self.line(step.action, None), undone, "", guards, details)
+
+    def _refusals(self, number: int, step: Step, twin: Step, before: State) -> Iterator[Deviation]:
+        """Yield a deviation for each condition of the twin's guard that is false before the step."""
+        added = [each.expr for each in step.guard if all(each.expr is not other.expr for other in twin.guard)]
+        for each in twin.guard:
+            if evaluate(each.expr, before):
+                continue
+            place = self.line(step.action, each.place)
+            text = "The original refuses this step."
+            # Quote the condition, unless the diff of the edit shows its line anyway.
+            if each.place and each.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
+                text = f"The original refuses this step by `{quoted(each.place)}`."
+            yield Deviation(number, place, before, text, (each.expr, *added))
 
     def _details(self, number: int, step: Step, before: State, after: State) -> Iterator[Deviation]:
+        """Yield a deviation for each line by which a new step changes the state."""
         changes = (each for each in step.updates if before[each.cell] != after[each.cell])
         lines = {each.cell: self._lines.within(step.action, each.place) for each in changes}
-        for place in filter(None, dict.fromkeys(lines.values())):
-            undone = tuple(before[at] if lines.get(at) == place else value for at, value in enumerate(after))
+        for place, undone in _undone_by_line(lines, before, after):
             yield Deviation(number, place, undone)
 
     def lacking(self, state: State) -> list[str]:
-        pair = self._source.pair()
+        pair = self._pair
         removed = (each for each in pair.twins() if each.action not in pair.copy.action_named)
         return [*dict.fromkeys(each.action for each in removed if evaluate(each.enabled, state))]
+
+
+def _undone_by_line(
+    lines: Mapping[int, SourceLocation | None], usual: Sequence[int], after: State
+) -> Iterator[tuple[SourceLocation, State]]:
+    """Yield each line, with the state `after` in which the cells that this line sets have their `usual` values.
+
+    `lines` has the line that sets each cell, by the cell's number.
+    """
+    for place in filter(None, dict.fromkeys(lines.values())):
+        yield place, tuple(usual[at] if lines.get(at) == place else value for at, value in enumerate(after))

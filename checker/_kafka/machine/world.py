@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.cells import cells_of, read_by
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
@@ -20,22 +21,31 @@ _IN_FLIGHT: Final = ("replicas.proposal", "replicas.late_fetch")
 
 
 class World:
-    """A crash is a step of `lose_power`, or one that counts in `crashes_left`."""
+    """The crashes, the disk and the network of a copy.
+
+    A crash is a step of `lose_power`, or one that counts in `crashes_left`.
+    """
 
     def __init__(self, pair: Pair) -> None:
-        self._pair, self._copy, cells = pair, pair.copy, pair.copy.cells
-        effects = (
-            (step, {cells[each.cell].path.names: each.value for each in step.updates}) for step in pair.copy.steps
-        )
-        self._crashes = [(step, e) for step, e in effects if step.action == "lose_power" or ("crashes_left",) in e]
-        of_brokers = (cell for cell in pair.added if cell.path.names[0] == "replicas")
-        self._of_brokers = [cell for cell in of_brokers if declared_as(cell) not in _IN_FLIGHT]
+        self._pair = pair
+        self._copy = pair.copy
+        #: Each crash with its effect, which has the new values by the path of their cell.
+        self._crashes: list[tuple[Step, dict[tuple[str, ...], ex.Expr]]] = []
+        for step in self._copy.steps:
+            effect = {self._copy.cells[each.cell].path.names: each.value for each in step.updates}
+            if step.action == "lose_power" or ("crashes_left",) in effect:
+                self._crashes.append((step, effect))
+        #: The cells that the copy adds to the brokers' own state.
+        self._of_brokers = [
+            cell for cell in pair.added if cell.path.names[0] == "replicas" and declared_as(cell) not in _IN_FLIGHT
+        ]
 
     def assumptions(self, usual: str) -> str:
-        """Completes "assuming that …". `usual` is the original's assumption on crashes."""
+        """Return the text that completes "assuming that …". `usual` is the original's assumption on crashes."""
+        texts = [self._on_crashes(usual)]
         stored = (cell for cell in self._pair.added if cell.path.names[0] not in networks(self._copy.variables))
-        kept = listed([*dict.fromkeys(cell.path._variable for cell in stored if self._survives(cell))])
-        texts = [self._on_crashes(usual), kept and f"a crash keeps {kept}"]
+        if kept := [*dict.fromkeys(cell.path._variable for cell in stored if self._survives(cell))]:
+            texts.append(f"a crash keeps {listed(kept)}")
         if trusted := self._names(self._read_by_crashes()):
             texts.append(f"{listed(trusted)} {agreeing(len(trusted), 'are')} the truth about the disk")
         if kinds := self.lossless():
@@ -43,9 +53,11 @@ class World:
         return ", and that ".join(filter(None, texts))
 
     def crashes(self) -> set[str]:
+        """Return the actions that stop a broker uncleanly."""
         return {step.action for step, _ in self._crashes}
 
     def elections(self) -> set[str]:
+        """Return the actions that begin a leader epoch."""
         epoch = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
         return {step.action for step in self._copy.steps if any(each.cell in epoch for each in step.updates)}
 
@@ -53,67 +65,90 @@ class World:
         """Whether every crash has the original's condition on the recovering brokers, at these bounds."""
         steps = [step for step, _ in self._crashes]
         twins = filter(None, map(self._pair.twin, steps))
-        kafkas = {each for twin in twins for each in self._on_recovering(twin)}
-        return all(self._on_recovering(step) & kafkas for step in steps if self._pair.is_custom(step))
+        usual = {each for twin in twins for each in self._on_recovering(twin)}
+        return all(self._on_recovering(step) & usual for step in steps if self._pair.is_custom(step))
 
     def _on_recovering(self, step: Step) -> set[ex.Expr]:
-        recovering = {cell.number for cell in self._copy.cells if cell.path._variable == "recovering"}
-        return {each for each in conjuncts(step.enabled) if not recovering.isdisjoint(ex.cells_read(each))}
+        """Return the parts of the step's guard that read `recovering`."""
+        recovering = {cell.number for cell in cells_of(self._copy, "recovering")}
+        return {each for each in conjuncts(step.enabled) if recovering & read_by([each])}
 
     def _on_crashes(self, usual: str) -> str:
+        """Return the copy's assumption on crashes in words, or "" if it has none."""
         if self.has_usual_assumption():
             return usual
-        limited = listed([*dict.fromkeys(step.action for step, _ in self._crashes if self._on_recovering(step))])
-        return limited and f"a condition on the recovering brokers limits {limited}"
+        if limited := [*dict.fromkeys(step.action for step, _ in self._crashes if self._on_recovering(step))]:
+            return f"a condition on the recovering brokers limits {listed(limited)}"
+        return ""
 
     # The disk
 
     def broker_variables(self) -> list[str]:
+        """Return the names of the variables that the copy adds to a broker."""
         return self._names(self._of_brokers)
 
     def on_disk(self) -> list[str]:
+        """Return those of them that a crash keeps or reads, and that therefore stand for the disk."""
         return self._names([*filter(self._survives, self._of_brokers), *self._read_by_crashes()])
 
     def _names(self, cells: Collection[Cell]) -> list[str]:
-        """A new struct has one name. A new field of the original's `Entry` has its own."""
+        """Return the names of the cells' variables, as `durable` lists them.
+
+        A new struct has one name. A new field of the original's `Entry` has its own, such as `replicas.log.flushed`.
+        """
         usual = {declared_as(cell) for cell in self._pair.original.cells}
-        return [*dict.fromkeys(e.path._variable if declared_as(e) in usual else declared_as(e) for e in cells)]
+        names = (cell.path._variable if declared_as(cell) in usual else declared_as(cell) for cell in cells)
+        return [*dict.fromkeys(names)]
 
     def _survives(self, cell: Cell) -> bool:
-        """Unless every crash of its broker, or of any if it has none, sets it to one constant."""
-        own = [effect for _, effect in self._crashes if ("replicas", *cell.path.names[1:2], "up") in effect]
-        left = {effect.get(cell.path.names, cell.read()) for effect in own or (each for _, each in self._crashes)}
+        """Whether a crash may keep something of the cell: unless every crash of its broker sets it to one constant.
+
+        For a cell that belongs to no broker, all crashes count.
+        """
+        effects = [effect for _, effect in self._crashes]
+        own = [effect for effect in effects if ("replicas", *cell.path.names[1:2], "up") in effect]
+        left = {effect.get(cell.path.names, cell.read()) for effect in own or effects}
         return len(left) > 1 or not all(each.is_constant for each in left)
 
     def _read_by_crashes(self) -> list[Cell]:
-        """Those that decide which crashes there are, or what one leaves of the original's variables."""
+        """Return the brokers' new cells that decide which crashes there are, or what one leaves of Kafka's cells."""
         roots = [step.enabled for step, _ in self._crashes]
         roots += (each.value for step, _ in self._crashes for each in step.updates if each.cell in self._pair.shared)
-        read = {node.value for node in ex.walk(roots) if node.op is ex.Op.READ}
+        read = read_by(roots)
         return [cell for cell in self._of_brokers if cell.number in read]
 
     def without_crash(self) -> dict[str, ex.Expr]:
-        """By broker, the states in which only its own new variables keep it from every crash that can lose records."""
+        """Return for each broker the states in which only its new variables rule out every crash that can lose records.
+
+        For example, `require(kept >= own.on_disk)` allows no crash at all if `on_disk` is beyond the log's end.
+        """
         brokers = dict.fromkeys(cell.path.names[1] for cell in self._read_by_crashes())
         # To have used up the losses is a limit of the bounds, and not of the design.
-        budget = next(cell for cell in self._copy.cells if cell.path._variable == "losses_left")
+        budget = cells_of(self._copy, "losses_left")[0]
         refilled = {budget.number: ex.constant(budget.domain.high)}
-        found = {name: substituted(ex.conjunction(self._without_crash(name)), refilled) for name in brokers}
+        found = {name: substituted(self._without_crash(name), refilled) for name in brokers}
         return {name: states for name, states in found.items() if states is not ex.FALSE}
 
-    def _without_crash(self, broker: str) -> Iterator[ex.Expr]:
+    def _without_crash(self, broker: str) -> ex.Expr:
+        """Return the states in which the broker cannot crash, but could without its new variables, as Kafka's can."""
         own = {cell.number for cell in self._of_brokers if cell.path.names[1] == broker}
         stops = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
-        steps = [step for step, effect in stops if step.action == "lose_power" or any("log" in at for at in effect)]
-        others = ((e for e in conjuncts(step.enabled) if own.isdisjoint(ex.cells_read(e))) for step in steps)
-        yield ex.disjunction(map(ex.conjunction, others))
-        usual = (each for each in self._pair.twins() if each.action == "lose_power")
-        yield ex.disjunction(each.enabled for each in usual if self._pair.original.arguments(each)["replica"] == broker)
-        yield from (ex.negate(step.enabled) for step in steps)
+        lossy = [step for step, effect in stops if step.action == "lose_power" or any("log" in path for path in effect)]
+        could_otherwise = ex.disjunction(
+            ex.conjunction(each for each in conjuncts(step.enabled) if own.isdisjoint(ex.cells_read(each)))
+            for step in lossy
+        )
+        original_can = ex.disjunction(
+            twin.enabled
+            for twin in self._pair.twins()
+            if twin.action == "lose_power" and self._pair.original.arguments(twin)["replica"] == broker
+        )
+        return ex.conjunction((could_otherwise, original_can, *(ex.negate(step.enabled) for step in lossy)))
 
     # The network
 
     def lossless(self) -> list[str]:
+        """Return the kinds of message that always arrive."""
         kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
         return [*dict.fromkeys(kind.name for kind in kinds if not kind.is_lossy)]
 
@@ -121,17 +156,22 @@ class World:
         return [name for each in networks(self._copy.variables).values() for name in each._kinds]
 
     def per_pair(self) -> dict[str, int]:
+        """Return for each kind that has `per_pair` how many of its messages can be in flight between two actors."""
         kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
         return {kind.name: kind.per_pair for kind in kinds if kind.per_pair}
 
 
 def with_losses(copy: Protocol, kinds: Collection[str]) -> Protocol:
-    """The copy with an action that loses messages of each of these kinds. Its name has a space, unlike any other's."""
-    actions, steps = [*copy.actions], [*copy.steps]
+    """Return the copy with a further action for each of these kinds of message, which loses one."""
+    actions = [*copy.actions]
+    steps = [*copy.steps]
     for variable, domain in networks(copy.variables).items():
-        for kind in (name for name, each in domain._kinds.items() if name in kinds and not each.is_lossy):
-            variables = {**copy.variables, variable: domain.lossy(kind)}
-            network, name = protocol("network", variables=variables, actions=[]), f"lose {variable}.{kind}"
+        for kind, declared in domain._kinds.items():
+            if kind not in kinds or declared.is_lossy:
+                continue
+            # The language adds the action to any protocol in which the kind is lossy, so take it from an empty one.
+            network = protocol("network", variables={**copy.variables, variable: domain.lossy(kind)}, actions=[])
+            name = f"lose {variable}.{kind}"  # with a space, so that no action of the user's has this name
             actions.append(replace(network.action_named[f"lose_{kind}"], name=name))
             steps += (replace(each, action=name) for each in network.steps if each.action == f"lose_{kind}")
     numbered = (replace(step, number=number) for number, step in enumerate(steps))

@@ -14,17 +14,21 @@ from tidegauge.checker._core.explore.origin.subject import Subject
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """`release` is the first that has it. `concerns` must hold for every search whose model it changes.
+    """One correction of the model, and the searches that it changes.
 
     The checkpoints of releases before 0.3.0 do not name their spec. Another state layout or number of steps shows that
-    one is of another spec, unless the correction `changes_layout` or `changes_steps` itself."""
+    one is of another spec, unless the correction `changes_layout` or `changes_steps` itself.
+    """
 
     name: str
-    release: str
-    sentence: str
-    concerns: Callable[[Subject], bool]
+    release: str  # the first that has it
+    sentence: str  # what was wrong
+    concerns: Callable[[Subject], bool]  # must be true of every search whose model it changes
     changes_layout: bool = False
     changes_steps: bool = False
+
+
+# Each of these says whether the correction of its name concerns a search.
 
 
 def _reads_before_truncation(subject: Subject) -> bool:

@@ -23,18 +23,25 @@ _SAME_OPTIONS: Final = "Use the spec and options that it was started with, or st
 
 
 def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: object) -> dict[str, Any]:
-    """What to add to an identity. With the reductions and the predicates that they preserve, a release that would
-    choose others can still rebuild the protocol that was searched."""
+    """Return the `origin` to add to a checkpoint's identity.
+
+    It lists the reductions and the predicates that they preserve. So a release that would choose others can still
+    rebuild the protocol that was searched.
+    """
     if origin is None:
         return {}
-    results = certificate.results if isinstance(certificate, ReductionCertificate) else None
-    reductions = None if results is None else [f"{each.kind} {each.name}" for each in results if each.is_used]
+    reductions = None
+    if isinstance(certificate, ReductionCertificate):
+        reductions = [f"{each.kind} {each.name}" for each in certificate.results if each.is_used]
     predicates = [*searched.invariant_names, *searched.witness_names]
     return {"origin": {**origin, "reductions": reductions, "revised": True, "predicates": predicates}}
 
 
 def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
-    """Whether the search began with a model's `Revision`, and the reductions that it used, if it recorded them."""
+    """Return whether the search began with a model's `Revision`, and the reductions that it used.
+
+    If the checkpoint does not record its reductions, return False and None.
+    """
     with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
         file, *_ = sorted((*checkpoint.glob("identity"), *checkpoint.glob("*/identity")))
         origin = json.loads(file.read_bytes())["origin"]
@@ -43,8 +50,9 @@ def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
 
 
 def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]) -> UsageError | None:
-    """Why the model in a stored identity is not the wanted one; none if nothing more is known than that."""
-    then, now = stored["origin"], wanted["origin"]
+    """Return an error that says why a stored identity has another model than the wanted one, or None if unknown."""
+    then = stored["origin"]
+    now = wanted["origin"]
     is_upgraded = then["release"] != now["release"]
     same_release = f"Resume it with tidegauge {then['release']}, or start again in a new directory"
     if then["unreduced"] == now["unreduced"]:
@@ -53,6 +61,7 @@ def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]
     subject = Subject(**now["subject"])
     if differences := subject.differences(then["subject"]):
         return UsageError(f"{folder} has a search of {then['spec']} with {listed(differences)}", instead=_SAME_OPTIONS)
+    # The spec is the same. But without a digest of its code, that may be what has changed.
     if found := [each for each in CORRECTIONS if each.name not in then["corrections"] and each.concerns(subject)]:
         return _corrected(folder, found, is_certain=subject.code is not None)
     if is_upgraded and subject.code is not None:
@@ -63,27 +72,36 @@ def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]
 def inferred(
     folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any], release: str, steps: int | None
 ) -> UsageError | None:
-    """As `explained`, for a checkpoint of that `release`, which has no origin. `steps` is the number in its marks."""
+    """Guess what `explained` would say, for a checkpoint of an early `release`, which has no origin.
+
+    `steps` is the number of steps that its marks record. Return None if it seems to be of another spec.
+    """
     now = wanted["origin"]
-    later = (each for each in CORRECTIONS if _number(each.release) > _number(release))
+    later = (each for each in CORRECTIONS if _version(each.release) > _version(release))
     found = [each for each in later if each.concerns(Subject(**now["subject"]))]
+    # A difference that none of these corrections explains shows another spec.
     is_another = (
         stored.get("symmetry") != wanted["symmetry"]
         or (stored.get("packing") != wanted["packing"] and not any(each.changes_layout for each in found))
         or (steps not in (None, now["steps"]) and not any(each.changes_steps for each in found))
     )
-    return _corrected(folder, found, is_certain=False) if found and not is_another else None
+    if is_another or not found:
+        return None
+    return _corrected(folder, found, is_certain=False)
 
 
 def _corrected(folder: Path, corrections: Sequence[Correction], *, is_certain: bool) -> UsageError:
-    named = " ".join(f"Correction {each.name} ({each.release}): {each.sentence}" for each in corrections)
+    """Return the error for a search from before these corrections. Unless that is certain, it names other causes."""
+    what = f"{folder} has a search from before this model was corrected"
+    why = " ".join(f"Correction {each.name} ({each.release}): {each.sentence}" for each in corrections)
     if is_certain:
-        return UsageError(
-            f"{folder} has a search from before this model was corrected", why=named, instead=_START_AGAIN
-        )
-    what = f"{folder} has a search from before this model was corrected, or of another spec or other options"
-    return UsageError(what, why=named, instead="If it was started with this command, start again in a new directory")
+        return UsageError(what, why=why, instead=_START_AGAIN)
+    return UsageError(
+        f"{what}, or of another spec or other options",
+        why=why,
+        instead="If it was started with this command, start again in a new directory",
+    )
 
 
-def _number(release: str) -> tuple[int, ...]:
+def _version(release: str) -> tuple[int, ...]:
     return tuple(map(int, release.split(".")))

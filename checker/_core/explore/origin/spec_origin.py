@@ -1,4 +1,7 @@
-"""The origin of a search, from its spec. Apart from `origin.py`, so that the engines do not import specs."""
+"""Makes the origin of a search from its spec, and gives a spec the rules with which a stored search began.
+
+This is apart from `origin.py`, so that the engines do not import specs.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,10 @@ _EARLIER: Final = "_earlier"
 
 
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
-    """`watched` is the protocol with its situations, before any reduction."""
+    """Return what a checkpoint records of where its search came from.
+
+    `watched` is the protocol with the situations that exercise its invariants, before any reduction.
+    """
     return {
         "release": version_of("tidegauge"),
         "corrections": [each.name for each in CORRECTIONS],
@@ -40,25 +46,28 @@ def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[
 
 
 def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
-    """The spec with the rules that its search began with. A checkpoint without an origin is older than the messages."""
-    if checkpoint is not None:
-        with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
-            files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
-            identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
-            if any("origin" not in each for each in identities):
-                return _uncorrected(spec._before_messages())
-            origin = identities[0]["origin"]
-            spec = _with_earlier_file(spec, origin["subject"]["code"] or ())
-            features = origin["subject"]["features"]
-            spec = spec if "custom-proposals" in origin["corrections"] else _with_isr_messages(spec, features)
-            narrowed = traits_of(spec.protocol_source).narrowed_features(features)
-            spec = spec.changed(features=narrowed) if narrowed else spec
-            return spec if "custom-commits" in origin["corrections"] else _uncorrected(spec)
+    """Return the spec with the rules that the search in a checkpoint began with, which may be an earlier release's."""
+    if checkpoint is None:
+        return spec
+    with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+        files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
+        identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
+        if any("origin" not in each for each in identities):  # it is from before 0.3.0, which added the messages
+            return _uncorrected(spec._before_messages())
+        origin = identities[0]["origin"]
+        spec = _with_earlier_file(spec, origin["subject"]["code"] or ())
+        features = origin["subject"]["features"]
+        if "custom-proposals" not in origin["corrections"]:
+            spec = _with_isr_messages(spec, features)
+        if narrowed := traits_of(spec.protocol_source).narrowed_features(features):
+            spec = spec.changed(features=narrowed)
+        if "custom-commits" not in origin["corrections"]:
+            spec = _uncorrected(spec)
     return spec
 
 
 def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
-    """Replaces a shipped protocol's file with its earlier version, if that has one of the stored digests."""
+    """Replace a shipped protocol's file with its earlier version, if that has one of the stored digests."""
     source = spec.protocol_source
     if not isinstance(source, UserSource) or not source.path.resolve().is_relative_to(specs_folder()):
         return spec
@@ -69,7 +78,7 @@ def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
 
 
 def _uncorrected(spec: Spec) -> Spec:
-    """As 0.4.0 staged it; the spec itself if that makes no difference."""
+    """Return the spec as 0.4.0 staged it, and without its expectations, unless that gives the same protocol."""
     source = spec.protocol_source
     with prints_aside():
         older = traits_of(source).uncorrected()
@@ -79,23 +88,32 @@ def _uncorrected(spec: Spec) -> Spec:
 
 
 def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
-    """0.3.0 kept them for custom code that assigns a leader's ISR or proposal."""
-    source, name = spec.protocol_source, "isr_messages"
-    if name not in traits_of(source).fallback():
+    """Return the spec with its ISR messages, which 0.3.0 kept even if custom code assigns a leader's ISR or proposal.
+
+    `features` are those that the checkpoint records.
+    """
+    source = spec.protocol_source
+    name = "isr_messages"
+    if name not in traits_of(source).fallback():  # it still has them
         return spec
-    if isinstance(source, UserSource) and name not in traits_of(older := replace(source, _as_in_0_3=True)).fallback():
-        return replace(spec, protocol_source=older, notes=_KEPT, expect={}, counts=None)
-    return replace(spec.changed(features={name: features[name]}), notes=_KEPT) if name in features else spec
+    if isinstance(source, UserSource):
+        older = replace(source, _as_in_0_3=True)
+        if name not in traits_of(older).fallback():
+            return replace(spec, protocol_source=older, notes=_KEPT, expect={}, counts=None)
+    if name in features:
+        return replace(spec.changed(features={name: features[name]}), notes=_KEPT)
+    return spec
 
 
 def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:
-    """`protocol` is that of the spec, if there is a spec."""
+    """Return what the user chose about the model. `protocol` is that of the spec, if there is a spec."""
     properties = [each.name for each in (*protocol.invariants, *protocol.progress)]
     if spec is None:
         return Subject(properties, list(protocol.witness_names), protocol.name)
     traits = traits_of(spec.protocol_source)
-    is_shipped, defaults = traits.is_shipped, traits.default_features()
-    document = json.loads(json.dumps(spec.model_document()))
+    is_shipped = traits.is_shipped
+    defaults = traits.default_features()
+    document = json.loads(json.dumps(spec.model_document()))  # so that it equals what is read back from a checkpoint
     return Subject(
         properties,
         list(protocol.witness_names),

@@ -12,15 +12,16 @@ class Subject:
     """Everything that the user chose about a model, as JSON has it.
 
     `features` are those that differ from their defaults, so that a feature added later changes nothing. `code` has a
-    digest of each custom file, and is none for a protocol that no file defines."""
+    digest of each custom file, and is None for a protocol that no file defines.
+    """
 
     properties: list[str]
     witnesses: list[str]
-    protocol: str = ""  # a custom one
+    protocol: str = ""  # the name of a custom one, or empty for Kafka's
     features: dict[str, str] = field(default_factory=dict)
     bounds: dict[str, int | str] = field(default_factory=dict)
     initial: Any = None
-    mechanisms: int = 0
+    mechanisms: int = 0  # how many custom ones
     queries: list[str] = field(default_factory=list)
     code: list[str] | None = None
 
@@ -30,6 +31,7 @@ class Subject:
 
     @property
     def has_custom_code(self) -> bool:
+        """Whether any code of the user's is part of the model. Only an empty list of files shows that there is none."""
         return self.code != [] or bool(self.queries)
 
     def sets(self, *features: str) -> bool:
@@ -45,20 +47,28 @@ class Subject:
         return any(name in self.properties or self.has_custom_code for name in properties)
 
     def differences(self, stored: Mapping[str, Any]) -> list[str]:
-        """In what a stored subject differs. Fields and bounds that only one release knows do not count."""
-        if stored.get("protocol", self.protocol) != self.protocol:
+        """Return a phrase for each way in which a stored subject differs, such as `epochs=3`.
+
+        Fields and bounds that only one of the two releases knows do not count.
+        """
+
+        def differs(name: str) -> bool:
+            return name in stored and stored[name] != getattr(self, name)
+
+        if differs("protocol"):
             return [f"the protocol {stored['protocol'] or 'kafka'}"]
-        features, bounds = stored.get("features", self.features), stored.get("bounds", {})
+        features = stored.get("features", self.features)
         changed = [
             f"{name}={features[name]}" if name in features else f"the default {name}"
             for name in features | self.features
             if features.get(name) != self.features.get(name)
         ]
-        changed += [f"{name}={value}" for name, value in bounds.items() if self.bounds.get(name, value) != value]
-        for name, text in (("properties", "the properties"), ("witnesses", "the witnesses")):
-            if stored.get(name, getattr(self, name)) != getattr(self, name):
-                changed.append(f"{text} [{', '.join(stored[name])}]")
-        for name, text in (("initial", "another initial state"), ("code", "other custom code")):
-            if stored.get(name, getattr(self, name)) != getattr(self, name):
-                changed.append(text)
+        for name, value in stored.get("bounds", {}).items():
+            if name in self.bounds and self.bounds[name] != value:
+                changed.append(f"{name}={value}")
+        changed += [f"the {name} [{', '.join(stored[name])}]" for name in ("properties", "witnesses") if differs(name)]
+        if differs("initial"):
+            changed.append("another initial state")
+        if differs("code"):
+            changed.append("other custom code")
         return changed

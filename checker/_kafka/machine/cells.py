@@ -1,0 +1,43 @@
+"""The cells of a staged machine, and what a step does to them. This is trusted code."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Cell, Protocol, Step
+
+
+def cells_of(protocol: Protocol, variable: str) -> list[Cell]:
+    """Return the cells of a variable. For `replicas.up`, that is one for each broker."""
+    return [cell for cell in protocol.cells if cell.path._variable == variable]
+
+
+def read_by(roots: Iterable[ex.Expr]) -> set[int]:
+    """Return the numbers of the cells that any of these expressions reads."""
+    return {node.value for node in ex.walk(roots) if node.op is ex.Op.READ}
+
+
+def lowest(cell: Cell) -> ex.Expr:
+    """Return the value that a cell has after a reset: None, 0 or False."""
+    return ex.constant(cell.domain.low, cell.domain.sort)
+
+
+def is_set(cells: Collection[Cell]) -> ex.Expr:
+    """Return the condition that one of the cells is above its lowest value."""
+    return ex.disjunction(ex.negate(ex.equal(each.read(), lowest(each))) for each in cells)
+
+
+def effect(step: Step | None) -> dict[int, ex.Expr]:
+    """Return the new value of each cell that the step assigns, by the cell's number. None assigns nothing."""
+    return {each.cell: each.value for each in step.updates} if step else {}
+
+
+def value_after(step: Step | None, cell: Cell) -> ex.Expr:
+    """Return a cell's value after the step, in terms of the state before it."""
+    return effect(step).get(cell.number, cell.read())
+
+
+def has_no_error(step: Step) -> ex.Expr:
+    """Return the condition that the step signals no model error. A rule may assume that, since a check reports one."""
+    return ex.conjunction(ex.negate(error) for each in step.updates for error, _ in each.errors)
