@@ -11,13 +11,14 @@ from typed_edits import CRASHES, JOINS, WRITES, after, field, project
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.restrictions.design import findings_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.methods.sizes.assumptions import further_assumption
+from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
 from tidegauge.checker._decide.methods.sizes.reach import unreached
 from tidegauge.checker._decide.plans.conclusion import FINDINGS
 from tidegauge.checker.options import Options
@@ -31,6 +32,8 @@ OPTIONS = Options(method="quick", workers=1)
 ASSUMES = "require(len(state.recovering) < min_insync)"
 #: This restricts the own cluster too, so its line is reported in any case.
 SPARES_LEADERS = "own.leader != replica"
+#: No number is above 2, but it takes five replicas.
+SPREAD = "len(own.isr - own.proposal.isr) >= 2 and len(own.proposal.isr - own.isr) >= 2 and own.isr & own.proposal.isr"
 LOSES_AT_MOST_THREE = after(ASSUMES, "require(len(own.log) - kept <= 3)")
 
 
@@ -38,59 +41,89 @@ def writes_if(condition):
     return after(WRITES, f"require({condition})")
 
 
-def in_other_clusters(edits):
+def comparison(edits, in_any_cluster=True):
     spec = load_spec(project("", edits, "progress = []"))
     clock = OPTIONS.clock(SILENT)
-    own = BoundedCheck.of(spec, OPTIONS, clock)
-    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, own=own)
-    general = replace(spec, protocol_source=check.edits.in_any_cluster())
-    fixed = {*spec.all_bounds()} - {*check.lifted}
-    system = System(symbolic_form(general, fixed)[0])
-    return further_assumption(check, system, unreached(general, system, fixed))
+    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, CHECK, own=BoundedCheck.of(spec, OPTIONS, clock))
+    if in_any_cluster:
+        spec = replace(spec, protocol_source=check.edits.in_any_cluster())
+    system = System(symbolic_form(spec, check.fixed)[0])
+    finite = Finite(system, spec.full_protocol(), spec.all_bounds())
+    return Comparison(check, finite, unreached(spec, system, check.fixed))
+
+
+def reads_follower_if(condition):
+    return JOINS, f"require(({condition} and len(state.replicas[follower].log) == len(own.log)) or {JOINS[8:]}"
 
 
 #: Each with what the reason must name.
 ELSEWHERE = {
     "one-replica": (writes_if("len(own.isr) > 1 or min_insync == 2"), ["1 replica ", "write"]),
-    "between-the-corners": (writes_if("replicas != 2"), ["2 replicas", "write"]),
+    "beyond-the-audit": (writes_if(f"not ({SPREAD})"), ["write"]),
     "crash-guard": (
         (ASSUMES, f"{ASSUMES}\n    require({SPARES_LEADERS}, len(state.recovering) < 2)"),
         ["recovering", "lose_power"],
+    ),
+    "other-code": (reads_follower_if("1 < min_insync < replicas - min_insync"), ["propose_expansion", "other code"]),
+    "kept-variable": (
+        (
+            *field("Broker", "wrote: bool"),
+            *after(WRITES, "own.wrote = True"),
+            *after(CRASHES, "own.wrote = own.wrote and len(state.recovering) > 1"),
+        ),
+        ["4 replicas", "replicas.wrote"],
+    ),
+    "remote-read": (
+        reads_follower_if("0 < len(own.proposal.isr) < min_insync < len(own.isr) - 1"),
+        ["4 replicas and min ISR 2", "propose_expansion", "replicas.log"],
     ),
     "one-crash-at-a-time": (
         (ASSUMES, ASSUMES.replace("min_insync", "min(min_insync, 2)")),
         ["min ISR 3", "lose_power"],
     ),
-    "large-isr": (writes_if("len(own.isr) <= 3"), ["4 replicas", "write"]),
-    "large-isr-and-long-log": (writes_if("len(own.isr) <= 3 or len(own.log) < 4"), ["4 replicas", "write"]),
-    "remote-read": (
-        (JOINS, f"require((replicas == 2 and len(state.replicas[follower].log) == len(own.log)) or {JOINS[8:]}"),
-        ["2 replicas", "propose_expansion", "replicas.log"],
-    ),
-    "kept-variable": (
+    "read-in-a-long-log": (reads_follower_if("len(own.isr) > 3 and len(own.log) > 2"), ["5 replicas", "replicas.log"]),
+}
+QUICKEST = ("one-replica", "beyond-the-audit", "crash-guard", "other-code", "kept-variable", "remote-read")
+
+
+@pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(name in QUICKEST)) for name in ELSEWHERE])
+def test_what_is_assumed_only_in_another_cluster_is_named(case):
+    edits, names = ELSEWHERE[case]
+    reason = comparison(edits).in_other_clusters()
+    assert [each for each in names if each not in reason] == []
+
+
+GAPS = "kept >= 2 and own.high_watermark - kept >= 2 and len(own.log) - own.high_watermark >= 2"
+GUARDS = {
+    "gaps-add-up": (after(ASSUMES, f"require(not ({GAPS}))"), ["lose_power"]),
+    "reported": (after(ASSUMES, f"require({SPARES_LEADERS})"), []),
+    "implied": (after(JOINS, "require(number(own.positions[follower]) >= own.epoch_start)"), []),
+    "further-parameter": (
         (
-            *field("Broker", "wrote: bool"),
-            *after(WRITES, "own.wrote = True"),
-            *after(CRASHES, "own.wrote = own.wrote and replicas == 2"),
+            *("def write(state: State, leader: Replica", "def write(state: State, leader: Replica, upto: Offset"),
+            *writes_if("upto == len(own.log)"),
         ),
-        ["2 replicas", "replicas.wrote"],
+        [],
     ),
 }
 
 
-QUICKEST = ("one-replica", "between-the-corners", "crash-guard", "remote-read", "kept-variable")
+@pytest.mark.parametrize("case", GUARDS)
+def test_guards_are_compared_for_all_sizes(case):
+    edits, actions = GUARDS[case]
+    assert comparison(edits, in_any_cluster=False).may_block() == actions
 
 
-@pytest.mark.sampled(2)
-@pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(name in QUICKEST)) for name in ELSEWHERE])
-def test_what_is_assumed_only_in_another_cluster_is_named(case):
-    edits, names = ELSEWHERE[case]
-    reason = in_other_clusters(edits)
-    assert [each for each in names if each not in reason] == []
+@pytest.mark.slow
+def test_a_verdict_for_all_sizes_warns_of_such_a_guard():
+    project("", GUARDS["gaps-add-up"][0], "progress = []")
+    result = json.loads(tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-").out)
+    (warning,) = result["warnings"]
+    assert "lose_power" in warning
 
 
 def test_a_restriction_of_every_cluster_is_no_reason():
-    assert in_other_clusters(after(ASSUMES, f"require({SPARES_LEADERS})")) == ""
+    assert comparison(after(ASSUMES, f"require({SPARES_LEADERS})")).in_other_clusters() == ""
 
 
 @pytest.mark.slow

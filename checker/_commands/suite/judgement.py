@@ -321,6 +321,8 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
     holds = found.exercise.text if found.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
     text = text if found.unexercised else f"{text} {scope_text(found._bounds)}".rstrip()
+    if steps is None and (limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT)):
+        text += f", with {limits}"
     if found.method == PROOF and outcome._account.learned:
         text += ", by learned lemmas"
     expected = spec.expect.get(found.name)

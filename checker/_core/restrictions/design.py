@@ -180,8 +180,9 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
     return Findings(found, spec.document.data.get(RESTRICTS, ()))
 
 
-def assumed_by(spec: Spec, without: Collection[str] = ()) -> list[str]:
-    """Say in a sentence each what a machine restricts, and which variables it takes to be on disk.
+def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
+    """Say in a sentence each what a machine restricts, and which variables it takes to be on disk. A sentence on a
+    blocked or removed action has that action as its value.
 
     The sentences name no bounds, so those for two sizes can be compared. The original's steps of the actions in
     `without` are not compared.
@@ -190,8 +191,8 @@ def assumed_by(spec: Spec, without: Collection[str] = ()) -> list[str]:
         edits = traits_of(spec.protocol_source).edits()
         assert edits is not None
         found = _restrictions_of(spec, edits, _differences(spec, without))
-        restrictions = [_sentence(each, each.action) for each in found]
-        return [*restrictions, *(f"A crash keeps or reads {name}." for name in edits.world().on_disk())]
+        said = {_sentence(each, each.action): each.action if each.kind in (BLOCKS, REMOVES) else "" for each in found}
+        return said | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}
 
 
 def changes_effects(spec: Spec) -> bool:

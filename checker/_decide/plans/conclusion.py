@@ -7,11 +7,13 @@ from typing import Final
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
-from tidegauge.checker._decide.methods.findings import lost_messages, stalls, unused_runs, world
+from tidegauge.checker._decide.methods.findings import lost_messages, one_more, stalls, unused_runs, world
 from tidegauge.checker._decide.plans.conditions import is_large, unless
 from tidegauge.checker._decide.plans.recovery import LISTED_STALL, RECOVERY, STALL_SEARCH
-from tidegauge.checker._decide.plans.shared_rows import SHORT_SEARCH, SIDE_SAMPLING
+from tidegauge.checker._decide.plans.shared_rows import LONG_SAMPLING, SHORT_SEARCH, SIDE_SAMPLING
+from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 _ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)
@@ -74,6 +76,20 @@ def has_good_verdict(check: Conclusion) -> bool:
     return some_hold and (outcome.verdict is Verdict.HOLDS or not check.spec._is_hopeful)
 
 
+def limits_messages(check: Conclusion) -> bool:
+    """Some kind of message is `per_pair`."""
+    edits = traits_of(check.spec.protocol_source).edits()
+    return bool(edits and edits.world().per_pair())
+
+
+def would_pass(check: Conclusion) -> bool:
+    """The invariants hold, as expected, and neither a query nor a method asks for one size alone."""
+    is_usual = check.spec.method in (SIZELESS, QUICK) and not (check.options.method or check.spec.queries)
+    outcome = check.outcome()
+    has_invariant = any(not each.is_about_runs for each in outcome.invariants)
+    return is_usual and has_invariant and outcome.verdict is Verdict.HOLDS and check.spec._is_hopeful
+
+
 def crash_reads_new_variable(check: Conclusion) -> bool:
     edits = traits_of(check.spec.protocol_source).edits()
     return bool(edits and edits.world().without_crash())
@@ -116,6 +132,7 @@ TURN_OF_RECOVERY: Final[Plan] = [
 
 #: For every spec.
 FINDINGS: Final[Plan] = [
+    Row("one more message", one_more.search, when=[tests_vacuity, would_pass, limits_messages], plan=LONG_SAMPLING),
     Block(
         [
             Row(

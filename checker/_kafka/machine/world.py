@@ -10,6 +10,7 @@ from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.cells import cells_of, read_by
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
+from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
 from tidegauge.model.language._internal.messages import networks
@@ -50,6 +51,8 @@ class World:
             texts.append(f"{listed(trusted)} {agreeing(len(trusted), 'are')} the truth about the disk")
         if kinds := self.lossless():
             texts.append(f"every {listed(kinds)} arrives")
+        if limits := in_flight_text(self.per_pair()):
+            texts.append(f"the network has {limits}")
         return ", and that ".join(filter(None, texts))
 
     def crashes(self) -> set[str]:

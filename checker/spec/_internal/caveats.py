@@ -30,6 +30,7 @@ class CaveatKind(enum.StrEnum):
 
     # From the spec
     ASSUMES = "assumes"
+    IN_FLIGHT = "messages in flight"  # the bound that `per_pair` sets, which is printed with each verdict
     FIXES = "fixes"
     MERGES = "merges"
     MERGED = "merged"

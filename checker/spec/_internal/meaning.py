@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from tidegauge.checker._base.text import agreeing, count_text, listed
@@ -15,6 +16,8 @@ from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.protocol import Predicate, Protocol
 
+#: A name whose plural ends in a plain s.
+_PLAIN_NOUN = re.compile(r"[a-z]+(?<!ed|ng|.[hsxyz])")
 _UNCORRECTED = (
     "This is from before 0.5.0, and keeps the rules that it had then. They do not acknowledge a commit by custom "
     "code, or lack a step of careful operation. That can hide a loss, so check it again."
@@ -25,6 +28,9 @@ def caveats_of(spec: Spec) -> list[Caveat]:
     """List what qualifies any verdict about the spec. It may stage its protocol."""
     texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
+    edits = traits_of(spec.protocol_source).edits()
+    with suppress(TidegaugeError), sized_for_proofs():
+        texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.world().per_pair()) if edits else ""
     merged = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skips = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [*_warnings(spec), *(Caveat(*each) for each in texts.items() if each[1]), *merged, *skips]
@@ -96,6 +102,15 @@ def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
 
 def is_for_any_cluster(bounds: Collection[tuple[str, int | str]]) -> bool:
     return any(name in CLUSTER and not isinstance(value, int) for name, value in bounds)
+
+
+def in_flight_text(per_pair: Mapping[str, int]) -> str:
+    """`at most 2 answers in flight for each pair`, or nothing if no kind has such a limit."""
+    counts = [
+        count_text(most, f"{name}s" if _PLAIN_NOUN.fullmatch(name) else f"{name} messages")
+        for name, most in per_pair.items()
+    ]
+    return f"at most {listed(counts)} in flight for each pair" if counts else ""
 
 
 def cluster_text(replicas: int, quorum: int) -> str:

@@ -12,7 +12,7 @@ from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.trace import trace_file
-from tidegauge.checker._decide.scenarios import scenario_results
+from tidegauge.checker._decide.analyses.scenarios import scenario_results
 from tidegauge.checker._kafka.machine.locality import remote_uses
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
@@ -195,6 +195,37 @@ def test_one_more_finds_overtaking_and_its_trace_is_reopened():
     for stored in (trace_file.load(path, Known(spec)), trace_file.reread(path.read_text(), spec)):
         assert (stored.trace.states, stored.warning) == (trace.states, "")
     assert tidegauge("export", str(path), "-o", "out.svg", "--spec", "mine/machine.toml").code == 0
+
+
+def checked(invariant):
+    """With `per_pair(1)`, under which messages arrive in order."""
+    ended = tidegauge(
+        "check", str(project("", notes(1), TINY)), f"--invariant={invariant}", "--workers=1", "--json=out"
+    )
+    return ended, json.loads(Path("out").read_text())
+
+
+def test_a_check_finds_the_loss_that_needs_one_more():
+    ended, result = checked("InOrder")
+    assert ended.code == 1
+    assert (
+        tidegauge(
+            "export", result["invariants"]["InOrder"]["trace"], "-o", "out.svg", "--spec", "mine/machine.toml"
+        ).code
+        == 0
+    )
+    assert tidegauge("gate", "mine", "--invariant=InOrder", "--workers=1").code == 1
+
+
+@pytest.mark.slow
+def test_every_verdict_states_the_limit():
+    ended, result = checked("NotAhead")
+    limit = "at most 1 note in flight for each pair"
+    assert ended.code == 0
+    assert limit in ended.unwrapped
+    assert limit in result["assumes"]
+    assert limit in tidegauge("gate", "mine", "--invariant=NotAhead", "--workers=1").unwrapped
+    assert limit in tidegauge("certify", "mine/machine.py", "--invariant=NotAhead", "--workers=1").unwrapped
 
 
 # All sizes

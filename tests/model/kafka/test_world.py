@@ -84,7 +84,7 @@ def concluded(spec):
 
 
 def blocked_crashes(spec):
-    return concluded(spec).run_plan(FINDINGS[:1]).notes
+    return concluded(spec).run_plan(FINDINGS[:-1]).notes
 
 
 BLOCKED = {

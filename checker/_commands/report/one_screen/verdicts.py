@@ -27,6 +27,8 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int, with_provisos: bool 
     names, previous = [each.name for each in outcome.invariants], ""
     for found in outcome.invariants:
         text, style = holds_text(spec, found), Style.WARNING if found.unexercised else Style.GOOD
+        if limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT):
+            text = f"{text}, with {limits}"
         scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
         text, previous = text.replace(previous, "within the same bounds") if previous else text, scope
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)

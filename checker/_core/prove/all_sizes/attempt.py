@@ -10,7 +10,6 @@ from tidegauge.checker._core.prove.all_sizes.audit import Audit
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.proof import Advice, Failure, Induction
 from tidegauge.checker._core.prove.all_sizes.solver import Context
-from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, InductionCertificate
 from tidegauge.checker._core.prove.places import is_ours
@@ -108,8 +107,8 @@ class Attempt:
         self.formless_lemmas = [each.name for each in protocol.lemmas if each.name in self.failures]
 
     @property
-    def system(self) -> System:
-        return self._system
+    def finite(self) -> Finite:
+        return self._finite
 
     def _has_form(self, claim: Staged) -> bool:
         """Stage the claim with unknown bounds, or give it up if that fails. Return whether it can still be used."""

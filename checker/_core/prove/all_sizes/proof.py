@@ -162,6 +162,11 @@ class Induction:
         conditions = (replace(each, term=each.is_defined) for each in predicates)
         return all(self._follows(self._system.holds(each), IN_DOMAINS) for each in conditions)
 
+    def allows(self, step: Step, guard: Formula) -> bool:
+        """Whether the guard is shown to hold wherever this case of a step is enabled, whatever the claims say."""
+        with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goals:
+            return goals.follow(guard, str(step))
+
     def _follows(self, claim: Formula, name: str) -> bool:
         with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goals:
             return goals.follow(claim, name)

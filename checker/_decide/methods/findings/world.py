@@ -83,6 +83,6 @@ def at_larger_bounds(check: Conclusion) -> None:
         with check.clock.phase(COMPARING):
             further = assumed_by(above_its_numbers(shown._resized(numbers), lifted))
             reported = assumed_by(above_its_numbers(shown.window(), shown.unbounded))
-        if sentences := [each for each in dict.fromkeys(further) if each not in reported]:
+        if sentences := [each for each in further if each not in reported]:
             text = f"The edit assumes more at the bounds of the verdict than at the first ones. {' '.join(sentences)}"
             check.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss."))

@@ -29,7 +29,7 @@ ONE_CLUSTER: Final = "The proof is for one cluster"
 def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
     """Make the proof, or note why there is none. It counts only if the edit assumes no more in other clusters."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
-    from tidegauge.checker._decide.methods.sizes.assumptions import further_assumption
+    from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
     spec = check.at(check.table.SMALL)
@@ -44,7 +44,9 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return
-        if attempt.certificate and (assumed := further_assumption(check, attempt.system, attempt.unreached)):
+        if attempt.certificate and (
+            assumed := Comparison(check, attempt.finite, attempt.unreached).in_other_clusters()
+        ):
             check.one_cluster = f"{ONE_CLUSTER}: {assumed}"
             return
     except TOO_LARGE as error:

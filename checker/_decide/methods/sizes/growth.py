@@ -7,6 +7,7 @@ from contextlib import suppress
 
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_fewest_replicas
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.actions import custom_actions
@@ -22,6 +23,7 @@ def all_sizes_induction(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
 
     The proof could then still succeed with fewer lemmas, but a bug is likelier and cheaper to find."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+    from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
     spec = check.at(check.table.SMALL)
@@ -39,6 +41,8 @@ def all_sizes_induction(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
     if attempt.formless_lemmas and not check.failed_action:
         name = attempt.formless_lemmas[0]
         check.obstacle = f"There is no proof for all sizes: {name} {attempt.failures[name]}."
+    if attempt.certificate and isinstance(check, MachineCheck):
+        check.may_block = Comparison(check, attempt.finite, attempt.unreached).may_block()
     if attempt.certificate:
         yield Inductive.for_all_sizes(attempt.certificate, spec)
 
