@@ -15,8 +15,8 @@ from tidegauge.checker._decide.choice import Sizes, with_method
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import LIMITS, BoundedCheck
+from tidegauge.checker._decide.groups.group import LaterGroup
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 from tidegauge.checker._decide.outcome.bounded import cut_short, outcome_of
 from tidegauge.checker._decide.outcome.sizes import all_sizes_outcome, liveness_outcome, machine_outcome
 from tidegauge.checker._decide.own_bounds import STAGES, at_own_bounds, checklist
@@ -31,7 +31,7 @@ from tidegauge.model.errors import ModelFault
 
 
 def at_chosen_bounds(
-    sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None
+    sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None
 ) -> Outcome:
     safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(safety) < len(spec.invariants):
@@ -59,7 +59,7 @@ def _for_all_sizes(check: AllSizesCheck) -> Outcome:
         return all_sizes_outcome(check.run_plan(POLICY))
 
 
-def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: RecoveryCheck | None) -> Outcome:
+def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: LaterGroup | None) -> Outcome:
     try:
         own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
         own.stages = checklist(clock, later, *STAGES, "Larger sizes")
@@ -74,7 +74,7 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
 
 
 def _with_own_liveness(
-    spec: Spec, safety: Sequence[str], options: Options, clock: Clock, command: Command, later: RecoveryCheck | None
+    spec: Spec, safety: Sequence[str], options: Options, clock: Clock, command: Command, later: LaterGroup | None
 ) -> Outcome:
     """Decides all of a machine's properties at its first bounds, and then the invariants at larger ones."""
     first = at_own_bounds(replace(spec, method=QUICK), options, clock, command, later)

@@ -24,7 +24,7 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+    from tidegauge.checker._decide.groups.group import LaterGroup
     from tidegauge.checker.spec import Spec
 
 STAGES = (
@@ -35,7 +35,7 @@ STAGES = (
 
 
 def at_own_bounds(
-    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None = None
+    spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None = None
 ) -> Outcome:
     if (begun := as_begun(spec, options.resume)) is not spec:
         return replace(at_own_bounds(begun, options, clock, command, recovery), _spec=begun)
@@ -51,7 +51,7 @@ def at_own_bounds(
     return outcome if outcome.fault is None else replace(outcome, fault=spec.rephrase(outcome.fault))
 
 
-def checklist(clock: Clock, recovery: RecoveryCheck | None, *titles: str) -> Checklist:
+def checklist(clock: Clock, recovery: LaterGroup | None, *titles: str) -> Checklist:
     """Show these stages, and then that of recovery if it is selected."""
     return Checklist(clock.observer, *titles, RECOVERABILITY) if recovery else Checklist(clock.observer, *titles)
 
@@ -64,7 +64,7 @@ def _has_runs(spec: Spec, protocol: Protocol) -> bool:
     return listed and not (spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH)
 
 
-def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None) -> Outcome:
+def run_bounded_plan(check: BoundedCheck, recovery: LaterGroup | None = None) -> Outcome:
     """Runs it under the method that fits. Raises `UsageError` for options that do not go together."""
     method = fitting_method(check)
     check = replace(

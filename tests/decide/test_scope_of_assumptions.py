@@ -69,12 +69,12 @@ ELSEWHERE = {
         (
             *field("Broker", "wrote: bool"),
             *after(WRITES, "own.wrote = True"),
-            *after(CRASHES, "own.wrote = own.wrote and len(state.recovering) > 1"),
+            *after(CRASHES, "own.wrote = own.wrote and len(own.isr) > 3"),
         ),
-        ["4 replicas", "replicas.wrote"],
+        ["5 replicas", "replicas.wrote"],
     ),
     "remote-read": (
-        reads_follower_if("0 < len(own.proposal.isr) < min_insync < len(own.isr) - 1"),
+        reads_follower_if("len(own.isr) > 2 and len(own.isr) == min_insync + 1"),
         ["4 replicas and min ISR 2", "propose_expansion", "replicas.log"],
     ),
     "one-crash-at-a-time": (

@@ -31,7 +31,6 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.certificate import SymmetryCertificate
-    from tidegauge.checker._decide.groups.machine import MachineCheck
 
 _Shared = TypeVar("_Shared")
 #: What ends a whole check, and not only one of its searches.
@@ -73,7 +72,7 @@ class BoundedCheck(Group):
     #: The bounds that can keep a threshold out of reach, if not all.
     limiting: Collection[str] | None = None
     #: The check of a machine whose first bounds these are.
-    machine: MachineCheck | None = field(default=None, init=False, repr=False)
+    machine: Group | None = field(default=None, init=False, repr=False)
     account: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 

@@ -13,6 +13,7 @@ from tidegauge.checker._core.results.exercise import with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome
 from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.group import Group
+from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 from tidegauge.checker._decide.known import known
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
@@ -28,6 +29,7 @@ class Conclusion(Group):
     options: Options
     clock: Clock
     command: Command
+    recovery: RecoveryCheck | None = field(default=None, init=False)
     #: The outcome of every property but `Recoverability`. None until their plans have ended.
     first: Outcome | None = field(default=None, init=False)
     #: Whether their plan was one for all sizes, however far it got.

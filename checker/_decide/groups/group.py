@@ -4,23 +4,39 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Self
+from typing import Protocol, Self
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.checklist import Checklist
 from tidegauge.checker._decide.groups.log import logged
 from tidegauge.checker._decide.groups.rows import Block, EndOfStage, Plan, Row
 from tidegauge.checker._decide.known import known
-
-if TYPE_CHECKING:
-    from tidegauge.checker._decide.groups.recovery import RecoveryCheck
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import Spec
 
 
 class RefutedElsewhere(Evidence):
     """Another group has a counterexample, so this one's goals may stay open."""
+
+
+class LaterGroup(Protocol):
+    """What the plan of the invariants uses of `RecoveryCheck`, which documents it."""
+
+    spec: Spec
+    options: Options
+    command: Command
+
+    @property
+    def proof(self) -> InvariantOutcome | None: ...
+
+    def settled(self, plan: Plan) -> InvariantOutcome: ...
+
+    def early(self, plan: Plan) -> Iterator[Evidence]: ...
 
 
 @dataclass
@@ -28,7 +44,7 @@ class Group:
     """Goals that share a scope and a plan. Methods yield evidence, and the conditions of later rows read it."""
 
     #: The group of `Recoverability`, in which this one's plan may look for a stall early.
-    recovery: RecoveryCheck | None = field(default=None, kw_only=True)
+    recovery: LaterGroup | None = field(default=None, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
     #: What has ended its plan: a limit, or Ctrl-C.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
