@@ -5,13 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import Final, Protocol
 
 from tidegauge.model.language.expr import FALSE, TRUE, Expr, conjunction, negate
 from tidegauge.model.language.parts import LivenessProperty, Predicate, Step
-
-if TYPE_CHECKING:
-    from tidegauge.model.language.protocol import Protocol
 
 RECOVERABILITY: Final = "Recoverability"
 
@@ -67,5 +64,12 @@ class Recovery(LivenessProperty):
             yield from (conjunction((step.enabled, counts)) for step, counts in clause.benign)
 
 
-def recovery_of(protocol: Protocol) -> Recovery:
+class _Staged(Protocol):
+    """A staged protocol, whose module imports this one."""
+
+    @property
+    def progress(self) -> tuple[LivenessProperty, ...]: ...
+
+
+def recovery_of(protocol: _Staged) -> Recovery:
     return next(each for each in protocol.progress if isinstance(each, Recovery))
