@@ -22,7 +22,7 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.annotations import (
     declared_by,
-    fair_names,
+    flat_names,
     flat_parameters,
     messages_of,
     with_messages,
@@ -284,7 +284,7 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
         what = f"{name} is marked as fair but never changes the state"
         raise ModelError(what, where=definition(function.function), instead="Leave out fair=…")
     summary = inspect.getdoc(function.function) or ""
-    marks = (function.describe, function.draws, function.fairness, fair_names(function.fair_each, declared))
+    marks = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, declared))
     parts = name, parameters, possible, definition(function.function), summary, *marks
     return Action(*parts, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
 

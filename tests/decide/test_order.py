@@ -18,8 +18,7 @@ from tidegauge.checker._decide import background
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods import deep
 from tidegauge.checker._decide.methods.recovery import stored_proof
-from tidegauge.checker._decide.methods.searches import first_look
-from tidegauge.checker._decide.methods.sizes import liveness
+from tidegauge.checker._decide.methods.searches import first_look, full_search
 from tidegauge.checker._decide.plans import conditions
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -89,7 +88,7 @@ def test_liveness_is_searched_once_for_each_policy(monkeypatch):
 
     right = verdict("rewritten.py")
     assert (right[0], verdict("asks_forever.py")[0]) == (0, 1)
-    monkeypatch.delattr(liveness, "full_search")
+    instead_of(monkeypatch, full_search, None)
     assert verdict("rewritten.py") == right
 
 

@@ -29,14 +29,14 @@ Declared: TypeAlias = Mapping[str, Scalar | Kind]
 
 def flat_parameters(function: Function, declared: Declared) -> tuple[Parameter, ...]:
     """List one parameter for each scalar, and for each key field of a message."""
-    found = [each for pair in declared.items() for each in _flattened(*pair)]
+    found = [each for pair in declared.items() for each in flattened(*pair)]
     for name in (each.name for each in found if [other.name for other in found].count(each.name) > 1):
         what = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
         raise ModelError(what, where=definition(function), instead="Rename it")
     return tuple(found)
 
 
-def _flattened(name: str, domain: Scalar | Kind) -> list[Parameter]:
+def flattened(name: str, domain: Scalar | Kind) -> list[Parameter]:
     if isinstance(domain, Kind):
         return [Parameter(f"{name}_{key}", each) for key, each in domain.keys.items()]
     return [Parameter(name, domain)]
@@ -46,7 +46,7 @@ def messages_of(declared: Declared) -> dict[str, Kind]:
     return {name: each for name, each in declared.items() if isinstance(each, Kind)}
 
 
-def fair_names(names: tuple[str, ...] | None, declared: Declared) -> tuple[str, ...] | None:
+def flat_names(names: tuple[str, ...] | None, declared: Declared) -> tuple[str, ...] | None:
     """Give `fair_each` with the parameters for its key fields in place of each message. Under `per_pair`, fairness is
     for the pair. Fairness for each slot would rule out the runs that deliver in order."""
     messages = messages_of(declared)
