@@ -31,10 +31,13 @@ from tidegauge.model.errors import TidegaugeError
 def background_worker(
     work: Callable[[Spec, Options], object], spec: Spec, options: Options, helps: bool
 ) -> Iterator[Team]:
-    """Starts the work, unless it would have to share scarce memory."""
-    team, helps = Team(work, inf), helps and spec._is_hopeful and not options.memory_limit
+    """Start the work in a second process, which is killed on exit.
+
+    None starts if the spec expects a violation, or if it would have to share a core or scarce memory."""
+    team = Team(work, inf)
+    is_wanted = helps and spec._is_hopeful and not options.memory_limit
     try:
-        if helps and processes_for(options.workers) > 1 and has_room_for_workers():
+        if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
             team.begin(0, (spec, replace(options, workers=1)))
         yield team
     finally:
@@ -42,18 +45,21 @@ def background_worker(
 
 
 def warm_cache(spec: Spec, options: Options) -> None:
-    """Makes the audit and the search for a stuck state. The first process reports any error."""
+    """Make the audit and the search for a stuck state, which store their results. The first process reports errors."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
-    check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), CHECK)
+    clock = options.clock(Stoppable())
+    check = AllSizesCheck(spec, spec.invariants, options, clock, CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):
         attempt_at(check.at(check.table.SMALL), check.lifted, options, clock, Context(), with_lemmas=False)
         stall_in(spec, options, clock, STALL_SEARCH)
 
 
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved | None:
-    """Gives a proof or its failure. The first process finds a trace, an error or a warning again."""
+    """Return a proof of `Recoverability`, or its failure.
+
+    A trace, an error or a warning is dropped, since the first process finds it again."""
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
@@ -67,14 +73,14 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
 def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
     """Wait for the worker, and meanwhile do the staging that would follow."""
     with check.clock.phase("proving recovery"):
-        warn(check.roomy._cautions)  # the worker's
+        warn(check.roomy._cautions)  # the worker has dropped these warnings
         if check.command.tests_vacuity:
-            out_of_reach(check.own.spec or check.spec)  # its staging is kept
+            out_of_reach(check.own.spec or check.spec)  # a later call reuses what this stages
         return proof_from(team)
 
 
 def proof_from(team: Team) -> InvariantOutcome | None:
-    """Waits for `prove_recovery`, and raises its `Unproved`."""
+    """Wait for the result of `prove_recovery`, and raise its `Unproved`."""
     result: InvariantOutcome | Unproved | None = None
     while team.busy:
         want_time()

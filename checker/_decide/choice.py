@@ -35,45 +35,56 @@ class Sizes(enum.Enum):
 
 
 def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
-    """A spec may leave its bounds to the checker. Given bounds, a query or another method then ask for one size."""
+    """Choose the sizes of a check.
+
+    A spec may leave its bounds to the checker. Given bounds, a query or another method then ask for one size."""
     if spec.document.data.get("method") != SIZELESS:
         return Sizes.OWN
     has_safety = any(name not in spec.vocabulary().progress for name in spec.invariants)
     is_plain = not (spec.queries or options.method or needing_search(options))
-    is_sizeless = is_plain and spec.method == SIZELESS
+    is_sizeless = is_plain and spec.method == SIZELESS  # given bounds change `spec.method`
     if traits_of(spec.protocol_source).edits():
-        is_asked = is_sizeless and has_safety and (command.may_stop_early or command.judges_idle)
-        return Sizes.MACHINE if is_asked else Sizes.FIRST
+        is_check_or_gate = command.may_stop_early or command.judges_idle
+        return Sizes.MACHINE if is_sizeless and has_safety and is_check_or_gate else Sizes.FIRST
     if not (has_safety or spec.queries):
         return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.OWN
     if is_sizeless:
         return Sizes.ALL
     if is_plain and spec._is_unsized:
         return Sizes.LONGER_LOGS
-    return Sizes.FEWER_REPLICAS if is_plain and command.may_stop_early and not spec.unbounded else Sizes.GIVEN
+    if is_plain and command.may_stop_early and not spec.unbounded:
+        return Sizes.FEWER_REPLICAS
+    return Sizes.GIVEN
 
 
 def with_method(spec: Spec, options: Options, command: Command) -> Options:
-    """With the spec's method, unless one is given or an option needs the complete search. Pinned counts are those of
-    the complete, unreduced search."""
-    own = AUTO if spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early) else spec.method
-    options = replace(options, method=options.method or (SEARCH if needing_search(options) else own))
-    return options if spec.counts is None or options.method != SEARCH else replace(options, reductions=False)
+    """Return the options with a method: the given one, the complete search if an option needs it, or the spec's."""
+    if options.method:
+        method = options.method
+    elif needing_search(options):
+        method = SEARCH
+    elif spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early):
+        method = AUTO
+    else:
+        method = spec.method
+    if method == SEARCH and spec.counts is not None:  # pinned counts are those of the unreduced search
+        return replace(options, method=method, reductions=False)
+    return replace(options, method=method)
 
 
 def fitting_method(check: BoundedCheck) -> str:
-    """The method of its options, unless the staged question needs another. Raises `UsageError`."""
-    protocol, method = check.protocol, check.options.method or SEARCH
+    """Return the method of the check's options, unless its question needs another. Raises `UsageError`."""
+    method = check.options.method or SEARCH
     if method != SEARCH:
         require_compatible(check.options)
     if check.spec and check.spec.unbounded:  # a proof would be about the window only
         return SEARCH
-    wants_shortest = check.sought or not (protocol.invariants or protocol.progress)
+    wants_shortest = check.sought or not check.properties  # a query, or only witnesses
     return AUTO if method == QUICK and wants_shortest else method
 
 
 def needing_search(options: Options) -> list[str]:
-    """The given options that are about the complete search."""
+    """Return the given options that are about the complete search."""
     given = {
         "--coverage": options.coverage,
         "--symmetry=audit": options.symmetry == "audit",
@@ -84,6 +95,7 @@ def needing_search(options: Options) -> list[str]:
 
 
 def require_compatible(options: Options) -> None:
-    for option in needing_search(options):
-        what = f"{option} needs the complete search, which the method {options.method} avoids"
+    """Raise `UsageError` if an option needs the complete search."""
+    if given := needing_search(options):
+        what = f"{given[0]} needs the complete search, which the method {options.method} avoids"
         raise UsageError(what, instead="Use --method search")

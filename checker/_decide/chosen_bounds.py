@@ -33,6 +33,7 @@ from tidegauge.model.errors import ModelFault
 def at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None
 ) -> Outcome:
+    """Decide a spec at the sizes that `sizes_for` has chosen."""
     safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     if sizes is Sizes.MACHINE and len(safety) < len(spec.invariants):
         return _with_own_liveness(spec, safety, options, clock, command, recovery)
@@ -43,12 +44,15 @@ def at_chosen_bounds(
         return liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
         return _for_all_sizes(check)
-    if sizes is Sizes.LONGER_LOGS and (check.run_plan(LONGER_LOGS).is_refuted or check.limit):
-        return all_sizes_outcome(check)
+    if sizes is Sizes.LONGER_LOGS:
+        check.run_plan(LONGER_LOGS)
+        if check.is_refuted or check.limit:
+            return all_sizes_outcome(check)
     return _at_given_bounds(check, looks_first=sizes is Sizes.FEWER_REPLICAS)
 
 
 def _for_all_sizes(check: AllSizesCheck) -> Outcome:
+    """Decide a policy for all sizes. A second worker fills the cache meanwhile."""
     options = check.options
     titles = ["Check of short runs", "Proof at small bounds", "Proof for all sizes, or a deep counterexample"]
     if check.live.names:
@@ -59,11 +63,13 @@ def _for_all_sizes(check: AllSizesCheck) -> Outcome:
         return all_sizes_outcome(check.run_plan(POLICY))
 
 
-def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: LaterGroup | None) -> Outcome:
+def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None) -> Outcome:
+    """Decide a machine's invariants at its first bounds, and then at larger ones."""
     try:
         own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
-        own.stages = checklist(clock, later, *STAGES, "Larger sizes")
-        check = MachineCheck(spec, spec.invariants, options, clock, command, own=own, recovery=later).run_plan(MACHINE)
+        own.stages = checklist(clock, recovery, *STAGES, "Larger sizes")
+        check = MachineCheck(spec, spec.invariants, options, clock, command, own=own, recovery=recovery)
+        check.run_plan(MACHINE)
         if not check.is_refuted:
             own.run_plan(AFTER_A_STALL, to_the_end=True)
         return machine_outcome(check)
@@ -74,17 +80,20 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
 
 
 def _with_own_liveness(
-    spec: Spec, safety: Sequence[str], options: Options, clock: Clock, command: Command, later: LaterGroup | None
+    spec: Spec, safety: Sequence[str], options: Options, clock: Clock, command: Command, recovery: LaterGroup | None
 ) -> Outcome:
-    """Decides all of a machine's properties at its first bounds, and then the invariants at larger ones."""
-    first = at_own_bounds(replace(spec, method=QUICK), options, clock, command, later)
+    """Decide all of a machine's properties at its first bounds, and then the invariants at larger ones.
+
+    Earlier releases checked such a project only at its first bounds. So if one has stored it, it still passes when
+    larger sizes stay undecided."""
+    first = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
     if any(each.verdict is not Verdict.HOLDS for each in first.invariants if each.name in safety):
         return first
     if first.verdict is Verdict.VIOLATED and command.may_stop_early:
         return first
-    is_stored = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # an earlier release has passed it
+    is_stored = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # newer projects have these keys
     try:
-        sized = _of_a_machine(replace(spec, invariants=tuple(safety)), options, clock, command, later)
+        sized = _of_a_machine(replace(spec, invariants=tuple(safety)), options, clock, command, recovery)
     except ModelFault as fault:
         if not is_stored:
             raise
@@ -93,19 +102,19 @@ def _with_own_liveness(
     is_cut_short = any(each.stopped in LIMITS for each in sized.reasons)  # a pass must not depend on a limit
     if is_stored and is_weaker and not is_cut_short and sized.verdict is not Verdict.VIOLATED:
         return first._noting(*sized._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
-    live = (
-        replace(each, _bounds=(*spec.used_bounds().items(),)) for each in first.invariants if each.name not in safety
-    )
+    first_bounds = tuple(spec.used_bounds().items())
+    live = (replace(each, _bounds=first_bounds) for each in first.invariants if each.name not in safety)
     invariants = (*sized.invariants, *live)
     if sized.verdict is Verdict.VIOLATED:
         return replace(sized, invariants=invariants)
-    return replace(
-        first, invariants=invariants, reservations=(*first.reservations, *sized.reasons), _noted=sized._noted
-    )
+    reasons = (*first.reservations, *sized.reasons)
+    return replace(first, invariants=invariants, reservations=reasons, _noted=sized._noted)
 
 
 def _at_given_bounds(check: AllSizesCheck, looks_first: bool) -> Outcome:
-    """Decide the invariants at the spec's bounds, and temporal properties at small ones of their own."""
+    """Decide the invariants at the spec's bounds, and temporal properties at small ones of their own.
+
+    With `looks_first`, a cheaper search with fewer replicas comes before that."""
     spec = replace(check.spec, invariants=tuple(check.safety), method=QUICK)
     look = replace(check, spec=spec)
     if looks_first:
@@ -124,5 +133,6 @@ def _at_given_bounds(check: AllSizesCheck, looks_first: bool) -> Outcome:
     else:
         live = liveness_outcome(check.run_plan([LIVENESS]))
     reasons = (*outcome.reservations, *(each for each in live.reasons if each not in outcome.reasons))
+    # The report shows the bounds of the first counterexample.
     shown = live if live.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED else outcome
     return replace(outcome, invariants=(*outcome.invariants, *live.invariants), reservations=reasons, _spec=shown._spec)

@@ -13,7 +13,7 @@ from tidegauge.checker._core.reduced.advice import advised
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.choice import fitting_method, needing_search, with_method
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.groups.checklist import Checklist
 from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.outcome.bounded import cut_short, outcome_of, replayed_outcome
@@ -37,7 +37,9 @@ STAGES = (
 def at_own_bounds(
     spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None = None
 ) -> Outcome:
-    if (begun := as_begun(spec, options.resume)) is not spec:
+    """Decide a spec at its own bounds. A model error is rephrased in the spec's terms."""
+    begun = as_begun(spec, options.resume)
+    if begun is not spec:  # a resumed search keeps the rules with which it began
         return replace(at_own_bounds(begun, options, clock, command, recovery), _spec=begun)
     try:
         check = BoundedCheck.of(spec, with_method(spec, options, command), clock, command)
@@ -53,42 +55,45 @@ def at_own_bounds(
 
 def checklist(clock: Clock, recovery: LaterGroup | None, *titles: str) -> Checklist:
     """Show these stages, and then that of recovery if it is selected."""
-    return Checklist(clock.observer, *titles, RECOVERABILITY) if recovery else Checklist(clock.observer, *titles)
+    if recovery:
+        titles += (RECOVERABILITY,)
+    return Checklist(clock.observer, *titles)
 
 
 def _has_runs(spec: Spec, protocol: Protocol) -> bool:
-    """The spec lists a counterexample for everything that is asked of it, and does not ask for a search."""
+    """Whether the spec lists a counterexample for everything that is asked of it, and does not ask for a search."""
     if not spec.invariants:
         return False
-    listed = all(name in spec.expect and spec.expect[name]._run for name in spec.invariants)
-    return listed and not (spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH)
+    are_listed = all(name in spec.expect and spec.expect[name]._run for name in spec.invariants)
+    needs_search = spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH
+    return are_listed and not needs_search
 
 
 def run_bounded_plan(check: BoundedCheck, recovery: LaterGroup | None = None) -> Outcome:
-    """Runs it under the method that fits. Raises `UsageError` for options that do not go together."""
+    """Run `BOUNDED` under the method that fits. Raises `UsageError` for options that do not go together."""
     method = fitting_method(check)
-    check = replace(
-        check, options=replace(_for_progress(check.protocol, check.options), method=method), recovery=recovery
-    )
+    options = _for_liveness(check.protocol, check.options)
+    check = replace(check, options=replace(options, method=method), recovery=recovery)
     if method != SEARCH:
         check.stages = checklist(check.clock, recovery, *STAGES)
     check.run_plan(BOUNDED).run_plan(AFTER_A_STALL, to_the_end=True)
-    known().note(map(check.verdict, (*check.protocol.invariants, *check.protocol.progress)))
+    known().note(map(check.verdict, check.properties))
     return outcome_of(check, method)
 
 
-def _for_progress(protocol: Protocol, options: Options) -> Options:
-    """Steps are found again by looking states up in one table, in memory. Raises `UsageError` if they are wanted
-    elsewhere."""
+def _for_liveness(protocol: Protocol, options: Options) -> Options:
+    """Return the options with one worker if there are temporal properties. Raises `UsageError` for options that clash.
+
+    The check of liveness finds the edges of the graph by looking states up in one table, in memory."""
     if not protocol.progress:
         return options
-    for each in (each for each in protocol.progress if isinstance(each, Recovery)):
-        raise UsageError(f"{each.name} needs spare epochs, which a staged protocol lacks", instead="Check a spec")
-    elsewhere = {name: getattr(options, name) for name in ("scratch", "checkpoint", "resume", "cluster")}
-    for option in (name for name, place in elsewhere.items() if place is not None):
-        names = listed([each.name for each in protocol.progress])
-        what = f"liveness checking ({names}) needs all states in memory"
-        raise UsageError(what, instead=f"Leave out --{option}, or check invariants alone with --invariant")
+    for each in protocol.progress:
+        if isinstance(each, Recovery):
+            raise UsageError(f"{each.name} needs spare epochs, which a staged protocol lacks", instead="Check a spec")
+    for option in ("scratch", "checkpoint", "resume", "cluster"):
+        if getattr(options, option) is not None:
+            what = f"liveness checking ({listed(names_of(protocol.progress))}) needs all states in memory"
+            raise UsageError(what, instead=f"Leave out --{option}, or check invariants alone with --invariant")
     if protocol.wants_fairness and options.symmetry == "audit":
         what = "liveness is checked without symmetry, so there is nothing to audit"
         raise UsageError(what, instead="Leave out --symmetry, or check invariants alone with --invariant")

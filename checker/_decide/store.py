@@ -1,5 +1,7 @@
-"""The one store for what was decided in earlier runs. A key must include the sources that make its entry, so that the
-classes in it are today's. Anything odd about an entry counts as absent."""
+"""The store for what was decided in earlier runs.
+
+Entries are pickled. So a key must include the hash of the sources that make its entry, whose classes may change.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +15,7 @@ _Entry = TypeVar("_Entry")
 
 
 def recall(cache: Cache, key: str | None, kind: type[_Entry]) -> _Entry | None:
+    """Return the stored entry. One that is damaged or of another type counts as absent."""
     stored = cache.load(KIND, key) if key else None
     try:
         entry = pickle.loads(stored) if stored else None
@@ -22,5 +25,6 @@ def recall(cache: Cache, key: str | None, kind: type[_Entry]) -> _Entry | None:
 
 
 def remember(cache: Cache, key: str | None, entry: object) -> None:
+    """Store an entry, unless it has no key."""
     if key:
         cache.store(KIND, key, pickle.dumps(entry))

@@ -1,5 +1,4 @@
-"""`check --all`: every shortest counterexample of an invariant, up to the names of individuals that are
-interchangeable.
+"""`check --all`: every shortest counterexample of an invariant, up to symmetry.
 
 There are often hundreds, most of which take the same steps in another order. So they are grouped by final state: one
 trace for each, and the number of traces that lead there. The states on shortest counterexamples come from
@@ -33,28 +32,39 @@ if TYPE_CHECKING:
 MAX_SHOWN: Final = 12
 """The most states for which a trace is given: hundreds would be too many to read."""
 
+#: An element of the symmetry group: permutations that are applied in turn.
 Element: TypeAlias = Sequence[Permutation]
 
 
 def with_endings(outcome: Outcome, options: Options = DEFAULTS, observer: Observer = SILENT) -> Outcome:
-    """The outcome of a check with all shortest counterexamples of the invariants that were violated. Where there are
-    too many states before a violation, that is recorded in `reservations`."""
+    """Add all shortest counterexamples of the violated invariants to an outcome.
+
+    Where there are too many states before a violation, that is recorded in `reservations`."""
     found: dict[str, Endings] = {}
     for invariant in outcome.invariants:
-        if invariant.trace is not None and invariant.name in invariant.trace.protocol.invariant_names:
-            try:
-                found[invariant.name] = endings(invariant.trace, options, observer)
-            except (UsageError, KeyboardInterrupt) as error:
-                stopped = reason_of(error) if isinstance(error, KeyboardInterrupt) else None
-                why = error.what if isinstance(error, UsageError) else reason_of(error).text
-                what = f"Not all shortest counterexamples of {invariant.name} are known: {why}."
-                outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, what, stopped))
+        name = invariant.name
+        trace = invariant.trace
+        if trace is None or name not in trace.protocol.invariant_names:
+            continue
+        try:
+            found[name] = endings(trace, options, observer)
+        except UsageError as error:
+            outcome = outcome.with_reason(_not_known(name, error.what))
+        except KeyboardInterrupt as interruption:
+            stopped = reason_of(interruption)
+            outcome = outcome.with_reason(_not_known(name, stopped.text, stopped))
     return replace(outcome, endings=found)
 
 
+def _not_known(name: str, why: str, stopped: Stopped | None = None) -> InconclusiveReason:
+    what = f"Not all shortest counterexamples of {name} are known: {why}."
+    return InconclusiveReason(ReasonKind.REQUEST, what, stopped)
+
+
 def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILENT) -> Endings:
-    """Where the shortest counterexamples of the invariant end that a trace violates: that of the trace first. Raises
-    `UsageError` if the search for the first violation would have to store more than `MOST_STORED` states, and
+    """Return the final states of the shortest counterexamples to the trace's invariant, the trace's own first.
+
+    Raises `UsageError` if the search for the first violation would have to store more than `MOST_STORED` states, and
     `KeyboardInterrupt`."""
     if isinstance(trace.predicate, StepInvariant):
         raise UsageError("--all needs an invariant of one state, and this is an invariant of a step")
@@ -65,18 +75,19 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
     prepared = compiled(alone, report.certificate if report else None, options, clock)
     with clock.phase("searching"):
         search = prepared.search(replace(options, max_states=MOST_STORED, depth=None), observer, stop_mask=1)
-    if search.exploration.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
-        raise LimitReached(search.exploration.stopped)
+    stopped = search.exploration.stopped
+    if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
+        raise LimitReached(stopped)
     first_level(search, invariant)
     with clock.phase("walking back"):
         kept = kept_levels(prepared, search)
-        ways = _Ways(prepared, report.certificate.group if report else Group(), kept, search.packed_representative)
-        return ways.endings(trace)
+        group = report.certificate.group if report else Group()
+        return _ShortestTraces(prepared, group, kept, search.packed_representative).endings(trace)
 
 
 @dataclass(frozen=True)
-class _Ways:
-    """Real states and steps on shortest counterexamples, met going forwards over the `kept` orbits of each level."""
+class _ShortestTraces:
+    """The graph of all shortest counterexamples, without symmetry. `kept` has each level's states up to symmetry."""
 
     prepared: Prepared
     group: Group
@@ -84,19 +95,21 @@ class _Ways:
     representative: Callable[[Words], Words]
 
     def endings(self, known: Trace) -> Endings:
-        """One for each orbit of last states, under the names of the `known` trace where it ends there."""
+        """Return one ending for each final state, up to symmetry. The `known` trace stands for its own."""
         last = self._packed(known.states[-1])
         ends: dict[Words, Words] = {}
         for end in (last, *self._levels[-1]):
             ends.setdefault(self.representative(end), end)
-        ways = {end: self._count(end) for end in ends.values()}
-        examples = [(known if end == last else self._trace(known, end), ways[end]) for end in list(ways)[:MAX_SHOWN]]
-        return Endings(sum(ways.values()), len(ways), tuple(Ending(*each) for each in examples))
+        counts = {end: self._count(end) for end in ends.values()}
+        shown = []
+        for end in list(counts)[:MAX_SHOWN]:
+            trace = known if end == last else self._trace(known, end)
+            shown.append(Ending(trace, counts[end]))
+        return Endings(sum(counts.values()), len(counts), tuple(shown))
 
     @cached_property
     def _levels(self) -> list[dict[Words, list[tuple[Words, int]]]]:
-        """Of each level the states, with the states of the level before that they are reached from, and by which
-        step."""
+        """For each level its states, each with its arrivals: the previous state and the step that leads from it."""
         from tidegauge.checker._core.explore.core.visited import successors
 
         functions = replace(self.prepared.functions, canonical=0)
@@ -121,25 +134,25 @@ class _Ways:
         return self.prepared.packing.pack(state)
 
     def _trace(self, known: Trace, end: Words) -> Trace:
-        """One that ends there."""
-        steps, state = [], end
+        """Return a trace that ends in this state, by following the first arrivals backwards."""
+        steps = []
+        state = end
         while self._arrivals[state]:
             state, step = self._arrivals[state][0]
             steps.append(known.protocol.steps[step])
         return replay(known.protocol, known.predicate, self.prepared.packing.unpack(state), steps[::-1])
 
-    # Counting up to names: of the traces that end in a state, those are the same that a permutation turns into each
-    # other which leaves the state as it is. By Burnside's lemma there are as many classes as such a permutation leaves
-    # traces as they are, on the average.
-
     def _count(self, end: Words) -> int:
+        """Count the traces that end in a state, up to the permutations that fix that state.
+
+        By Burnside's lemma, that is the average number of traces that such a permutation fixes."""
         fixing = [element for element in self.group.elements() if self._stays(end, element)]
         whole, rest = divmod(sum(self._unchanged(end, element, {}) for element in fixing), len(fixing))
         assert rest == 0, "the traces that end in a state do not fall into classes"
         return whole
 
     def _unchanged(self, state: Words, element: Element, known: dict[Words, int]) -> int:
-        """How many traces end in a state and are the same after a permutation."""
+        """Count the traces that end in a state and that the element fixes. `known` has the counts so far."""
         if state not in known:
             arrivals = self._arrivals[state]
             same = (before for before, step in arrivals if self._is_the_same(before, step, element))
@@ -147,11 +160,13 @@ class _Ways:
         return known[state]
 
     def _is_the_same(self, state: Words, step: int, element: Element) -> bool:
+        """Whether the element fixes both the state and the step."""
         taken = self.prepared.protocol.steps[step]
         return self._stays(state, element) and _permuted_step(self.prepared.protocol, taken, element) is taken
 
     def _stays(self, state: Words, element: Element) -> bool:
-        if all(_is_identity(permutation) for permutation in element):
+        """Whether the element fixes the state."""
+        if all(map(_is_identity, element)):
             return True
         found = self.prepared.packing.unpack(state)
         return reduce(self.prepared.protocol.permuted, element, found) == found

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from itertools import accumulate
+from itertools import accumulate, pairwise
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._base.verdict import Stopped
@@ -17,8 +17,9 @@ MOST_STORED: Final = 2_000_000  # stored states: walking back over them takes ha
 
 
 def first_level(search: Search, invariant: str) -> int:
-    """The first level on which the invariant is violated; all of it has been searched. Raises `UsageError` if it has
-    not."""
+    """Return the first level on which the invariant is violated.
+
+    Raises `UsageError` if the search has not finished such a level."""
     exploration = search.exploration
     if (fault := search.fault()) is not None:
         raise fault
@@ -36,12 +37,13 @@ def first_level(search: Search, invariant: str) -> int:
 
 
 def kept_levels(prepared: Prepared, search: Search) -> list[set[Words]]:
-    """For each level the stored states that lie on a shortest counterexample."""
+    """Return, for each level, the stored states that lie on a shortest counterexample."""
     from tidegauge.checker._core.compile.python_calls import mask_of, successors_of
 
-    mask, following = mask_of(prepared.native), successors_of(prepared.native)
+    violations = mask_of(prepared.native)  # a bit for each invariant, and there is only one
+    following = successors_of(prepared.native)
     *earlier, last = _levels(search)
-    kept = [{state for state in last if mask(state) & 1}]
+    kept = [{state for state in last if violations(state) & 1}]
     for level in reversed(earlier):
         ahead = kept[-1]
         kept.append({each for each in level if _leads_to(ahead, following(each), search.packed_representative)})
@@ -49,10 +51,9 @@ def kept_levels(prepared: Prepared, search: Search) -> list[set[Words]]:
 
 
 def _levels(search: Search) -> list[Iterator[Words]]:
-    """The stored states of each level."""
-    ends = list(accumulate(search.exploration.level_sizes))
-    starts = [0, *ends]
-    return [map(search.exploration.store.state, range(start, end)) for start, end in zip(starts, ends, strict=False)]
+    """Return the stored states of each level."""
+    borders = accumulate(search.exploration.level_sizes, initial=0)
+    return [map(search.exploration.store.state, range(start, end)) for start, end in pairwise(borders)]
 
 
 def _leads_to(ahead: set[Words], after: list[Words], representative: Callable[[Words], Words]) -> bool:

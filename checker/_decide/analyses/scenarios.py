@@ -24,62 +24,83 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
 def scenario_results(spec: Spec) -> tuple[ScenarioResult, ...]:
-    """Like expectations, they are about the model that the file describes. Raises `SpecError` for a wrong one."""
+    """Run the spec's scenarios. Raises `SpecError` for one that is not well formed.
+
+    Like expectations, they are about the model that the file describes. So none runs if an option has changed that."""
     listed = Table(spec.document, (), dict(spec.document.data)).table(SCENARIOS)
     if listed is None or not spec.is_as_written or spec.queries:
         return ()
-    for name in (name for name, value in listed.values.items() if not isinstance(value, dict)):
-        raise listed.error(f"{name} is not a scenario", name, instead="Give each a table of its own: [scenarios.NAME]")
+    for name, value in listed.values.items():
+        if not isinstance(value, dict):
+            instead = "Give each a table of its own: [scenarios.NAME]"
+            raise listed.error(f"{name} is not a scenario", name, instead=instead)
     return tuple(_result(spec, name, table) for name in listed.values if (table := listed.table(name)))
 
 
 def failed_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome | None:
-    """What takes the place of a check if a scenario has failed."""
+    """Return the outcome that takes the place of a check if a scenario has failed."""
     if not any(each.failure for each in results):
         return None
     outcome = unfinished(spec.invariants, Stopped.SCENARIO)
     traces = {each.trace.predicate.name: each.trace for each in results}
     violated = {name: InvariantOutcome(name, Verdict.VIOLATED, traces[name], method=QUICK) for name in traces}
-    outcome = replace(outcome, invariants=tuple(violated.get(each.name, each) for each in outcome.invariants))
-    found = Findings((*caveats_of(spec),))  # so that no report solves
-    return replace(outcome, method=QUICK, _account=Account(SCENARIO), _found=found, _scenarios=results)
+    return replace(
+        outcome,
+        invariants=tuple(violated.get(each.name, each) for each in outcome.invariants),
+        method=QUICK,
+        _account=Account(SCENARIO),
+        _found=Findings(tuple(caveats_of(spec))),  # or a report would call the solver to find them
+        _scenarios=results,
+    )
 
 
 def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
+    """Run one scenario from every initial state. Each of those from which it gets furthest must pass."""
     table.want_only(("steps", "then", "refused"))
     if not any(table.values.values()):
         raise table.error(f"the scenario {name} tests nothing", instead="Give steps, then or refused")
-    protocol, text = spec.protocol(), table.text("then", lines=True) if "then" in table.values else "True"
-    steps, refused = [*_steps(protocol, table, "steps")], [*_steps(protocol, table, "refused")]
+    protocol = spec.protocol()
+    text = table.text("then", lines=True) if "then" in table.values else "True"
+    steps = list(_steps(protocol, table, "steps"))
+    refused = list(_steps(protocol, table, "refused"))
     with blaming(table.place("then")):
         then = Predicate("then", spec._condition(text, "then", is_plain=True), None, "")
-    expected = {name for name, each in spec.expect.items() if each.verdict is Verdict.VIOLATED}
-    invariants = [each for each in protocol.invariants if each.name not in expected]
+    may_fail = {name for name, each in spec.expect.items() if each.verdict is Verdict.VIOLATED}
+    invariants = [each for each in protocol.invariants if each.name not in may_fail]
 
     def result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
+        """`key` leads to the line of the table that has failed."""
         trace = replay(protocol, goal, states[0], steps[: len(states) - 1])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
     runs = [_states(protocol, initial, steps) for initial in protocol.initial]
     taken = max(map(len, runs)) - 1
     for states in (each for each in runs if len(each) > taken):
-        for at, (before, state) in enumerate(zip((None, *states), states, strict=False)):
-            for goal in (each for each in invariants if not holds_on_arrival(each, before, state)):
-                return result(states[: at + 1], f"It violates {goal.name}.", "steps", at - 1, goal=goal)
+        before = None
+        for at, state in enumerate(states):
+            for goal in invariants:
+                if not holds_on_arrival(goal, before, state):
+                    return result(states[: at + 1], f"It violates {goal.name}.", "steps", at - 1, goal=goal)
+            before = state
+        last = states[-1]
         if taken < len(steps):
-            step, why = step_text(protocol, steps[taken]), unmet_requirement(protocol, steps[taken], states[-1])
+            step = step_text(protocol, steps[taken])
+            why = unmet_requirement(protocol, steps[taken], last)
             return result(states, f"Step {taken + 1}, {step}, is disabled. {why}.", "steps", taken)
-        if not evaluate(then.expr, states[-1]):
-            values = ", ".join(f"{each.path}={each.value}" for each in reason_for(protocol, then, states[-1]).readings)
+        if not evaluate(then.expr, last):
+            values = ", ".join(f"{each.path}={each.value}" for each in reason_for(protocol, then, last).readings)
             failure = f"`{in_one_line(text)}` is false at the end."
             return result(states, f"{failure} Values: {values}." if values else failure, "then")
-        for at in (at for at, each in enumerate(refused) if enabled(each, states[-1])):
-            return result(states, f"{step_text(protocol, refused[at])} is not refused at the end.", "refused", at)
+        for at, each in enumerate(refused):
+            if enabled(each, last):
+                return result(states, f"{step_text(protocol, each)} is not refused at the end.", "refused", at)
     return result(max(runs, key=len), "")
 
 
 def _steps(protocol: Protocol, table: Table, key: str) -> Iterator[Step]:
-    if not isinstance(texts := table.values.get(key, []), list):
+    """Yield the steps that the table lists under this key."""
+    texts = table.values.get(key, [])
+    if not isinstance(texts, list):
         raise table.error(f"{key} is not a list", key, instead=f'Write {key} = ["write(leader=A)", …]')
     for at, text in enumerate(texts):
         with blaming(table.place(key, at)):
@@ -87,7 +108,7 @@ def _steps(protocol: Protocol, table: Table, key: str) -> Iterator[Step]:
 
 
 def _states(protocol: Protocol, initial: State, steps: Sequence[Step]) -> list[State]:
-    """Up to the first step that is disabled."""
+    """Return the states along the steps, up to the first step that is disabled."""
     states = [initial]
     for step in steps:
         if not enabled(step, states[-1]):

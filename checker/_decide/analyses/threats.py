@@ -19,28 +19,26 @@ from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.search import Prepared, Search, prepare
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.model.language.protocol import Predicate
 
 
 def with_threats(spec: Spec, outcome: Outcome, options: Options = DEFAULTS, observer: Observer = SILENT) -> Outcome:
-    """The outcome of a check with what mutations do to the invariants that hold.
+    """Add to an outcome which of the invariants that hold a mutant can violate.
 
     `options` limit each search. If one of them reaches a limit or is interrupted by Ctrl-C, and a mutant might still
     violate some invariant, the result is inconclusive.
     """
-    judged = [found for found in outcome.invariants if not found.is_about_runs]
-    holding = [found.name for found in judged if found.verdict is Verdict.HOLDS]
-    fallen = tuple(found.name for found in outcome.invariants if found.verdict is Verdict.VIOLATED)
-    open_ones = tuple(found.name for found in judged if found.verdict is Verdict.INCONCLUSIVE)
-    quest = _VacuitySearch(spec, holding, replace(options, fail_fast=False, coverage=False), observer)
-    why = quest.run()
-    left = tuple(quest.left)
-    unknown = left if why is not None else ()
-    threats = VacuityReport(quest.found, left if why is None else (), (*unknown, *open_ones), fallen, quest.tried)
-    if why is None or not unknown:
-        return replace(outcome, threats=threats)
-    text = f"Whether a mutant violates {', '.join(unknown)} is not known: {why.text}."
-    return replace(outcome, threats=threats).with_reason(InconclusiveReason(ReasonKind.REQUEST, text, why))
+    safety = [each for each in outcome.invariants if not each.is_about_runs]
+    holding = [each.name for each in safety if each.verdict is Verdict.HOLDS]
+    undecided = tuple(each.name for each in safety if each.verdict is Verdict.INCONCLUSIVE)
+    violated = tuple(each.name for each in outcome.invariants if each.verdict is Verdict.VIOLATED)
+    search = _VacuitySearch(spec, holding, replace(options, fail_fast=False, coverage=False), observer)
+    stopped = search.run()
+    left = tuple(search.left)
+    if stopped is None or not left:
+        return replace(outcome, threats=VacuityReport(search.found, left, undecided, violated, search.tried))
+    threats = VacuityReport(search.found, (), left + undecided, violated, search.tried)
+    text = f"Whether a mutant violates {', '.join(left)} is not known: {stopped.text}."
+    return replace(outcome, threats=threats).with_reason(InconclusiveReason(ReasonKind.REQUEST, text, stopped))
 
 
 class _VacuitySearch:
@@ -55,7 +53,7 @@ class _VacuitySearch:
         self._observer = observer
 
     def run(self) -> Stopped | None:
-        """Why the search stopped before it had decided every invariant; none if it finished."""
+        """Try each mutant in turn. Return the limit that has left an invariant undecided, if there is one."""
         if not self.left:
             return None
         try:
@@ -81,8 +79,7 @@ class _VacuitySearch:
         return limit if self.left else None
 
     def _searches(self, prepared: Prepared, number: int) -> Iterator[Search]:
-        """The searches of one mutant: each ends at an invariant's first violation, except that the last runs to the
-        end."""
+        """Search one mutant until it violates an invariant that is left, and again for as long as that succeeds."""
         before = None
         while self.left and before != len(self.left):
             before = len(self.left)
@@ -92,17 +89,14 @@ class _VacuitySearch:
             yield prepared.search(self._options, self._observer, initial, stop_mask)
 
     def _take(self, search: Search, mutant: Mutant) -> None:
-        for invariant in _broken(search):
-            if invariant.name in self.left:
+        """Note the mutant for each invariant that it is the first to violate."""
+        for invariant in search.protocol.invariants:
+            if search.steps_to(invariant) is not None and invariant.name in self.left:
                 del self.left[invariant.name]
                 self.found[invariant.name] = mutant
 
 
-def _broken(search: Search) -> list[Predicate]:
-    return [invariant for invariant in search.protocol.invariants if search.steps_to(invariant) is not None]
-
-
 def _limit(search: Search) -> Stopped | None:
-    """The limit that ended a search. A step that leaves its domain is none: there the mutant has no meaning."""
+    """Return the limit that ended a search. A model error is none, since the mutant has no meaning from there on."""
     stopped = search.exploration.stopped
     return None if stopped in (Stopped.FAIL_FAST, Stopped.FAULT) else stopped

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
 from math import inf
 from typing import TYPE_CHECKING, Any, Final, TypeVar, cast
 
-from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._base.cache import Cache, code_hash, key_of
 from tidegauge.checker._base.limits import LimitReached, resident_memory
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.verdict import Stopped, Verdict
@@ -25,6 +25,8 @@ from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.group import Group, RefutedElsewhere
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec.protocol_source import MOST_BITS
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Predicate, Protocol
@@ -38,17 +40,27 @@ LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, 
 
 
 def fits_a_search(protocol: Protocol) -> bool:
+    """Whether its states are small enough for a search to store."""
     return sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS
 
 
 @dataclass(frozen=True)
 class Counted(Evidence):
-    """What a breadth-first search has explored. It has no verdicts, and `levels` are the sizes of its whole levels."""
+    """What a breadth-first search has explored. It decides no goal."""
 
+    #: An outcome without verdicts.
     counts: Outcome
+    #: The number of states on each level that it has finished.
     levels: Sequence[int] = ()
-    is_final: bool = False  # else a later search may go further
-    budget: int = 0  # of a short search, which has every property and no reductions
+    #: Whether it ends the plan. If not, a later search may go further.
+    is_final: bool = False
+    #: Set only by a short search, which has every invariant and no reductions.
+    budget: int = 0
+
+    @property
+    def stopped(self) -> Stopped | None:
+        """Why it ended. None if it is complete."""
+        return self.counts.explored.stopped
 
 
 class Faulty(Evidence):
@@ -57,9 +69,11 @@ class Faulty(Evidence):
 
 @dataclass
 class BoundedCheck(Group):
-    """`protocol` has the properties and witnesses in question, and `whole` also those that are not selected."""
+    """A check at fixed bounds: its question, what is known so far, and what its methods share."""
 
+    #: It has only the selected properties and witnesses.
     protocol: Protocol
+    #: The same with all of them, since a proof may use the others as lemmas.
     whole: Protocol
     spec: Spec | None
     options: Options
@@ -73,17 +87,21 @@ class BoundedCheck(Group):
     limiting: Collection[str] | None = None
     #: The check of a machine whose first bounds these are.
     machine: Group | None = field(default=None, init=False, repr=False)
+    #: Details for the report. Methods add them with `note`.
     account: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
     @classmethod
     def of(cls, spec: Spec, options: Options, clock: Clock, command: Command | None = None) -> BoundedCheck:
+        """Stage a spec, and return its check. No method has run yet."""
+        command = command or Command()
         with clock.phase("staging"):
-            whole, command = spec.window().full_protocol(), command or Command()
+            whole = spec.window().full_protocol()
             idle = () if command.judges_idle else spec.never_enabled
             return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
 
     def add(self, found: Evidence) -> None:
+        """Add evidence. Raises `InternalError` if it is about another protocol or other bounds."""
         if not isinstance(found, RefutedElsewhere):
             found.require_for(self.scope)
         super().add(found)
@@ -98,25 +116,44 @@ class BoundedCheck(Group):
     def scope(self) -> Scope:
         return Scope.of(self.protocol, self.spec)
 
+    @property
+    def properties(self) -> tuple[Predicate, ...]:
+        """The invariants and temporal properties that need a verdict."""
+        return (*self.protocol.invariants, *self.protocol.progress)
+
     @cached_property
     def with_coverage_goals(self) -> Protocol:
         """The protocol with the situations that exercise the invariants as further witnesses."""
         return with_situations(self.protocol, self.options.resume)
 
     @property
+    def without_liveness(self) -> Protocol:
+        """The same without its temporal properties, which would rule out symmetry."""
+        return replace(self.with_coverage_goals, progress=())
+
+    @property
+    def edits(self) -> Edits | None:
+        """How a machine differs from its original. None for any other protocol."""
+        return traits_of(self.spec.protocol_source).edits() if self.spec else None
+
+    @property
     def sought(self) -> tuple[str, ...]:
+        """The witnesses that queries ask for."""
         return self.spec.sought if self.spec else ()
 
     @property
     def expected_violated(self) -> set[str]:
-        return {name for name, each in self.spec.expect.items() if each.steps is not None} if self.spec else set()
+        """The properties for which the spec expects a counterexample of a certain length."""
+        if self.spec is None:
+            return set()
+        return {name for name, each in self.spec.expect.items() if each.steps is not None}
 
     @property
     def expects_proof(self) -> bool:
         """Whether the spec expects every invariant to hold, there are lemmas, and nothing else needs a search."""
         is_expected = self.spec and all(name in self.spec.expect for name in self.spec.invariants)
-        is_searched = self.expected_violated or self.sought or self.protocol.progress
-        return bool(is_expected and not is_searched and self.provable and self.whole.lemma_sources)
+        needs_search = self.expected_violated or self.sought or self.protocol.progress
+        return bool(is_expected and not needs_search and self.provable and self.whole.lemma_sources)
 
     @property
     def is_quick(self) -> bool:
@@ -124,27 +161,29 @@ class BoundedCheck(Group):
 
     @property
     def needs_shortest(self) -> bool:
+        """Whether only a shortest counterexample counts."""
         return self.options.method == AUTO and self.command.compares_lengths
 
     @property
     def has_code(self) -> bool:
+        """Whether the spec has Python files of the user's."""
         return bool(self.spec and self.spec.code)
 
     @property
     def size(self) -> int:
-        """A search costs about this much for each state, and a proof its square."""
+        """The steps times the cells. A search costs about this much for each state, and a proof its square."""
         return len(self.protocol.steps) * len(self.protocol.cells)
 
     @property
     def is_searchable(self) -> bool:
-        """A proof can take states that are too large for a search."""
+        """Whether a search can store its states. Only a check that needs a proof may have larger ones."""
         return not self.needs_proof or fits_a_search(self.protocol)
 
     # What is known
 
     @property
     def counted(self) -> list[Counted]:
-        """The latest first."""
+        """The breadth-first searches so far, the latest first."""
         return [each for each in reversed(self.evidence) if isinstance(each, Counted)]
 
     @property
@@ -154,55 +193,69 @@ class BoundedCheck(Group):
 
     @property
     def short_search(self) -> Counted | None:
+        """The latest short search, if one has run."""
         return next((each for each in self.counted if each.budget), None)
 
     @property
     def is_large(self) -> bool:
         """Whether the short search ended only because the model has more states than its whole budget."""
-        found = self.short_search
-        is_cut = found is not None and found.counts.explored.stopped is Stopped.MAX_STATES
-        return is_cut and found is not None and found.budget <= (self.options.max_states or found.budget)
+        short = self.short_search
+        if short is None or short.stopped is not Stopped.MAX_STATES:
+            return False
+        return self.capped(short.budget) == short.budget
 
     @property
     def has_fault(self) -> bool:
+        """Whether a sampled state has a model error."""
         return any(isinstance(each, Faulty) for each in self.evidence)
 
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)
 
     def trace_to(self, goal: Predicate) -> Trace | None:
+        """Return the best trace so far. If the checker has chosen the bounds, the trace names them."""
         found = best_trace(goal, self.evidence)
-        return (found.placed() if self.scope.is_chosen else found.trace) if found else None
+        if found is None:
+            return None
+        return found.placed() if self.scope.is_chosen else found.trace
 
     @property
     def refuted(self) -> list[Predicate]:
+        """The invariants that have a counterexample."""
         return [each for each in self.protocol.invariants if self.trace_to(each)]
 
     @property
     def unproved(self) -> tuple[Predicate, ...]:
+        """The invariants that induction has not proved, even if a search has decided them."""
         return tuple(each for each in self.protocol.invariants if self.verdict(each).method != PROOF)
 
     @property
     def undecided(self) -> list[Predicate]:
+        """The invariants that have no verdict yet."""
         return [each for each in self.protocol.invariants if self.verdict(each).verdict is Verdict.INCONCLUSIVE]
 
     @property
     def provable(self) -> list[Predicate]:
-        """No proof is tried of an invariant that the spec expects to be violated, unless a proof is asked for."""
+        """The undecided invariants to try a proof of.
+
+        One that the spec expects to be violated is left out, unless a proof is asked for."""
         return [each for each in self.undecided if self.needs_proof or each.name not in self.expected_violated]
 
     @property
     def refutable(self) -> list[Predicate]:
-        """Those for which any counterexample is of use. An expected length calls for a shortest one."""
+        """The undecided invariants for which any counterexample is of use.
+
+        Except under `quick`, an expected length calls for a shortest one."""
         if self.refuted and (self.options.fail_fast or self.is_quick):
             return []
         return self.undecided if self.is_quick else self.provable
 
     @property
     def unreached(self) -> list[Predicate]:
-        """The witnesses without a trace, and the situations of proved invariants. If another invariant holds, the
-        search is complete anyway."""
-        unproved = {each.name for each in self.unproved}
+        """The witnesses that have no trace yet, and likewise the situations that exercise the proved invariants.
+
+        If an invariant holds without a proof, the search was complete, and has met its situations anyway."""
+        unproved = names_of(self.unproved)
         situations = {
             situation.expr
             for each in self.protocol.invariants
@@ -215,6 +268,7 @@ class BoundedCheck(Group):
 
     @property
     def taken(self) -> set[str]:
+        """The actions that were seen to run."""
         return {name for each in self.evidence if isinstance(each, Ran) for name in each.actions}
 
     def raise_limit(self) -> None:
@@ -227,42 +281,64 @@ class BoundedCheck(Group):
 
     # For methods
 
+    def capped(self, states: int) -> int:
+        """Return this budget, or `--max-states` if that is less."""
+        return min(states, self.options.max_states or states)
+
+    def is_within_depth(self, trace: Trace) -> bool:
+        """Whether `--depth` allows the trace."""
+        return self.options.depth is None or len(trace.steps) < self.options.depth
+
     def scope_of(self, protocol: Protocol) -> Scope:
-        """Of what an engine has found out about a protocol at fixed bounds."""
+        """Return the scope of what an engine has found out about a protocol at fixed bounds."""
         return Scope.of(protocol, self.spec and self.spec.window())
 
     def reached(self, trace: Trace, method: str) -> Reached:
+        """Return a trace as evidence, once the evaluator has confirmed it."""
         return Reached(self.scope_of(trace.protocol), (trace.predicate,), confirmed(trace), method)
 
     def ran(self, actions: Collection[str]) -> Ran:
+        """Return the evidence that these actions can run."""
         return Ran(self.scope, (), frozenset(actions))
 
+    @property
+    def cache(self) -> Cache:
+        return self.options.kept()
+
     def key(self, module: str, *limits: object) -> str:
+        """Return the cache key for what a module finds out about this protocol within these limits."""
         asked = (*limits, self.options.depth, self.options.symmetry)
         return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(asked))
 
     def note(self, **changes: Any) -> None:
+        """Set fields of the account."""
         self.account = replace(self.account, **changes)
 
     def shared(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
-        """Made on first use, so that a later method continues where an earlier one paused."""
+        """Return `make(self)`, which is made only once. So a later method continues where an earlier one paused."""
         if make not in self._shared:
             self._shared[make] = make(self)
         return cast("_Shared", self._shared[make])
 
     def make_room(self, keep: object = None) -> None:
-        """Frees the memory of paused engines, unless it is little beside the limit. They repeat their work if a later
-        method needs them, so that only the time depends on this."""
+        """Free the memory of paused engines, if the process uses over a quarter of its limit.
+
+        They repeat their work if a later method needs them, so only the time depends on this."""
         paused = [each for each in self._shared.values() if each is not keep and hasattr(each, "release")]
         is_scarce = 4 * resident_memory() > (self.clock.most_memory or inf)
-        if is_scarce and sum(each.release() for each in paused):
+        if is_scarce and sum(each.release() for each in paused):  # `any` would stop at the first
             gc.collect()
 
     @cached_property
     def symmetry(self) -> SymmetryCertificate | None:
-        report = symmetry_report(replace(self.with_coverage_goals, progress=()), self.options, self.clock)
+        report = symmetry_report(self.without_liveness, self.options, self.clock)
         return report.certificate if report else None
 
     @cached_property
     def prepared(self) -> Prepared:
-        return compiled(replace(self.with_coverage_goals, progress=()), self.symmetry, self.options, self.clock)
+        """The compiled protocol, which the short searches and the width search share."""
+        return compiled(self.without_liveness, self.symmetry, self.options, self.clock)
+
+
+def names_of(claims: Iterable[Predicate]) -> list[str]:
+    return [each.name for each in claims]

@@ -8,22 +8,32 @@ from tidegauge.checker._core.results.outcome import Outcome
 
 
 class Checklist:
-    """Shows itself at once, unless it has no titles."""
+    """A line for each stage: passed, failed, running or waiting. It shows itself at once, unless it has no titles."""
 
     def __init__(self, observer: object = None, *titles: str) -> None:
-        self._observer, self._past, self._ahead = observer, list[str](), list(titles)
+        self._observer = observer
+        self._past: list[str] = []
+        self._ahead = list(titles)
         self._show()
 
     def next(self, has_passed: object) -> None:
-        self._past += [f"{'✓' if has_passed else '✗'} {title}" for title in self._ahead[:1]]
-        del self._ahead[:1]
+        """End the running stage, and begin the next."""
+        if self._ahead:
+            self._past.append(_ended(self._ahead.pop(0), has_passed))
         self._show()
 
     def _show(self) -> None:
-        if ahead := [f"{'·' if at else '…'} {title}" for at, title in enumerate(self._ahead)]:
-            tell_plan(self._observer, "\n".join((*self._past, *ahead)))
+        if self._ahead:
+            running, *waiting = self._ahead
+            lines = (*self._past, f"… {running}", *(f"· {title}" for title in waiting))
+            tell_plan(self._observer, "\n".join(lines))
 
 
 def announce_last(title: str, so_far: Outcome, observer: object) -> None:
-    past = (f"{'✓' if each.verdict is Verdict.HOLDS else '✗'} {each.name}" for each in so_far.invariants)
+    """Show the verdicts so far, and a last stage that is running."""
+    past = (_ended(each.name, each.verdict is Verdict.HOLDS) for each in so_far.invariants)
     tell_plan(observer, "\n".join((*past, f"… {title}")))
+
+
+def _ended(title: str, has_passed: object) -> str:
+    return f"{'✓' if has_passed else '✗'} {title}"

@@ -18,6 +18,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted
 from tidegauge.checker._core.restrictions.design import changes_effects
 from tidegauge.checker._core.search import by_action
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.methods.counts import taken_at_all
 from tidegauge.checker._decide.methods.known_runs import stored_actions
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.spec import Spec
@@ -28,37 +29,44 @@ from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.expr import disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.protocol import Predicate, Protocol
+from tidegauge.model.language.protocol import Action, Predicate, Protocol
 
+#: The states of the breadth-first search for actions.
 MOST_STATES: Final = 500_000
-#: The steps of all walks, and of each.
-_WALKED, _WALK = 400, 40
+_STEPS_OF_ALL_WALKS: Final = 400
+_STEPS_OF_A_WALK: Final = 40
 
 
 @dataclass
 class ActionCoverage:
-    """The actions in question. An `optional` one is named if it is not seen, but it is no fault if it never runs."""
+    """Sorts the actions in question into `seen`, `idle` and `unseen`, by the evidence so far."""
 
     check: BoundedCheck
     names: Sequence[str] = ()
+    #: Those of them that may never run. The report names one that is not seen, but no proof is tried.
     optional: Sequence[str] = ()
 
     @property
     def seen(self) -> tuple[str, ...]:
-        return tuple(filter(self.check.taken.__contains__, self.names))
+        """Those that can run."""
+        taken = self.check.taken
+        return tuple(name for name in self.names if name in taken)
 
     @property
     def idle(self) -> tuple[str, ...]:
+        """Those that are shown to be never enabled."""
         verdict = self.check.verdict
         return tuple(name for name in self._missing if verdict(self.disabled(name)).verdict is Verdict.HOLDS)
 
     @property
     def unseen(self) -> tuple[str, ...]:
+        """Those of which neither is known."""
         known = {*self.idle, *self.seen}
         return tuple(name for name in (*self._missing, *self.optional) if name not in known)
 
     @property
     def goals(self) -> list[Predicate]:
+        """The invariants that would show the unseen actions to be idle."""
         return [self.disabled(name) for name in self.unseen if name not in self.optional]
 
     @property
@@ -67,39 +75,54 @@ class ActionCoverage:
         return [name for name in self.names if name not in excused]
 
     def disabled(self, action: str) -> Predicate:
-        """The invariant that it is."""
-        each = [step.enabled for step in self.check.protocol.steps if step.action == action]
-        return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(each))), None, "")
+        """Return the invariant that no step of the action is enabled."""
+        guards = [step.enabled for step in self.check.protocol.steps if step.action == action]
+        return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(guards))), None, "")
 
 
 def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Looks for those that run custom code, if anything may be proved, and for those that the user declares never
-    enabled, if that is judged. The width search may take so many states."""
-    spec, protocol, coverage = check.spec, check.whole, check.shared(ActionCoverage)
+    """Choose the actions in question, and try to see each run. The width search may take so many states.
+
+    They are those that run custom code, if anything may be proved, and those that the user declares never enabled, if
+    that is judged. The cheapest means come first: shipped runs, walks, and then searches."""
+    spec = check.spec
     assert spec is not None
+    protocol = check.whole
+    coverage = check.shared(ActionCoverage)
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
-    claimed = () if check.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
+    claimed = spec.never_enabled
+    if check.allowed_idle or spec.document._is_shipped("never_enabled"):
+        claimed = ()
     may_prove = check.needs_proof or {*check.protocol.invariant_names} - check.expected_violated
-    if may_prove and spec.protocol_source.code:
+    may_prove_code = may_prove and spec.protocol_source.code
+    if may_prove_code:
         yield stored_actions(check)
-    names = [*claimed, *(_unseen_custom_actions(check, spec) if may_prove else ())]
+    names = list(claimed)
+    if may_prove:
+        names += _unseen_custom_actions(check, spec)
+
     with_steps = {step.action for step in protocol.steps}.intersection(names)
     yield Exhausted(check.scope, [coverage.disabled(name) for name in names if name not in with_steps])
-    if with_steps - check.taken and may_prove and spec.protocol_source.code:
-        yield _walked(check, with_steps, min(states, _WALKED))
+    if with_steps - check.taken and may_prove_code:
+        yield _walked(check, with_steps, min(states, _STEPS_OF_ALL_WALKS))
     if with_steps - check.taken and check.is_searchable:
         yield from _sought(check, with_steps, states)
+
+    # An action that cannot run at these bounds is excused, unless it is the user's own and has no step at all.
     shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
-    excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
+    excusable = with_steps | shipped.intersection(names)
+    excused = {name for name in excusable if not protocol.action_named[name].possible}
     coverage.names = names
     coverage.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
 
 
 def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
+    """Return the actions that custom code may have disabled, unless they were seen or are declared never enabled."""
     if traits_of(spec.protocol_source).is_shipped and not spec.protocol_source.code:
         return []
     protocol = check.whole
-    names = [each.name for each in protocol.actions if each.name not in {*spec.never_enabled, *check.taken}]
+    known = {*spec.never_enabled, *check.taken}
+    names = [each.name for each in protocol.actions if each.name not in known]
     with check.clock.phase("staging"), prints_aside():
         # A changed variable of Kafka can disable an action that has no custom code.
         watches_all = names and RESTRICTS in spec.document.data and changes_effects(spec)
@@ -108,49 +131,60 @@ def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
     return [name for name in names if name in wanted]
 
 
+def is_users(defined: Action | Predicate) -> bool:
+    """Whether it is defined in a file of the user's."""
+    return bool(defined.place and not defined.place.is_ours)
+
+
 def custom_actions(protocol: Protocol, among: Container[str] | None = None) -> list[str]:
-    """Those that the user defines, and then those that run the user's code."""
+    """Return the actions that the user defines, and then those that run the user's code."""
     from tidegauge.checker.spec._show.calls import runs_custom_code
 
     wanted = [each for each in protocol.actions if among is None or each.name in among]
-    own = [each.name for each in wanted if each.place and not each.place.is_ours]
+    own = [each.name for each in wanted if is_users(each)]
     others = (each.name for each in wanted if each.name not in own)
     return [*own, *(name for name in others if runs_custom_code(protocol._stagers.get(name)))]
 
 
 def _walked(check: BoundedCheck, wanted: set[str], steps: int) -> Evidence:
-    """Walks with the evaluator, and prefers rarely used actions. That usually sees all, and needs no compiler."""
-    protocol, dice, uses, seen = check.protocol, Random(0), Counter[str](), check.taken
+    """Take random walks that prefer rarely used actions. That usually sees all, and needs no compiler."""
+    protocol = check.protocol
+    dice = Random(0)
+    uses: Counter[str] = Counter()
+    seen = check.taken
     with check.clock.phase("looking for actions"), suppress(ModelFault):
-        for _ in range(steps // _WALK):
+        for _ in range(steps // _STEPS_OF_A_WALK):
             state = protocol.initial[0]
-            for _ in range(_WALK):
-                if not (wanted - seen and (moves := [*successors(protocol, state)])):
+            for _ in range(_STEPS_OF_A_WALK):
+                if wanted <= seen or not (moves := [*successors(protocol, state)]):
                     break
                 seen |= {step.action for step, _ in moves}
-                step, state = min(moves, key=lambda each: dice.random() * (1 + uses[each[0].action]))
+                step, state = min(moves, key=lambda move: dice.random() * (1 + uses[move[0].action]))
                 uses[step.action] += 1
     return check.ran(seen)
 
 
 def _sought(check: BoundedCheck, wanted: set[str], states: int) -> Iterator[Evidence]:
-    """The result is stored, since a dead action costs the whole budget."""
-    cache, missing = check.options.kept(), wanted - check.taken
+    """Search for the wanted actions. The result is stored, since one that never runs costs the whole budget."""
+    missing = wanted - check.taken
     key = check.key(__name__, states, MOST_STATES, *sorted(missing))
-    taken, is_complete = recall(cache, key, tuple) or _taken(check, missing, states)
-    remember(cache, key, (taken, is_complete))
+    taken, is_complete = recall(check.cache, key, tuple) or _taken(check, missing, states)
+    remember(check.cache, key, (taken, is_complete))
     yield check.ran(taken)
     if is_complete:
         yield Exhausted(check.scope, [check.shared(ActionCoverage).disabled(name) for name in missing - taken])
 
 
 def _taken(check: BoundedCheck, wanted: set[str], states: int) -> tuple[set[str], bool]:
-    """Actions that can run, and whether no others can. Its searches are its own, whatever was searched before."""
+    """Return actions that can run, and whether no others can.
+
+    It samples, and then searches breadth first. Both start anew, so that the result does not depend on earlier work."""
     from tidegauge.checker._heuristics.width.search import Width
 
     options = replace(check.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
     width = Width(check.prepared, options, check.clock)
-    if not (check.short_search and check.short_search.counts.explored.complete):
+    is_small = check.short_search and check.short_search.counts.explored.complete
+    if not is_small:
         width.advance(states, actions=wanted)
     if wanted <= width.taken:
         return width.taken, False
@@ -158,5 +192,5 @@ def _taken(check: BoundedCheck, wanted: set[str], states: int) -> tuple[set[str]
         found = check.prepared.search(options, check.clock.observer).exploration
     if found.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
         raise LimitReached(found.stopped, "looking for actions")
-    taken = {name for name, count in by_action(check.protocol, found.steps_taken).items() if count}
+    taken = taken_at_all(by_action(check.protocol, found.steps_taken))
     return width.taken | taken, found.complete

@@ -2,22 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.notes import tell_so_far
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.methods.actions import custom_actions
-from tidegauge.checker._decide.methods.induction import Proof
+from tidegauge.checker._decide.methods.induction import Proof, failed_proof, lost_lemmas
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.methods.replayer import without_needless_steps
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.protocol import Predicate
+from tidegauge.model.language.protocol import Predicate, Step
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
@@ -27,33 +26,35 @@ _MOST_CAUSES = 5
 
 
 def failed_step(check: BoundedCheck) -> None:
-    """Shows at once where induction failed, since what follows may take minutes."""
-    if cause := _cause(check):
-        check.note(failure=_failure(check, cause))
-    given = check.shared(Proof).failed() if cause and (check.is_large or check.needs_proof) else None
-    if given and is_machine(check):
+    """Note where induction failed. If what follows may take minutes, also explain that at once."""
+    cause = _cause(check)
+    given = check.shared(Proof).certificate
+    if cause is None or given is None:
+        return
+    check.note(failure=_failure(check, cause))
+    if not (check.is_large or check.needs_proof):
+        return
+    if is_machine(check):
         note_review(check, given)
-    elif cause and given:
-        from tidegauge.checker._core.prove.circuit import TooWide
-        from tidegauge.checker._core.results.certify.diagnosis import counterexample
+        return
+    from tidegauge.checker._core.prove.circuit import TooWide
+    from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
-        whole, shown = check.whole, None
-        with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
-            if any(each.name not in given.names for each in whole.lemmas):
-                cause = _first_cause(check, given) or cause
-            shown = counterexample(whole, cause)
-        check.note(failure=_failure(check, cause), counterexample=shown)
-        lines = check.account.failure, *(_lines(shown) if shown else ()), *check.account.to_write
-        for line in (*lines, "Looking for a bug and for lemmas."):
-            tell_so_far(check.clock.observer, line)
+    shown = None
+    with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
+        if lost := lost_lemmas(check, given):
+            cause = _first_cause(check, given, lost) or cause
+        shown = counterexample(check.whole, cause)
+    check.note(failure=_failure(check, cause), counterexample=shown)
+    _report(check, shown)
 
 
 def is_machine(check: BoundedCheck) -> bool:
-    return bool(check.spec and traits_of(check.spec.protocol_source).edits())
+    return check.edits is not None
 
 
 def note_review(check: BoundedCheck, given: InductionCertificate) -> None:
-    """The start of what `tidegauge lemmas` prints, and that command."""
+    """Note and report the start of what `tidegauge lemmas` prints, and that command."""
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.review import Fate
     from tidegauge.checker._decide.methods.review import review
@@ -61,73 +62,97 @@ def note_review(check: BoundedCheck, given: InductionCertificate) -> None:
     assert check.spec is not None
     with suppress(TooWide), prints_aside():
         found = review(check, given)
-        check.note(false_lemmas=tuple(e.name for e in found.setbacks if e.fate is Fate.FALSE and not e.is_own))
-        if shown := next(filter(None, (each.counterexample() for each in found.setbacks)), None):
-            claim = shown.predicate.name if shown.predicate else "that every value is in its domain"
-            check.note(failure=_sentence(check, step_text(check.whole, shown.step), claim), counterexample=shown)
+        false = (each.name for each in found.setbacks if each.fate is Fate.FALSE and not each.is_own)
+        check.note(false_lemmas=tuple(false))
+        for setback in found.setbacks:
+            if shown := setback.counterexample():
+                claim = shown.predicate.name if shown.predicate else "that every value is in its domain"
+                check.note(failure=_sentence(check, shown.step, claim), counterexample=shown)
+                break
         command = checking(check.spec).replace(" check ", " lemmas ", 1)
         check.note(to_write=(*found.lines(1), f"For the rest, and for each further round: {command}"), is_reviewed=True)
-    for line in (check.account.failure, *check.account.to_write, "Looking for a bug and for lemmas."):
+    _report(check)
+
+
+def _report(check: BoundedCheck, shown: InductionCounterexample | None = None) -> None:
+    """Report the noted failure and advice while the check goes on."""
+    lines = [check.account.failure]
+    if shown:
+        lines += _state_lines(shown)
+    for line in (*lines, *check.account.to_write, "Looking for a bug and for lemmas."):
         tell_so_far(check.clock.observer, line)
 
 
-def _first_cause(check: BoundedCheck, given: InductionCertificate) -> Dropped | None:
-    """Notes the lemmas that are false, and the claims that a step breaks although all others hold before it."""
+def _first_cause(check: BoundedCheck, given: InductionCertificate, lost: Sequence[Predicate]) -> Dropped | None:
+    """Note the lost lemmas that are false, and the claims that a step breaks although all others hold before it.
+
+    Return the first such failure. The steps with custom code are tried first; without any, the order says nothing."""
     from tidegauge.checker._core.prove.first_failure import failures
     from tidegauge.checker._core.prove.support import unlike_steps
     from tidegauge.checker._heuristics.learn.refutation import refuted
 
-    whole, lines = check.whole, []
-    lost = [each for each in whole.lemmas if each.name not in given.names]
-    runs = [*map(without_needless_steps, refuted(whole, lost, given, check.options.kept()))]
+    whole = check.whole
+    lines = []
+    runs = [*map(without_needless_steps, refuted(whole, lost, given, check.cache))]
     for run in runs:
         steps = "; ".join(step_text(whole, each) for each in run.steps) or "the initial state"
         lines += [f"False: {_described(run.predicate)}", f"  Refuted by {steps}."]
-    false, first = [each.predicate.name for each in runs], custom_actions(whole)
-    claims = {each.name: each for each in (*lost, *check.provable) if each.name not in (*false, *given.names)}
-    steps_first = sorted(unlike_steps(whole, given), key=lambda each: each.action not in first)
-    found = [*failures(whole, [*claims.values()], steps_first, given.proved)]
-    names = [name for name in dict.fromkeys(each.name for each in found) if name in claims]
-    for name in names[:_MOST_CAUSES]:
+    false = [each.predicate for each in runs]
+
+    custom = custom_actions(whole)
+    decided = {*names_of(false), *given.names}
+    claims = {each.name: each for each in (*lost, *check.provable) if each.name not in decided}
+    custom_first = sorted(unlike_steps(whole, given), key=lambda each: each.action not in custom)
+    found = [*failures(whole, [*claims.values()], custom_first, given.proved)]
+    broken = [name for name in dict.fromkeys(each.name for each in found) if name in claims]
+    for name in broken[:_MOST_CAUSES]:
         actions = dict.fromkeys(whole.steps[each.step or 0].action for each in found if each.name == name)
         lines += [f"Needs a lemma: {_described(claims[name])}", f"  Broken by {listed([*actions])}."]
-    lines += [f"These need one too: {listed(names[_MOST_CAUSES:])}."] if names[_MOST_CAUSES:] else []
-    check.note(false_lemmas=tuple(e.predicate.name for e in runs if e.predicate.place and e.predicate.place.is_ours))
-    check.note(to_write=tuple(lines))
-    return found[0] if found and first else None  # without custom code, the order of the steps says nothing
+    if further := broken[_MOST_CAUSES:]:
+        lines.append(f"These need one too: {listed(further)}.")
+
+    shipped = (each.name for each in false if each.place and each.place.is_ours)
+    check.note(false_lemmas=tuple(shipped), to_write=tuple(lines))
+    return found[0] if found and custom else None
 
 
 def _described(claim: Predicate) -> str:
     return " ".join((f"{claim.name}.", *claim.summary.split()))
 
 
-def _lines(found: InductionCounterexample) -> Iterator[str]:
+def _state_lines(found: InductionCounterexample) -> Iterator[str]:
+    """Describe the state before the step, and what the step changes."""
     from tidegauge.checker._core.prove.places import custom_place
     from tidegauge.checker._core.results.certify.review import by_owner
 
-    protocol, place = found.protocol, custom_place(found.protocol, found.step.action)
+    protocol = found.protocol
+    place = custom_place(protocol, found.step.action)
     yield "Before the step (possibly unreachable; other values are as initially):"
     yield from by_owner(protocol, protocol.initial[0], found.before)
     if found.after:
-        yield f"The step{f' ({place})' if place else ''} sets:"
+        yield f"The step ({place}) sets:" if place else "The step sets:"
         yield from by_owner(protocol, found.before, found.after)
 
 
 def diagnosis(check: BoundedCheck) -> None:
-    """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
-    one."""
+    """Note a counterexample to induction.
+
+    If the learner knows which one is nearest to a reachable state, it is that one. Otherwise it is a small one."""
     if cause := _cause(check):
         from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
-        state = check.shared(LemmaLearning)
-        nearest, state.learner = state.learner and state.learner.nearest(), None  # a search may need its memory
+        learning = check.shared(LemmaLearning)
+        nearest = learning.learner and learning.learner.nearest()
+        learning.learner = None  # a search may need its memory
+        cause = nearest or cause
         with check.clock.phase("minimising"):
-            shown = counterexample(check.whole, nearest or cause, _as_it_is=nearest is not None)
-        check.note(failure=_failure(check, nearest or cause), counterexample=shown)
+            shown = counterexample(check.whole, cause, _as_it_is=nearest is not None)
+        check.note(failure=_failure(check, cause), counterexample=shown)
 
 
 def _cause(check: BoundedCheck) -> Dropped | None:
-    if (certificate := check.shared(Proof).failed()) is None:
+    """Return the claim at which the failure of the proof began."""
+    if (certificate := failed_proof(check)) is None:
         return None
     from tidegauge.checker._core.results.certify.diagnosis import root_cause
 
@@ -135,15 +160,18 @@ def _cause(check: BoundedCheck) -> Dropped | None:
 
 
 def _failure(check: BoundedCheck, cause: Dropped) -> str:
+    """Say why there is no proof. The sentence about a model error, if there is one, stays."""
     if check.has_fault:
         return check.account.failure
     if cause.step is None:
         return f"Induction fails: {cause.name} is false initially."
-    step = step_text(check.whole, check.whole.steps[cause.step])
-    claim = f"that {cause.name}" if cause.name[0].islower() and " " in cause.name else cause.name
-    return _sentence(check, step, claim)
+    is_a_clause = cause.name[0].islower() and " " in cause.name
+    claim = f"that {cause.name}" if is_a_clause else cause.name
+    return _sentence(check, check.whole.steps[cause.step], claim)
 
 
-def _sentence(check: BoundedCheck, step: str, claim: str) -> str:
-    refuted = f" A run refutes {listed(check.account.false_lemmas)}." if check.account.false_lemmas else ""
-    return f"Induction fails: {step} is not shown to preserve {claim}.{refuted}"
+def _sentence(check: BoundedCheck, step: Step, claim: str) -> str:
+    text = f"Induction fails: {step_text(check.whole, step)} is not shown to preserve {claim}."
+    if false := check.account.false_lemmas:
+        text += f" A run refutes {listed(false)}."
+    return text

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from math import factorial, prod
 from typing import TYPE_CHECKING
@@ -21,30 +21,38 @@ from tidegauge.model.errors import InternalError
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker._core.explore.breadth_first import Exploration
     from tidegauge.checker._core.explore.core.coverage_counts import Cover
     from tidegauge.checker._core.prove.prover import SymmetryReport
     from tidegauge.checker._core.results.coverage import Coverage
 
 
 def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | None) -> Outcome:
-    """It has no verdicts and no witnesses. Runs the audit and counts coverage, if the options ask for that."""
-    options, clock, protocol, exploration = check.options, check.clock, search.protocol, search.exploration
+    """Return the outcome of a search, without verdicts and witnesses.
+
+    It audits the symmetry and counts coverage, if the options ask for that."""
+    options = check.options
     group = report.certificate.group if report else Group()
-    audited = audit(search, group, options, clock) if options.symmetry == "audit" and report else ""
+    notes = _symmetry_notes(search.protocol, report, options)
+    reservations = []
+    if options.symmetry == "audit" and report:
+        audited = audit(search, group, options, check.clock)
+        if isinstance(audited, InconclusiveReason):
+            reservations.append(audited)
+        elif audited:
+            notes.append(audited)
     outcome = Outcome(
         explored=explored_by(search),
-        symmetry=_symmetry_used(protocol, report, options, audited),
+        symmetry=symmetry_used(group, notes),
         invariants=(),
         witnesses={},
-        never_enabled=_never_enabled(protocol, exploration, check.allowed_idle),
-        reservations=(audited,) if isinstance(audited, InconclusiveReason) else (),
+        never_enabled=_never_enabled(search, check.allowed_idle),
+        reservations=tuple(reservations),
         sought=check.sought,
         reductions=search.reduced.certificate.results if isinstance(search, ReducedSearch) else (),
     )
-    if not options.coverage or exploration.fault is not None:
+    if not options.coverage or search.exploration.fault is not None:
         return outcome
-    covered, cut_short = _covered(search, group, options, clock)
+    covered, cut_short = _covered(search, group, options, check.clock)
     if covered is not None:
         outcome = _with_coverage(outcome, covered)
     if cut_short is None or not outcome.explored.complete:
@@ -54,7 +62,10 @@ def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | Non
 
 
 def explored_by(search: Search) -> Explored:
-    protocol, exploration, is_reduced = search.protocol, search.exploration, isinstance(search, ReducedSearch)
+    """Return the counts of a search."""
+    protocol = search.protocol
+    exploration = search.exploration
+    has_one_state = exploration.distinct == 1 and len(set(protocol.initial)) == 1
     return Explored(
         distinct=exploration.distinct,
         generated=exploration.generated,
@@ -62,47 +73,48 @@ def explored_by(search: Search) -> Explored:
         stopped=exploration.stopped,
         seconds=exploration.seconds,
         steps_taken=by_action(protocol, exploration.steps_taken),
-        single=exploration.distinct == 1 and len(set(protocol.initial)) == 1 and not is_reduced,
+        single=has_one_state and not isinstance(search, ReducedSearch),
         kept=exploration.kept,
     )
 
 
-def _never_enabled(protocol: Protocol, exploration: Exploration, allowed: Sequence[str]) -> tuple[str, ...]:
-    """Known only of a complete search; actions without any step at these bounds are not meant."""
-    if not exploration.complete:
+def taken_at_all(steps_taken: Mapping[str, int]) -> set[str]:
+    """Return the actions whose count is not zero."""
+    return {name for name, count in steps_taken.items() if count}
+
+
+def _never_enabled(search: Search, allowed: Sequence[str]) -> tuple[str, ...]:
+    """Return the actions that a complete search never took, except those that these bounds make impossible."""
+    if not search.exploration.complete:
         return ()
-    taken = by_action(protocol, exploration.steps_taken)
-    idle = (action.name for action in protocol.actions if action.possible and not taken[action.name])
+    taken = by_action(search.protocol, search.exploration.steps_taken)
+    idle = (action.name for action in search.protocol.actions if action.possible and not taken[action.name])
     return tuple(name for name in idle if name not in allowed)
 
 
-def _symmetry_used(
-    protocol: Protocol, report: SymmetryReport | None, options: Options, audited: str | InconclusiveReason
-) -> SymmetryUsed:
-    notes = (*_notes(protocol, report, options), *((audited,) if isinstance(audited, str) and audited else ()))
-    if report is None:
-        return SymmetryUsed("trivial", 1, proved=False, notes=notes)
-    group = report.certificate.group
-    return SymmetryUsed(group.name, group.order, proved=not group.is_trivial, notes=notes)
+def symmetry_used(group: Group, notes: Sequence[str] = ()) -> SymmetryUsed:
+    return SymmetryUsed(group.name, group.order, proved=not group.is_trivial, notes=tuple(notes))
 
 
-def _notes(protocol: Protocol, report: SymmetryReport | None, options: Options) -> tuple[str, ...]:
+def _symmetry_notes(protocol: Protocol, report: SymmetryReport | None, options: Options) -> list[str]:
+    """Say why the search has less symmetry than the protocol declares."""
     if options.symmetry == "off":
-        return ("Symmetry is switched off.",)
+        return ["Symmetry is switched off."]
     times = prod(factorial(scalarset.size) for scalarset in protocol.scalarsets)
     if protocol.wants_fairness and times > 1:
-        return (f"Liveness is checked without symmetry: up to {times:,} times as many states.",)
+        return [f"Liveness is checked without symmetry: up to {times:,} times as many states."]
     if report is None:
-        return ("There is nothing to permute.",)
-    return (*(str(refutation) for refutation in report.refutations), *report.unknowns)
+        return ["There is nothing to permute."]
+    return [*map(str, report.refutations), *report.unknowns]
 
 
 # Coverage
 
 
 def _covered(search: Search, group: Group, options: Options, clock: Clock) -> tuple[Coverage | None, Stopped | None]:
-    """How often actions can be taken and their conjuncts decide, over all states that the search stands for; and what
-    ended the counting early, if something did."""
+    """Count how often each action is enabled, and how often each conjunct of its guard decides that.
+
+    The counts are over all states that the search stands for. Also return what ended the counting early, if any."""
     from tidegauge.checker._core.compile.coverage import compile_coverage
     from tidegauge.checker._core.explore.core.coverage_counts import Cover
     from tidegauge.checker._core.results.coverage import counters_of, coverage_of, guards_of
@@ -124,6 +136,7 @@ def _covered(search: Search, group: Group, options: Options, clock: Clock) -> tu
 
 
 def _count(cover: Cover, search: Search, clock: Clock) -> Stopped | None:
+    """Add the stored states block by block, so that Ctrl-C is noticed."""
     for _ in cover.add(search.exploration.store.blocks()):
         if clock.observer.interrupted():
             return Stopped.INTERRUPTED
@@ -131,7 +144,7 @@ def _count(cover: Cover, search: Search, clock: Clock) -> Stopped | None:
 
 
 def _with_coverage(outcome: Outcome, covered: Coverage) -> Outcome:
-    """What the search has counted must be what was counted now. Raises `InternalError` if it is not."""
+    """Add the coverage to an outcome. Raises `InternalError` if its counts contradict those of the search."""
     if covered.complete and outcome.symmetry.order == 1:
         taken = {each.action: each.taken for each in covered.actions}
         if (covered.states, taken) != (outcome.explored.distinct, outcome.explored.steps_taken):

@@ -13,7 +13,7 @@ from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.search import compiled
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide.groups.bounded import BoundedCheck, Faulty
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, Faulty, names_of
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.replayer import Replayer
 from tidegauge.checker._decide.methods.searches import first_states
@@ -31,13 +31,16 @@ _FAULT: Final = "A reachable step leaves its domain, so nothing can be proved; `
 
 
 def width_of(check: BoundedCheck) -> Width:
-    """Makes the search. It has no use for symmetry, but takes the code that a breadth-first search has compiled."""
+    """Make the width search that a check's methods share.
+
+    It has no use for symmetry. But unless the model is huge, it shares the code of the breadth-first search."""
     from tidegauge.checker._heuristics.width.search import Width
 
-    options, clock = check.options, check.clock
     if check.short_search or check.size < HUGE:
-        return Width(check.prepared, options, clock)
-    return Width(compiled(replace(check.with_coverage_goals, progress=()), None, options, clock), options, clock)
+        prepared = check.prepared
+    else:
+        prepared = compiled(check.without_liveness, None, check.options, check.clock)
+    return Width(prepared, check.options, check.clock)
 
 
 def unless_in_vain(check: BoundedCheck, states: int, plan: Plan) -> Iterator[Evidence]:
@@ -46,27 +49,31 @@ def unless_in_vain(check: BoundedCheck, states: int, plan: Plan) -> Iterator[Evi
 
 
 def width_unless_in_vain(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+    """Sample up to so many states, unless an earlier run has done so in vain."""
     return _with_negative_cache(check, states, width(check, states))
 
 
-def _with_negative_cache(check: BoundedCheck, states: int, turns: Iterator[Evidence]) -> Iterator[Evidence]:
-    """Takes the turns, unless an earlier run has taken them in vain. So a stored proof needs no search."""
-    _count(check, 0)
-    if (taken := recall(check.options.kept(), key := check.key(__name__, states), set)) is not None:
+def _with_negative_cache(check: BoundedCheck, states: int, sampling: Iterator[Evidence]) -> Iterator[Evidence]:
+    """Run the sampling, and store the actions that it saw if it finds nothing. So a stored proof needs no search."""
+    _count(check, 0)  # the account says that samples were taken, also if the store has them
+    key = check.key(__name__, states)
+    if (taken := recall(check.cache, key, set)) is not None:
         yield check.ran(taken)
         return
-    yield from turns
-    if not (check.refuted or check.has_fault or (check.account.sliced or Sliced()).only_smaller):
+    yield from sampling
+    has_found = check.refuted or check.has_fault or _so_far(check).only_smaller
+    if not has_found:
         yield check.ran(check.shared(width_of).taken)
-        remember(check.options.kept(), key, check.taken)
+        remember(check.cache, key, check.taken)
 
 
 def width(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Continues the width search for counterexamples, up to this many states in all."""
+    """Continue the width search for counterexamples, up to this many states in all."""
     while not check.has_fault and (goals := check.refutable):
-        check.make_room(keep=(search := check.shared(width_of)))
+        search = check.shared(width_of)
+        check.make_room(keep=search)
         before = search.states
-        trace = search.advance(states, [each.name for each in goals])
+        trace = search.advance(states, names_of(goals))
         _count(check, search.states - before)
         if trace is None:
             if search.met_fault:  # no error yet: a complete search might meet a counterexample first
@@ -78,26 +85,33 @@ def width(check: BoundedCheck, states: int) -> Iterator[Evidence]:
 
 
 def sampled(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
-    """Yields a counterexample as it was found, in case a limit comes, and then shortened."""
+    """Yield a sampled counterexample as it was found, in case a limit comes, and then shortened."""
     yield check.reached(trace, QUICK)
     if check.is_searchable:
-        yield check.reached(trace := check.shared(width_of).shrunk(trace), QUICK)
-    if check.options.method != QUICK:
+        trace = check.shared(width_of).shrunk(trace)
+        yield check.reached(trace, QUICK)
+    short = check.short_search
+    if not check.is_quick:
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
         tell_so_far(check.clock.observer, f"{found} A shortest trace may take long; --method quick shows this one.")
-    elif (short := check.short_search) and len(trace.steps) <= short.counts.explored.depth + 1:
-        yield from first_states(check, 10 * short.budget)  # a shortest one is near
+    elif short and len(trace.steps) <= short.counts.explored.depth + 1:
+        yield from first_states(check, 10 * short.budget)  # the short search has just missed a shortest one
 
 
 def _untried(check: BoundedCheck) -> Iterator[Mapping[str, int]]:
-    return iter(traits_of(check.spec.protocol_source).smaller_bounds() if check.spec else ())
+    """Return the smaller bounds to try. The methods share this iterator, so each is tried once."""
+    if check.spec is None:
+        return iter(())
+    return iter(traits_of(check.spec.protocol_source).smaller_bounds())
 
 
 def smaller_bounds(check: BoundedCheck, states: int, most: int | None = None) -> Iterator[Evidence]:
-    """Tries the next of them. A counterexample counts only if it carries over to the spec's own bounds."""
+    """Sample at the smaller bounds that are left, or at `most` of them.
+
+    A counterexample counts only if it carries over to the spec's own bounds."""
     for bounds in islice(check.shared(_untried), most):
         if check.refutable:
-            yield from _at(check, bounds, states)
+            yield from _sampled_at(check, bounds, states)
 
 
 def next_smaller_bounds(check: BoundedCheck, states: int) -> Iterator[Evidence]:
@@ -105,48 +119,61 @@ def next_smaller_bounds(check: BoundedCheck, states: int) -> Iterator[Evidence]:
 
 
 def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:
-    """Replays a counterexample from smaller bounds. If that fails, the report warns of it."""
+    """Replay a counterexample from these smaller bounds. If that fails, warn of it, once for each invariant."""
     with check.clock.phase("replaying"):
-        own, name, depth = Replayer(check.protocol).lifted(trace), trace.predicate.name, check.options.depth
-    if own is None and name not in (known := (check.account.sliced or Sliced()).only_smaller):
-        _count(check, 0, only_smaller={**known, name: dict(bounds)})
+        own = Replayer(check.protocol).lifted(trace)
+    name = trace.predicate.name
+    warned = _so_far(check).only_smaller
+    if own is None and name not in warned:
+        _count(check, 0, only_smaller={**warned, name: dict(bounds)})
         warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
-    elif own and (depth is None or len(own.steps) < depth):
+    elif own and check.is_within_depth(own):
         _count(check, 0, found_at=dict(bounds))
         yield from sampled(check, own)
 
 
-def _at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Iterator[Evidence]:
+def _sampled_at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Iterator[Evidence]:
+    """Stage the spec at these bounds, and make a width search of its own there."""
     from tidegauge.checker._heuristics.width.search import Width
 
-    options, clock, names = check.options, check.clock, [each.name for each in check.refutable]
+    clock = check.clock
+    names = names_of(check.refutable)
     assert check.spec is not None
     try:
         with clock.phase("staging"):
             protocol = check.spec._resized(bounds).full_protocol().selecting(names, ())
-    except (UsageError, ModelError, ModelFault):  # the rules need these bounds: a query may name the third replica
+    except (UsageError, ModelError, ModelFault):  # the spec needs larger bounds: a query may name the third replica
         return
-    search = Width(compiled(protocol, None, options, clock), options, clock)
+    search = Width(compiled(protocol, None, check.options, clock), check.options, clock)
     trace = search.advance(states, names)
     _count(check, search.states)
     if trace is None:
         return
     try:
         trace = search.shrunk(trace)
-    except KeyboardInterrupt:
+    except KeyboardInterrupt:  # a long counterexample is better than none
         if long := Replayer(check.protocol).lifted(trace):
             yield check.reached(long, QUICK)
         raise
     yield from carried_over(check, trace, bounds)
 
 
+def _so_far(check: BoundedCheck) -> Sliced:
+    """Return the account of the sampling so far."""
+    return check.account.sliced or Sliced()
+
+
 def _count(check: BoundedCheck, states: int, **more: Any) -> None:
-    old = check.account.sliced or Sliced()
+    """Add so many sampled states to that account, and set `more` of its fields."""
+    old = _so_far(check)
     check.note(sliced=replace(old, slices=old.slices + bool(states), states=old.states + states, **more))
 
 
 def sampled_witnesses(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    while names := [each.name for each in check.unreached]:
-        if (trace := check.shared(width_of).advance(states, names)) is None:
+    """Continue the width search for the unreached witnesses, up to this many states in all."""
+    while names := names_of(check.unreached):
+        search = check.shared(width_of)
+        trace = search.advance(states, names)
+        if trace is None:
             return
-        yield check.reached(check.shared(width_of).shrunk(trace), QUICK)
+        yield check.reached(search.shrunk(trace), QUICK)

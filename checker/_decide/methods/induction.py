@@ -24,14 +24,15 @@ if TYPE_CHECKING:
 
 @dataclass
 class Proof:
-    """The latest attempt: its goals and, unless the store had its result, its certificate."""
+    """An attempt to prove goals by induction. The methods of a check share the latest one."""
 
     check: BoundedCheck
     goals: Sequence[Predicate] = ()
+    #: It says what became of each claim. None if the attempt was not made, because the store had its result.
     certificate: InductionCertificate | None = None
 
     def rounds(self, protocol: Protocol) -> Iterator[Inductive]:
-        """The protocol's other invariants may serve as lemmas. Raises `TooWide`."""
+        """Yield what each round proves. The protocol's other invariants may serve as lemmas. Raises `TooWide`."""
         from tidegauge.checker._core.prove.rounds import certificates
 
         for each in certificates(protocol, self.goals, self.check.options, self.check.clock):
@@ -39,7 +40,7 @@ class Proof:
             yield Inductive.of(each, protocol, self.check.spec)
 
     def at_once(self) -> Iterator[Inductive]:
-        """Proves all goals, or gives up at the first step that breaks a goal or a lemma."""
+        """Prove all goals, or give up at the first step that breaks a goal or a lemma."""
         from tidegauge.checker._core.prove.circuit import TooWide
         from tidegauge.checker._core.prove.rounds import Setback, certificates
 
@@ -51,20 +52,22 @@ class Proof:
                 yield Inductive.of(last, check.whole, check.spec)
 
     def stored_or(self, attempt: Iterator[Inductive], protocol: Protocol, label: str) -> Iterator[Inductive]:
-        """Makes the attempt and stores its result, unless an earlier run has done so under this label."""
+        """Make the attempt and store its result, unless an earlier run has done so under this label."""
         from tidegauge.checker._core.prove.circuit import TooWide
 
-        cache, key = self.check.options.kept(), key_of(self.key(protocol), label)
-        if stored := recall(cache, key, Receipt):
+        key = key_of(self.key(protocol), label)
+        if stored := recall(self.check.cache, key, Receipt):
             yield stored.proof(self.check.scope_of(protocol), self.goals)
             return
         with suppress(TooWide):
             yield from attempt
         if self.certificate:
-            remember(cache, key, Receipt(self.certificate, self.goals))
+            remember(self.check.cache, key, Receipt(self.certificate, self.goals))
 
     def failed(self) -> InductionCertificate | None:
-        """The certificate, made again if the store had only the result. None where induction does not apply."""
+        """Return the certificate, and make it again if the store had only the result.
+
+        None where induction does not apply."""
         from tidegauge.checker._core.prove.circuit import TooWide
 
         if self.certificate is None and self.goals:
@@ -73,17 +76,31 @@ class Proof:
         return self.certificate
 
     def key(self, protocol: Protocol) -> str:
+        """Return a cache key that covers the protocol, the goals, the lemmas and the prover."""
         with self.check.clock.phase("staging"), prints_aside():
+            # A content hash omits the lemmas, so they take the place of the witnesses, which no proof reads.
             everything = replace(protocol, invariants=(*self.goals, *protocol.invariants), witnesses=protocol.lemmas)
             question = everything.content_hash, str(len(self.goals)), self.check.options.symmetry
         return key_of(code_hash(__name__), version_of("python-sat"), *question)
 
 
+def failed_proof(check: BoundedCheck) -> InductionCertificate | None:
+    """Return the certificate of the check's latest attempt. Later methods take what it has proved as `given`."""
+    return check.shared(Proof).failed()
+
+
+def lost_lemmas(check: BoundedCheck, given: InductionCertificate) -> list[Predicate]:
+    """Return the written lemmas that the certificate does not prove."""
+    return [each for each in check.whole.lemmas if each.name not in given.names]
+
+
 def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Inductive]:
-    """Proves the invariants, and that the actions which were not seen never run. One round uses only lemmas."""
-    whole, goals = check.whole, [*check.provable, *check.shared(ActionCoverage).goals]
+    """Prove the invariants, and that the actions which were not seen never run. The first round uses only lemmas."""
+    whole = check.whole
+    goals = [*check.provable, *check.shared(ActionCoverage).goals]
     if not _can_move(whole):
         return
+    # For some invariants, the protocol names a few lemmas that usually suffice.
     if len(goals) == 1 and (few := whole._shortcuts.get(goals[0].name)):
         yield from _stored_or_proved(check, replace(whole, lemma_sources=few), goals, 1)
         if not check.provable:
@@ -92,38 +109,47 @@ def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Induct
 
 
 def expected_proof(check: BoundedCheck) -> Iterator[Inductive]:
+    """Prove the invariants with all written lemmas, or give up at the first failure, which no later method sees."""
     proof = Proof(check, check.provable)
-    yield from proof.stored_or(proof.at_once(), check.whole, "at once") if _can_move(check.whole) else ()
+    if _can_move(check.whole):
+        yield from proof.stored_or(proof.at_once(), check.whole, "at once")
+
+
+def certified(check: BoundedCheck) -> Iterator[Inductive]:
+    """Prove the invariants without the store, so that a certificate says what became of each lemma.
+
+    Raises `TooWide`."""
+    proof = check.shared(Proof)
+    proof.goals = check.protocol.invariants
+    yield from proof.rounds(check.whole)
 
 
 def hasty_proof(check: BoundedCheck) -> Iterator[Inductive]:
-    """As `certified`, but gives up at the first failure."""
+    """Do as `certified`, but give up at the first failure."""
     proof = check.shared(Proof)
     proof.goals = check.protocol.invariants
     yield from proof.at_once()
 
 
 def idle_induction(check: BoundedCheck) -> Iterator[Inductive]:
+    """Prove that the actions which were not seen never run."""
     return _stored_or_proved(check, check.whole, check.shared(ActionCoverage).goals, None)
-
-
-def certified(check: BoundedCheck) -> Iterator[Inductive]:
-    """With a certificate that says what became of each lemma. Raises `TooWide`."""
-    proof = check.shared(Proof)
-    proof.goals = check.protocol.invariants
-    yield from proof.rounds(check.whole)
 
 
 def _stored_or_proved(
     check: BoundedCheck, protocol: Protocol, goals: Sequence[Predicate], rounds: int | None
 ) -> Iterator[Inductive]:
+    """Begin a new shared attempt, of at most so many rounds."""
     proof = check.shared(Proof)
-    proof.goals, proof.certificate = goals, None
+    proof.goals = goals
+    proof.certificate = None
     yield from proof.stored_or(islice(proof.rounds(protocol), rounds), protocol, str(rounds))
 
 
 def _can_move(protocol: Protocol) -> bool:
-    """Where nothing can happen everything is inductive. Such a model is left to the search, which says so."""
+    """Whether a step changes an initial state.
+
+    Where nothing can happen, everything is inductive. Such a model is left to the search, which reports that."""
     try:
         return any(after != state for state in protocol.initial for _, after in successors(protocol, state))
     except ModelFault:

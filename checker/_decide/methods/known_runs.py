@@ -15,7 +15,6 @@ from tidegauge.checker._core.trace.compact import in_order, run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.spec.toml_file import EXPECT
@@ -23,16 +22,18 @@ from tidegauge.model.errors import SpecError, TraceError
 from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.evaluate import Memo, enabled
 
+#: A listed run is adapted to another number of replicas in at most so many ways.
 _MOST_CASTS: Final = 20
 
 
 def listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
-    """Raises `SpecError` for a run that is no counterexample as it stands."""
-    spec, protocol, traces = check.spec, check.protocol, []
+    """Replay the run that the spec lists for each property. Raises `SpecError` if one is no counterexample."""
+    spec = check.spec
     assert spec is not None
-    for each in (*protocol.invariants, *protocol.progress):
+    traces = []
+    for each in check.properties:
         try:
-            traces.append(compact.replayed({"steps": list(spec.expect[each.name]._run)}, protocol, each))
+            traces.append(compact.replayed({"steps": list(spec.expect[each.name]._run)}, check.protocol, each))
         except TraceError as error:
             what = f"the listed steps are no counterexample to {each.name}: {str(error).rstrip('.')}"
             instead = "To search for another, run `tidegauge check --method quick`"
@@ -42,39 +43,50 @@ def listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
 
 
 def along(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
-    """These counterexamples, with the witnesses and actions on their way."""
-    for each in (*traces, *Replayer(check.protocol).traces(map(run_of, traces), check.protocol.witnesses)):
+    """Yield these counterexamples, and the witnesses and actions that they pass through."""
+    witnesses = Replayer(check.protocol).traces(map(run_of, traces), check.protocol.witnesses)
+    for each in (*traces, *witnesses):
         yield check.reached(each, method)
     yield check.ran({step.action for trace in traces for step in trace.steps})
 
 
 def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
-    """The runs that the spec's files list, also for other rules and numbers of replicas, and the shipped ones."""
-    spec, depth = check.spec, check.options.depth
+    """Look for a counterexample along the runs that the spec's files list, and along the shipped ones.
+
+    The listed runs may be from other rules or bounds. So at last they are adapted, and may skip disabled steps."""
     goals = check.refutable
-    expected = spec.document.data.get(EXPECT, {}).values() if spec else ()
-    listed = [each[VIOLATED_BY] for each in expected if isinstance(each, dict) and VIOLATED_BY in each]
-    own = [tuple(in_order(check.protocol, text) for text in run) for run in listed]
-    replicas = spec.all_bounds().get(CROWD, 0) if spec else 0
-    adapted = [each for run in own for each in islice(recast(run, replicas), _MOST_CASTS)]
+    own: list[Run] = []
+    adapted: list[Run] = []
+    if spec := check.spec:
+        replicas = spec.all_bounds().get(CROWD, 0)
+        for expected in spec.document.data.get(EXPECT, {}).values():
+            if isinstance(expected, dict) and VIOLATED_BY in expected:
+                run = tuple(in_order(check.protocol, text) for text in expected[VIOLATED_BY])
+                own.append(run)
+                adapted += islice(recast(run, replicas), _MOST_CASTS)
     with check.clock.phase("replaying"):
         replayer = Replayer(check.protocol)
-        as_they_are = (replayer.traces(runs, goals) for runs in (own, stored_runs()))
-        trace = next(chain(*as_they_are, replayer.traces([*own, *adapted], goals, skips=True)), None)
+        traces = chain(
+            replayer.traces(own, goals),
+            replayer.traces(stored_runs(), goals),
+            replayer.traces(own + adapted, goals, skips=True),
+        )
+        trace = next(traces, None)
     if trace is None:
         return
-    if trace.steps and depth is None:
+    if trace.steps and check.options.depth is None:
         yield check.reached(trace, QUICK)  # in case Ctrl-C ends the shortening
     trace = without_needless_steps(trace)
-    if trace.steps and (depth is None or len(trace.steps) < depth):
+    if trace.steps and check.is_within_depth(trace):
         check.note(replayed=KNOWN)
         yield check.reached(trace, QUICK)
 
 
 def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:
-    """A machine's runs in which any number of followers lag. In a large cluster, sampling seldom finds those."""
-    if check.spec and (edits := traits_of(check.spec.protocol_source).edits()):
-        runs = [each for run in edits.lagging for each in recast(run, check.spec.all_bounds()[CROWD])]
+    """Replay a machine's runs in which any number of followers lag. In a large cluster, sampling seldom finds those."""
+    if check.spec and check.edits:
+        replicas = check.spec.all_bounds()[CROWD]
+        runs = [each for run in check.edits.lagging for each in recast(run, replicas)]
         with check.clock.phase("replaying"):
             trace = next(Replayer(check.protocol).traces(runs, check.refutable, skips=True), None)
         if trace:
@@ -82,27 +94,33 @@ def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:
 
 
 def reach_witnesses(check: BoundedCheck) -> bool:
-    """Whether the shipped runs reach all of them."""
+    """Whether the shipped runs reach every witness."""
     with check.clock.phase("replaying"):
         protocol = check.with_coverage_goals
-        return len([*Replayer(protocol).traces(stored_runs(), protocol.witnesses)]) == len(protocol.witnesses)
+        traces = list(Replayer(protocol).traces(stored_runs(), protocol.witnesses))
+        return len(traces) == len(protocol.witnesses)
 
 
 def stored_witnesses(check: BoundedCheck) -> list[Evidence]:
-    """Shipped counterexamples pass through acknowledgements, failovers and conflicting logs before they go wrong, so a
-    safe protocol usually reaches its witnesses along them."""
+    """Look for the unreached witnesses along the shipped runs.
+
+    Those pass through acknowledgements, failovers and conflicting logs before they go wrong. So a safe protocol usually
+    reaches its witnesses along them."""
     with check.clock.phase("replaying"):
-        traces = Replayer(check.with_coverage_goals).traces(stored_runs(), goals) if (goals := check.unreached) else ()
+        goals = check.unreached
+        if not goals:
+            return []
+        traces = Replayer(check.with_coverage_goals).traces(stored_runs(), goals)
         return [check.reached(each, QUICK) for each in traces]
 
 
 def replayed_witnesses(check: BoundedCheck) -> list[Evidence]:
-    """The same, replayed once for a condition and for this method."""
+    """Return the same. The runs are replayed only once, although a condition asks for them too."""
     return check.shared(stored_witnesses)
 
 
 def stored_actions(check: BoundedCheck) -> Evidence:
-    """Those that are enabled along the shipped runs, and so need no search."""
+    """Find the actions that are enabled along the shipped runs, and so need no search."""
     with check.clock.phase("replaying"):
         points = [*chain.from_iterable(map(Replayer(check.protocol).follow, stored_runs()))]
         seen = check.taken.union(each.steps[-1].action for each in points if each.steps)
@@ -115,5 +133,7 @@ def stored_actions(check: BoundedCheck) -> Evidence:
 
 @cache
 def stored_runs() -> tuple[Run, ...]:
+    """Read the distinct runs of the shipped counterexamples."""
     documents = (json.loads(path.read_bytes()) for path in sorted(counterexamples_folder().glob("*.json")))
-    return tuple(dict.fromkeys(tuple(map(str, each.get("steps", ()))) for each in documents))
+    runs = (tuple(map(str, each.get("steps", ()))) for each in documents)
+    return tuple(dict.fromkeys(runs))

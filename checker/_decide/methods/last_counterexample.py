@@ -22,12 +22,14 @@ from tidegauge.model.errors import ModelFault, TraceError
 
 
 class LastRun(NamedTuple):
-    """`texts` are those of the files that it was found in."""
+    """A stored counterexample to the property `name`."""
 
     name: str
     is_stall: bool
     run: dict[str, object]
+    #: Empty if they were the spec's own.
     bounds: dict[str, int]
+    #: Those of the spec's files at that time.
     texts: list[str]
 
 
@@ -36,26 +38,38 @@ def _key(spec: Spec) -> str:
 
 
 def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
-    """Stores the first trace, unless it is the stored one: a second check must give the report of the first."""
-    found = next((each for each in outcome.invariants if each.trace and each.name in spec.invariants), None)
-    if found and (trace := found.trace) and outcome._account.replayed != LAST:
-        run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
-        last = LastRun(found.name, found._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
-        remember(options.kept(), _key(spec), last)
+    """Store the outcome's first counterexample.
+
+    One that was itself replayed from the store stays as it is, so that a second check gives the report of the first."""
+    if outcome._account.replayed == LAST:
+        return
+    for found in outcome.invariants:
+        if (trace := found.trace) and found.name in spec.invariants:
+            run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
+            last = LastRun(found.name, found._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
+            remember(options.kept(), _key(spec), last)
+            return
 
 
 def last_run(spec: Spec, options: Options, command: Command) -> LastRun | None:
-    """None unless a file has been edited since. A limit on depth asks another question."""
-    is_wanted = command.replays_last and spec._is_hopeful and options.depth is None
-    last = recall(options.kept(), _key(spec), LastRun) if is_wanted else None
+    """Return the stored counterexample, if a file has been edited since.
+
+    It is of no use if the spec expects a violation, or if `--depth` asks for a short trace."""
+    if not (command.replays_last and spec._is_hopeful and options.depth is None):
+        return None
+    last = recall(options.kept(), _key(spec), LastRun)
     return last if last and last.texts != [*map(source_text, spec.files)] else None
 
 
 def last_counterexample(check: BoundedCheck) -> Iterator[Evidence]:
-    """Replays it at today's bounds. Its length says nothing."""
-    if last := check.spec and last_run(check.spec, check.options, check.command):
-        goals = (each for each in check.protocol.properties if each.name == last.name)
-        for goal in goals if last.name in check.spec.invariants else ():
+    """Replay the stored counterexample at this check's bounds. It need not be a shortest one."""
+    if check.spec is None:
+        return
+    last = last_run(check.spec, check.options, check.command)
+    if last is None or last.name not in check.spec.invariants:
+        return
+    for goal in check.protocol.properties:
+        if goal.name == last.name:
             with suppress(TraceError, ModelFault), check.clock.phase("replaying"):
                 yield check.reached(compact.replayed(last.run, check.protocol, goal), QUICK)
                 check.note(replayed=LAST)

@@ -1,4 +1,4 @@
-"""After a failed induction: learn the missing lemmas.
+"""Learns the missing lemmas after a failed induction.
 
 The learner is not trusted, and neither are stored lemmas. Only the induction checker's certificate is evidence.
 """
@@ -14,10 +14,10 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._base.cache import code_hash, key_of
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
 from tidegauge.checker._core.trace import Trace
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.methods.actions import ActionCoverage
 from tidegauge.checker._decide.methods.deep import sampled
-from tidegauge.checker._decide.methods.induction import Proof
+from tidegauge.checker._decide.methods.induction import Proof, failed_proof
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate
@@ -30,50 +30,67 @@ if TYPE_CHECKING:
 
 @dataclass
 class LemmaLearning:
-    """The learner works on the goals with these `names`. What it has `learned` is confirmed by the `certificate`."""
+    """What the methods that look for lemmas share."""
 
     check: BoundedCheck
+    #: The goals that the paused `learner` works on.
     names: Sequence[str] = ()
     learner: Learner | None = None
+    #: The lemmas that were found, and the certificate that confirms them.
     learned: Learned | None = None
     certificate: InductionCertificate | None = None
 
     @property
     def goals(self) -> list[Predicate]:
-        """None where a search decides them: in a small model, or because liveness needs every state anyway."""
+        """The invariants that need lemmas.
+
+        There are none where a search decides them: in a small model, or because liveness needs every state anyway."""
         check = self.check
         is_needed = check.needs_proof or (check.is_large and not check.protocol.progress)
-        return check.provable if is_needed and check.refutable and not check.has_fault else []
+        if is_needed and check.refutable and not check.has_fault:
+            return check.provable
+        return []
 
     @cached_property
     def exact_key(self) -> str:
-        """Has all that decides whether learning is reached, so that a second run gives the result of the first."""
-        check, options = self.check, self.check.options
+        """A cache key for this very question.
+
+        It has the options that decide whether learning is reached, so that a second run gives the same result."""
+        check = self.check
+        options = check.options
         steering = check.needs_proof, options.method, options.max_states, options.depth, options.reductions
         return key_of(code_hash(__name__), check.shared(Proof).key(check.whole), str(steering))
 
     @property
     def lasting_key(self) -> str:
-        """Survives edits to the spec and its code."""
+        """A cache key that survives edits to the spec and its code. Its lemmas are the learner's first guesses."""
         spec = self.check.spec
-        return key_of(code_hash(__name__), str(spec.path.resolve()) if spec and spec.path else self.exact_key)
+        project = str(spec.path.resolve()) if spec and spec.path else self.exact_key
+        return key_of(code_hash(__name__), project)
 
     def release(self) -> bool:
-        if is_paused := self.learner is not None:
-            self.names, self.learner = (), None
-        return is_paused
+        """Drop a paused learner to free its memory. Return whether there was one."""
+        if self.learner is None:
+            return False
+        self.names = ()
+        self.learner = None
+        return True
 
     def strongest(self) -> InductionCertificate | None:
-        return self.certificate or self.check.shared(Proof).failed()
+        """Return the certificate with the learned lemmas, or else that of the written ones."""
+        return self.certificate or failed_proof(self.check)
 
     def confirm(
         self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool], source: str = ""
     ) -> Iterator[Evidence]:
-        """The lemmas count if they prove `enough` of the goals: any, or all."""
+        """Have the induction checker prove the lemmas, and store them.
+
+        They count only if they prove `enough` of the goals: `any` or `all`. `source` is their code, if guessed."""
         from tidegauge.checker._core.prove.circuit import TooWide
         from tidegauge.checker._core.prove.rounds import confirmed
 
-        check, goals = self.check, self.goals
+        check = self.check
+        goals = self.goals
         claims = [*goals, *check.shared(ActionCoverage).goals]
         try:
             certificate = confirmed(check.whole, claims, given, learned.lemmas, check.options, check.clock)
@@ -81,76 +98,85 @@ class LemmaLearning:
             return
         found = Inductive.of(certificate, check.whole, check.spec)
         if found.in_domains and enough(map(found.covers, goals)):
-            self.learned, self.certificate, self.learner = learned, certificate, None
+            self.learned = learned
+            self.certificate = certificate
+            self.learner = None
             check.note(learned=len(learned.new or learned.lemmas), guesses=source)
-            remember(check.options.kept(), key_of(self.exact_key, "source"), source)
+            remember(check.cache, key_of(self.exact_key, "source"), source)
             for key in (self.exact_key, self.lasting_key):
-                remember(check.options.kept(), key, learned.stored)
+                remember(check.cache, key, learned.stored)
             yield found
 
 
 def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
-    """Those that an earlier run has learned for this very question."""
+    """Prove again the lemmas that an earlier run has learned for this very question."""
     state = check.shared(LemmaLearning)
-    stored = recall(check.options.kept(), state.exact_key, dict)
-    if stored and (given := check.shared(Proof).failed()):
+    stored = recall(check.cache, state.exact_key, dict)
+    if stored and (given := failed_proof(check)):
         from tidegauge.checker._heuristics.learn.lemmas import restored
 
-        source = recall(check.options.kept(), key_of(state.exact_key, "source"), str) or ""
+        source = recall(check.cache, key_of(state.exact_key, "source"), str) or ""
         yield from state.confirm(given, restored(check.whole, stored), any, source)
 
 
 def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
-    """Continues up to this much work in all. It starts again when a goal turns out to be false."""
-    state, options = check.shared(LemmaLearning), check.options
+    """Let the learner continue, up to this much work in all. It may find lemmas or a counterexample."""
+    state = check.shared(LemmaLearning)
     goals = state.goals
-    if (given := check.shared(Proof).failed()) is None:
+    if (given := failed_proof(check)) is None:
         return
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.learner import Learner
 
     check.make_room(keep=state)
-    if state.names != (names := [each.name for each in goals]):
-        guesses = recall(options.kept(), state.lasting_key, dict)
+    if state.names != names_of(goals):  # it has not begun, or a goal has turned out to be false
+        guesses = recall(check.cache, state.lasting_key, dict)
         unproved = [each for each in goals if each.name not in given.names]
-        state.names, state.learner = names, Learner(check.whole, unproved, given, options, check.clock, guesses)
+        state.learner = Learner(check.whole, unproved, given, check.options, check.clock, guesses)
+        state.names = names_of(goals)
     with suppress(TooWide):
-        for _ in "a repair", "a whole proof":
+        # The learner first offers a repair of the written lemmas. If that is not confirmed, it offers a whole proof.
+        for _ in range(2):
             if state.learner is None or (found := state.learner.advance(work)) is None:
                 return
-            if not isinstance(found, Trace):
-                yield from state.confirm(given, found, all)
-                continue
-            state.learner = None
-            yield from sampled(check, found) if options.depth is None or len(found.steps) < options.depth else ()
+            if isinstance(found, Trace):
+                state.learner = None
+                if check.is_within_depth(found):
+                    yield from sampled(check, found)
+                return
+            yield from state.confirm(given, found, all)
 
 
 def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
-    """After a proof, tries to learn why each action that was not seen never runs."""
+    """After a proof, try to learn why each action that was not seen never runs."""
     from tidegauge.checker._core.prove.circuit import TooWide
 
     coverage = check.shared(ActionCoverage)
-    for name in (name for name in coverage.unseen if name not in coverage.optional):
-        with suppress(TooWide):
-            yield from _whether_idle(check, name, work)
+    for name in coverage.unseen:
+        if name not in coverage.optional:
+            with suppress(TooWide):
+                yield from _whether_idle(check, name, work)
 
 
 def _whether_idle(check: BoundedCheck, action: str, work: int) -> Iterator[Evidence]:
-    """The store has whether a sample enables it, and else the lemmas, if any were found."""
+    """Show that the action runs in one of the learner's samples, or prove that it never does. The answer is stored."""
     from tidegauge.checker._core.prove.rounds import confirmed
     from tidegauge.checker._heuristics.learn.learner import Learner
     from tidegauge.checker._heuristics.learn.lemmas import Learned, restored
 
-    state, whole, options = check.shared(LemmaLearning), check.whole, check.options
-    goal, key = check.shared(ActionCoverage).disabled(action), key_of(state.exact_key, action, str(work))
-    runs, stored = (known := recall(options.kept(), key, tuple)) or (False, None)
-    if known is None and (given := state.strongest()):
-        found = Learner(replace(whole, lemma_sources=()), [goal], given, options, check.clock).advance(work)
+    state = check.shared(LemmaLearning)
+    whole = check.whole
+    goal = check.shared(ActionCoverage).disabled(action)
+    key = key_of(state.exact_key, action, str(work))
+    answer = recall(check.cache, key, tuple)
+    runs, lemmas = answer or (False, None)
+    if answer is None and (given := state.strongest()):
+        found = Learner(replace(whole, lemma_sources=()), [goal], given, check.options, check.clock).advance(work)
         runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
-        stored = found.stored if isinstance(found, Learned) else None
-        remember(options.kept(), key, (runs, stored))
+        lemmas = found.stored if isinstance(found, Learned) else None
+        remember(check.cache, key, (runs, lemmas))
     if runs:
         yield check.ran([action])
-    elif stored and (given := state.strongest()):
-        certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, options, check.clock)
+    elif lemmas and (given := state.strongest()):
+        certificate = confirmed(whole, [goal], given, restored(whole, lemmas).lemmas, check.options, check.clock)
         yield Inductive.of(certificate, whole, check.spec)

@@ -22,14 +22,16 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 Run: TypeAlias = tuple[str, ...]
 
+#: `Replayer.lifted` tries a run after each of at most so many prefixes.
 MOST_PREFIXES: Final = 300
 #: Marks a step that `recast` repeats once for each replica.
 _REPEATED: Final = "*"
+#: A replica's name in the text of a step.
 _REPLICA: Final = re.compile(r"(?<=[={])([A-Z])\b")
 
 
 class Point(NamedTuple):
-    """The steps lead from the initial state `start` to `state`."""
+    """A point of a run: the steps lead from the initial state `start` to `state`."""
 
     start: State
     steps: tuple[Step, ...]
@@ -37,85 +39,109 @@ class Point(NamedTuple):
 
 
 class Replayer:
+    """Follows runs on one protocol. It remembers each step that it has tried, since runs share their first steps."""
+
     def __init__(self, protocol: Protocol) -> None:
         self.protocol = protocol
         self._steps = {step_text(protocol, step): step for step in protocol.steps}
-        self._moves: dict[tuple[State, str], State | None] = {}  # runs share their first steps
+        self._moves: dict[tuple[State, str], State | None] = {}
 
     def follow(self, run: Iterable[str], begin: Point | None = None, *, skips: bool = False) -> Iterator[Point]:
-        """Each point of the run, up to a step that cannot be taken. With `skips`, such steps are left out."""
-        yield (point := begin or Point(self.protocol.initial[0], (), self.protocol.initial[0]))
+        """Yield each point of the run, up to a step that cannot be taken. With `skips`, such steps are left out."""
+        initial = self.protocol.initial[0]
+        point = begin or Point(initial, (), initial)
+        yield point
         for text in run:
             if (after := self._after(point.state, text)) is not None:
-                yield (point := Point(point.start, (*point.steps, self._steps[text]), after))
+                point = Point(point.start, (*point.steps, self._steps[text]), after)
+                yield point
             elif not skips:
                 return
 
     def _after(self, state: State, text: str) -> State | None:
-        if (step := self._steps.get(text)) and (state, text) not in self._moves:
+        """Return the next state. None if the step is unknown, is disabled or meets a model error."""
+        move = state, text
+        if (step := self._steps.get(text)) and move not in self._moves:
             memo: Memo = {}
             with suppress(ModelFault):
-                after = apply(self.protocol, step, state, memo) if enabled(step, state, memo) else None
-                self._moves[state, text] = after
-        return self._moves.get((state, text))
+                self._moves[move] = apply(self.protocol, step, state, memo) if enabled(step, state, memo) else None
+        return self._moves.get(move)
 
     def traces(self, runs: Iterable[Run], goals: Sequence[Predicate], *, skips: bool = False) -> Iterator[Trace]:
-        """The shortest trace along the runs to each goal that they meet, the shortest first."""
+        """Yield the shortest trace along the runs to each goal that they meet, the shortest first."""
         levels = zip_longest(*(self.follow(run, skips=skips) for run in runs))
         return self.met(filter(None, chain.from_iterable(levels)), goals)
 
     def met(self, points: Iterable[Point], goals: Sequence[Predicate]) -> Iterator[Trace]:
-        """For each goal, the trace to the first point that violates it, or reaches it if it is a witness."""
-        left, seen, witnesses = {each.name: each for each in goals}, set[State](), self.protocol.witness_names
-        for point in (each for each in points if each.state not in seen):
-            seen.add(point.state)
+        """Yield, for each goal, the trace to the first point that violates it, or reaches it if it is a witness."""
+        left = {each.name: each for each in goals}
+        witnesses = self.protocol.witness_names
+        seen: set[State] = set()
+        for start, steps, state in points:
+            if state in seen:
+                continue
+            seen.add(state)
             memo: Memo = {}
             for name, goal in tuple(left.items()):
-                if bool(evaluate(goal.expr, point.state, memo)) is (name in witnesses):
-                    yield confirmed(replay(self.protocol, left.pop(name), point.start, point.steps))
+                is_true = bool(evaluate(goal.expr, state, memo))
+                if is_true == (name in witnesses):  # a true witness, or a false invariant
+                    yield confirmed(replay(self.protocol, left.pop(name), start, steps))
             if not left:
                 return
 
     def lifted(self, trace: Trace) -> Trace | None:
-        """A counterexample from smaller bounds, after a few steps that put the further replicas out of the way: for
-        example, the controller fences the third broker and the leader hears of it."""
-        run, shared = run_of(trace), {step_text(trace.protocol, step) for step in trace.protocol.steps}
+        """Replay a counterexample from smaller bounds on this protocol. None if it does not carry over.
+
+        It may need a prefix that puts the further replicas out of the way. For example, the controller fences the
+        third broker, and the leader hears of that."""
+        run = run_of(trace)
+        shared = {step_text(trace.protocol, step) for step in trace.protocol.steps}
         if not all(text in self._steps for text in run):
             return None
         further = {step.number for text, step in self._steps.items() if text not in shared}
-        followed = (list(self.follow(run, begin)) for begin in islice(self._prefixes(further), MOST_PREFIXES))
-        points = chain.from_iterable(each for each in followed if len(each) > len(run))
+        prefixes = islice(self._prefixes(further), MOST_PREFIXES)
+        followed = (list(self.follow(run, begin)) for begin in prefixes)
+        complete = (points for points in followed if len(points) > len(run))
         goals = [each for each in self.protocol.invariants if each.name == trace.predicate.name]
-        return next(self.met(points, goals), None)
+        return next(self.met(chain.from_iterable(complete), goals), None)
 
     def _prefixes(self, further: set[int]) -> Iterator[Point]:
-        """Breadth first. They begin with one of the `further` steps, and consist of fair steps."""
+        """Yield the initial states, and then the runs of fair steps that begin with a `further` one, breadth first."""
         protocol = self.protocol
         fair = {step.number for step in protocol.steps if protocol.action_named[step.action].fairness}
-        waiting, seen = [Point(start, (), start) for start in protocol.initial], set(protocol.initial)
-        yield from tuple(waiting)
-        for start, prefix, state in waiting:
+        queue = [Point(start, (), start) for start in protocol.initial]
+        seen = set(protocol.initial)
+        yield from tuple(queue)
+        for start, prefix, state in queue:  # it grows meanwhile
+            allowed = fair if prefix else fair & further
             with suppress(ModelFault):
                 for step, after in successors(protocol, state):
-                    if step.number in fair and (prefix or step.number in further) and after not in seen:
+                    if step.number in allowed and after not in seen:
                         seen.add(after)
-                        waiting.append(Point(start, (*prefix, step), after))
-                        yield waiting[-1]
+                        queue.append(Point(start, (*prefix, step), after))
+                        yield queue[-1]
 
 
 def without_needless_steps(trace: Trace) -> Trace:
+    """Shorten a trace by the steps that it does not need, and replay it."""
     return confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
 
 
 def recast(run: Run, replicas: int) -> Iterator[Run]:
-    """The run for another number of replicas, in every way. A stays A, and each other replica imitates one of the
-    run's others. With fewer replicas, some steps are left out."""
+    """Yield each way to adapt a run to another number of replicas.
+
+    A stays A. The run's other replicas are *roles*, and each replica but A plays one of them. A step is taken once for
+    each player of its role, so a role without a player loses its steps."""
     others = ascii_uppercase[1:replicas]
     roles = sorted({name for text in run for name in _REPLICA.findall(text)} - {"A"})
     for chosen in combinations_with_replacement(roles or [""], len(others)):
-        actors = {role: [name for name, played in zip(others, chosen, strict=True) if played == role] for role in roles}
+        players: dict[str, list[str]] = {role: [] for role in roles}
+        for name, role in zip(others, chosen, strict=True):
+            if role:
+                players[role].append(name)
         steps: list[str] = []
         for text in run:
-            parts = (actors.get(part, [part]) for part in _REPLICA.split(text.lstrip(_REPEATED)))
-            steps += list(map("".join, product(*parts))) * (replicas if roles and text.startswith(_REPEATED) else 1)
+            parts = (players.get(part, [part]) for part in _REPLICA.split(text.lstrip(_REPEATED)))
+            times = replicas if roles and text.startswith(_REPEATED) else 1
+            steps += list(map("".join, product(*parts))) * times
         yield tuple(steps)

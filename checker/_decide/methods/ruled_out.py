@@ -1,4 +1,4 @@
-"""Before a machine is left undecided: a complete search at the largest smaller bounds that a budget allows."""
+"""Searches smaller bounds completely before a machine is left undecided, so that the report can rule those out."""
 
 from __future__ import annotations
 
@@ -11,14 +11,13 @@ from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import RuledOut
 from tidegauge.checker._decide.command import Command
-from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.groups.other_bounds import resized, table_of
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.deep import carried_over
 from tidegauge.checker._decide.outcome.bounded import outcome_of
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
@@ -29,10 +28,10 @@ def smaller_search(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
 
     Only a counterexample that carries over is evidence. What is ruled out is a note, and never a verdict."""
     assert check.spec is not None
-    edits = traits_of(check.spec.protocol_source).edits()
+    edits = check.edits
     assert edits is not None
     options = replace(check.options, method=QUICK)
-    for smaller in _smaller(check.spec, [each.name for each in check.refutable]):
+    for smaller in _smaller(check.spec, names_of(check.refutable)):
         try:
             search = BoundedCheck.of(smaller, options, check.clock, Command(tests_vacuity=False)).run_plan(plan)
         except (UsageError, ModelError, ModelFault):  # the design needs larger bounds
@@ -44,12 +43,13 @@ def smaller_search(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
             yield from carried_over(check, trace, smaller.used_bounds())
         if search.refuted or not (counts and counts.explored.complete):
             return
-        check.note(ruled_out=(found := _ruled_out(search, edits, counts.explored.distinct)))
+        found = _ruled_out(search, edits, counts.explored.distinct)
+        check.note(ruled_out=found)
         tell_so_far(check.clock.observer, found.text)
 
 
 def _smaller(spec: Spec, names: list[str]) -> Iterator[Spec]:
-    """Give the spec at each rung of the ladder, with no bound above its own."""
+    """Yield the spec at each of the table's smaller bounds, with no bound above its own."""
     own = spec.used_bounds()
     seen = [own]
     for rung in table_of(spec).LADDER:
@@ -60,8 +60,12 @@ def _smaller(spec: Spec, names: list[str]) -> Iterator[Spec]:
 
 
 def _ruled_out(search: BoundedCheck, edits: Edits, states: int) -> RuledOut:
+    """Say what a complete search has ruled out.
+
+    If the edited actions, a crash and an election all run there, also give the lines of a spec with its bounds."""
     assert search.spec is not None
-    bounds, world = search.spec.used_bounds(), edits.world()
+    bounds = search.spec.used_bounds()
+    world = edits.world()
     idle = [name for name in search.whole.action_named if name not in search.taken]
     missing = [name for name in idle if name in edits.actions()]
     for event, actions in (("a crash", world.crashes()), ("an election", world.elections())):
@@ -73,6 +77,7 @@ def _ruled_out(search: BoundedCheck, edits: Edits, states: int) -> RuledOut:
         text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
     if missing:
         return RuledOut(bounds, states, f"{text} These do not run there: {listed(missing)}.")
-    lines = [f"never_enabled = {json.dumps(idle)}"] if idle else []
-    lines += ("[bounds]", *(f"{name} = {value}" for name, value in bounds.items()))
+    lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]
+    if idle:
+        lines.insert(0, f"never_enabled = {json.dumps(idle)}")
     return RuledOut(bounds, states, text, "\n".join(lines))

@@ -11,6 +11,7 @@ from tidegauge.checker._base.observer import SILENT, Clock, Observer
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Inductive, judged
+from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
 from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.checker._core.prove.rounds import certificates
@@ -21,6 +22,7 @@ from tidegauge.checker._decide.proofs.claims import (
     diagnosed,
     for_proof,
     is_hopeless,
+    nothing_proved,
     updated,
     want_no_audit,
     with_actions,
@@ -45,70 +47,95 @@ def certify_all_sizes(
     on_refuted: Callable[[str], None] | None = None,
     inherited: Collection[str] = (),
 ) -> Certification:
-    """As `certify`. The replicas and min.insync.replicas stay as they are, and so do crashes and losses that are 0 or
-    `kept`. `inherited` ones stay, for every invariant, only if the proof of any one fails without them. Raises
-    `ModelError` for an action or selected invariant that needs the value of a bound."""
+    """Try to prove the spec's invariants for any number of records and epochs. Otherwise it is like `certify`.
+
+    The replicas and min.insync.replicas stay as they are, and so do crashes and losses that are 0 or `kept`.
+    `inherited` ones stay, for every invariant, only if the proof of any one fails without them. Raises `ModelError` for
+    an action or selected invariant that needs the value of a bound."""
     want_no_audit(options)
-    for name in (name for name in SIZES if name in kept and name not in spec.unbounded):
-        raise UsageError(f"a proof for all sizes takes no number for {name}", instead=f"Leave out {option_of(name)}")
-    clock, widest = options.clock(observer), lifted_bounds(spec, kept)
+    for name in SIZES:
+        if name in kept and name not in spec.unbounded:
+            what = f"a proof for all sizes takes no number for {name}"
+            raise UsageError(what, instead=f"Leave out {option_of(name)}")
+    clock = options.clock(observer)
+    widest = lifted_bounds(spec, kept)
     limits = tuple(name for name in COUNTS if name in inherited and name in widest and name not in spec.unbounded)
-    lifted, spec = tuple(name for name in widest if name not in limits), spec.window()
-    claims = tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants)
-    found = Certification(spec, claims, phases=clock.seconds, any_size=lifted, inherited=limits)
+    lifted = tuple(name for name in widest if name not in limits)
+    spec = spec.window()
+    found = replace(nothing_proved(spec, clock), any_size=lifted, inherited=limits)  # a limit returns the latest
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
         if limits and _is_inductive(spec, widest, options, clock):
-            lifted, found = widest, replace(found, any_size=widest, inherited=())
+            lifted = widest
+            found = replace(found, any_size=widest, inherited=())
         with tuned():
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 found = replace(found, spec=_at_small_bounds(spec, lifted))
             attempt = attempt_at(found.spec, lifted, options, clock, Context(seed, on_refuted))
-            first, scope = attempt.small[0], Scope.of_any(lifted, found.spec)
-            small = updated(found, attempt.protocol, first, [Inductive.of(*attempt.small, found.spec)])
+            certificate = attempt.small[0]
+            scope = Scope.of_any(lifted, found.spec)
+            small = updated(found, attempt.protocol, certificate, [Inductive.of(*attempt.small, found.spec)])
             found = _for_all_sizes(small, (), attempt.failures)
             is_safe = small.in_domains and all(each.status is Status.LIVENESS for each in small.unproved)
             tell_plan(observer, f"{'✓' if is_safe else '✗'} Proof at small bounds\n… Proof for all sizes")
-            list(attempt.failed_steps())
-            proofs = [Inductive.for_all_sizes(attempt.certificate, found.spec)] if attempt.certificate else []
-            verdicts = (judged(scope, each, proofs) for proof in proofs for each in proof.goals)
-            holding = [each.name for each in verdicts if each.verdict is Verdict.HOLDS]
+
+            holding = _proved_by(attempt, found.spec, scope)
             found = _for_all_sizes(small, holding, attempt.failures)
             found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
-        check = for_proof(found.spec, options, clock) if diagnose else None
-        if check and found.is_proved:
-            found = with_actions(found, check)
-        elif check and not is_safe:
-            found = found if attempt.formless_lemmas else diagnosed(found, check, first)
-            found = found if is_hopeless(found) else with_refutations(found, check.run_plan(REFUTATION))
+        if not diagnose:
+            return found
+        check = for_proof(found.spec, options, clock)
+        if found.is_proved:
+            return with_actions(found, check)
+        if not (is_safe or attempt.formless_lemmas):
+            found = diagnosed(found, check, certificate)
+        if is_safe or is_hopeless(found):
+            return found
+        return with_refutations(found, check.run_plan(REFUTATION))
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
-    return found
+
+
+def _proved_by(attempt: Attempt, spec: Spec, scope: Scope) -> list[str]:
+    """Run the proof for all sizes to its end, and return the claims that hold in this scope."""
+    list(attempt.failed_steps())
+    if attempt.certificate is None:
+        return []
+    proof = Inductive.for_all_sizes(attempt.certificate, spec)
+    return [each.name for each in proof.goals if judged(scope, each, [proof]).verdict is Verdict.HOLDS]
 
 
 def _at_small_bounds(spec: Spec, lifted: Collection[str]) -> Spec:
-    """A custom protocol keeps its own. Its proof is refused later, with the line of its spec."""
+    """Return the spec at the small bounds with which a proof for all sizes begins.
+
+    A custom protocol keeps its own. Its proof is refused later, with the line of its spec."""
     table = traits_of(spec.protocol_source).bounds_table()
     return spec.changed({name: table.SMALL[name] for name in lifted}) if table else spec
 
 
 def _is_inductive(spec: Spec, lifted: Collection[str], options: Options, clock: Clock) -> bool:
-    """At the small bounds, with which a proof for all sizes begins."""
+    """Whether induction proves the invariants at the small bounds."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         protocol = _at_small_bounds(spec, lifted).full_protocol()
-        _, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
+        _ = protocol.lemmas  # stages them, within this phase
+        goals = protocol.selecting(spec.invariants).invariants
     *_, last = certificates(protocol, goals, options, clock)
     return all(each.name in last.names for each in goals)
 
 
 def _for_all_sizes(small: Certification, proved: Collection[str], failures: Mapping[str, str]) -> Certification:
-    """Nothing that holds at small bounds stays proved unless it is among those that are for all sizes."""
+    """Turn the result at small bounds into one for all sizes, in which only the `proved` claims stay proved."""
 
     def claim(each: Claim) -> Claim:
         if each.name in proved or each.status not in (Status.PROVED, Status.UNKNOWN):
             return each
         return replace(each, status=Status.UNKNOWN, step="", reason=failures.get(each.name, ""))
 
-    invariants, lemmas = (tuple(map(claim, each)) for each in (small.invariants, small.lemmas))
-    obstacle = failures.get(IN_DOMAINS, "")
-    return replace(small, invariants=invariants, lemmas=lemmas, in_domains=bool(proved), obstacle=obstacle, steps=0)
+    return replace(
+        small,
+        invariants=tuple(map(claim, small.invariants)),
+        lemmas=tuple(map(claim, small.lemmas)),
+        in_domains=bool(proved),
+        obstacle=failures.get(IN_DOMAINS, ""),
+        steps=0,
+    )

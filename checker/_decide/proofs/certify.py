@@ -1,4 +1,4 @@
-"""One proof: spec -> lemmas -> induction -> learning -> diagnosis of what is left."""
+"""`certify` at fixed bounds: induction, then learning, and a diagnosis of what is left."""
 
 from __future__ import annotations
 
@@ -15,5 +15,6 @@ def certify(
     spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT, diagnose: bool = True
 ) -> Certification:
     """Try to prove the spec's invariants at its bounds. A limit or Ctrl-C gives what was established until then.
+
     Raises `ModelError` for a lemma that is not well formed and for a number with too many values to encode."""
     return certify_within_bounds(spec, options, observer, diagnose)

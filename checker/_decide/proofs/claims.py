@@ -1,4 +1,4 @@
-"""A check as a `Certification`, at fixed bounds or as the first part of a proof for all sizes."""
+"""Runs a proof at fixed bounds, and makes its `Certification`. A proof for all sizes shares the parts."""
 
 from __future__ import annotations
 
@@ -35,29 +35,36 @@ _STATUS = {Reason.INITIAL: Status.FALSE, Reason.NOT_INDUCTIVE: Status.NOT_INDUCT
 
 
 def want_no_audit(options: Options) -> None:
+    """Raise `UsageError` for `--symmetry=audit`."""
     if options.symmetry == "audit":
         raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
 
 
 def for_proof(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
-    """Like `quick`, it ends at the first counterexample."""
+    """Stage a check of the invariants that accepts only a proof. Like `quick`, it ends at the first counterexample."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         whole = spec.full_protocol()
-        _, protocol = whole.lemmas, replace(whole.selecting(spec.invariants, ()), progress=())
-    return BoundedCheck(
-        protocol, whole, spec, replace(options, method=QUICK), clock, spec.never_enabled, needs_proof=True
-    )
+        _ = whole.lemmas  # stages them, within this phase
+        protocol = replace(whole.selecting(spec.invariants, ()), progress=())
+    options = replace(options, method=QUICK)
+    return BoundedCheck(protocol, whole, spec, options, clock, spec.never_enabled, needs_proof=True)
+
+
+def nothing_proved(spec: Spec, clock: Clock) -> Certification:
+    """Return the result with which every proof begins."""
+    return Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
 
 
 def certify_within_bounds(
     spec: Spec, options: Options, observer: Observer = SILENT, diagnose: bool = True
 ) -> Certification:
+    """Try to prove the spec's invariants at its bounds. With `diagnose`, explain a failure and test for vacuity."""
     want_no_audit(options)
     if spec.unbounded:
         what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
         raise UsageError(what, instead="Give one, or use --all-sizes")
     clock = options.clock(observer)
-    found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
+    found = nothing_proved(spec, clock)
     try:
         return certification(found, for_proof(spec, options, clock), diagnose)
     except KeyboardInterrupt as interruption:
@@ -65,47 +72,63 @@ def certify_within_bounds(
 
 
 def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
-    """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
+    """Make a short attempt and then a long one, and add their results to `found`.
+
+    The diagnosis comes between them, since it may show that the long one is useless."""
     tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
-    first = plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT
-    if (certificate := check.run_plan(first).shared(Proof).certificate) is None:
+    check.run_plan(plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT)
+    certificate = check.shared(Proof).certificate
+    if certificate is None:  # a counterexample or a limit came first
         return with_refutations(found, check)
 
     def with_evidence() -> Certification:
         return _with_limit(updated(found, check.whole, certificate, check.evidence), check)
 
-    failed = with_evidence()
-    if diagnose and not failed.is_proved and (check.unproved or not check.protocol.invariants):
+    first = with_evidence()
+    if diagnose and not first.is_proved and not _proves_invariants(check):
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
-        failed = diagnosed(failed, check, certificate)
-    if not is_hopeless(failed):
+        first = diagnosed(first, check, certificate)
+    if not is_hopeless(first):
         check.run_plan(plans.LONG_ATTEMPT_TO_DIAGNOSE if diagnose else plans.LONG_ATTEMPT)
-    if check.unproved or not check.protocol.invariants:
+
+    if not _proves_invariants(check):
         if not diagnose:
             return with_evidence()
-        shown = None if failed._refutation else check.account.counterexample
-        return with_refutations(replace(failed, counterexample=shown) if shown else failed, check)
-    found = replace(with_evidence(), _learned=check.account.learned)
+        if check.account.counterexample and not first._refutation:  # the long attempt may have a better one
+            first = replace(first, counterexample=check.account.counterexample)
+        return with_refutations(first, check)
+
+    proved = replace(with_evidence(), _learned=check.account.learned)
+    learning = check.shared(LemmaLearning)
     if check.account.guesses:
-        found = replace(found, suggestion=Suggestion(PASTE, check.account.guesses))
-    elif diagnose and found.spec.code and (state := check.shared(LemmaLearning)).learned:
+        proved = replace(proved, suggestion=Suggestion(PASTE, check.account.guesses))
+    elif diagnose and proved.spec.code and learning.learned:
         from tidegauge.checker._heuristics.learn.source import suggestion
 
-        given = found.spec, check.whole, state.learned, certificate, check.options, check.clock
+        given = proved.spec, check.whole, learning.learned, certificate, check.options, check.clock
         with suppress(KeyboardInterrupt), check.clock.phase("writing lemmas"):  # the proof stands without it
-            found = replace(found, suggestion=suggestion(*given, state.certificate))
-    return with_actions(found, check) if diagnose else found
+            proved = replace(proved, suggestion=suggestion(*given, learning.certificate))
+    return with_actions(proved, check) if diagnose else proved
+
+
+def _proves_invariants(check: BoundedCheck) -> bool:
+    """Whether there is an invariant, and induction has proved each."""
+    return bool(check.protocol.invariants) and not check.unproved
 
 
 def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
-    """With the cause of a failed proof, as far as the limits allow."""
-    protocol, clock = check.whole, check.clock
+    """Add the cause of a failed proof, as far as the limits allow."""
+    protocol = check.whole
+    clock = check.clock
     try:
         if causes.is_machine(check) and not check.refuted:
             return _reviewed(found, check, certificate)
-        if cause := root_cause(certificate, protocol.lemmas, check.protocol.invariants):
-            found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
-        if cause and not found.stopped:
+        cause = root_cause(certificate, protocol.lemmas, check.protocol.invariants)
+        if cause is None:
+            return found
+        # This counterexample stays if a limit ends the minimising.
+        found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
+        if not found.stopped:
             with clock.phase("minimising"):
                 found = replace(found, counterexample=counterexample(protocol, cause))
             with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
@@ -116,18 +139,20 @@ def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionC
 
 
 def _reviewed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    """Add the review of a machine's failed proof, and make it if the plan has not."""
     if not (check.account.is_reviewed or found.stopped):
         causes.note_review(check, certificate)
     return replace(found, counterexample=check.account.counterexample, _review=check.account.to_write)
 
 
 def is_hopeless(found: Certification) -> bool:
+    """Whether a false invariant, a limit or a model error makes any further attempt useless."""
     is_false = any(each.status is Status.FALSE for each in found.invariants)
     return is_false or bool(found.stopped or (found.search and found.search.fault))
 
 
 def with_refutations(found: Certification, check: BoundedCheck) -> Certification:
-    """Those that the small search has missed."""
+    """Add the check's counterexamples, unless the small search of the diagnosis has found one."""
     traces = {each.name: check.trace_to(each) for each in check.refuted}
     is_new = bool(traces) and not any(each.trace for each in found.invariants)
     claims = (
@@ -138,20 +163,23 @@ def with_refutations(found: Certification, check: BoundedCheck) -> Certification
 
 
 def with_actions(found: Certification, check: BoundedCheck) -> Certification:
-    """With the thresholds of custom code that are out of reach, and its actions that never run. At other bounds than
-    the proof's, those are only not seen."""
-    spec, is_exact = found.spec, check.is_searchable and not found.any_size
+    """Add the thresholds of custom code that are out of reach, and its actions that never run."""
+    spec = found.spec
+    has_same_bounds = check.is_searchable and not found.any_size
     if not spec.code:
         return found
     with check.clock.phase("staging", to_the_end=True):
         missing = out_of_reach(spec, {*spec.all_bounds()} - {*found.any_size})
         found = replace(found, _thresholds=tuple(f"{name} {each.text}." for name, each in missing.items()))
-    if not check.is_searchable and spec.written_source:
+    if not check.is_searchable and spec.written_source:  # a search may take the bounds that the file states
         with suppress(ModelError, SpecError, UsageError):
             check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
     coverage = check.run_plan(plans.IDLE_ACTIONS).shared(ActionCoverage)
-    idle, unseen = (coverage.idle, coverage.unseen) if is_exact else ((), coverage.idle + coverage.unseen)
-    return _with_limit(replace(found, _idle=idle, _unseen=unseen), check)
+    if has_same_bounds:
+        found = replace(found, _idle=coverage.idle, _unseen=coverage.unseen)
+    else:  # what is idle at these bounds may run at those of the proof
+        found = replace(found, _idle=(), _unseen=coverage.idle + coverage.unseen)
+    return _with_limit(found, check)
 
 
 def _with_limit(found: Certification, check: BoundedCheck) -> Certification:
@@ -161,13 +189,17 @@ def _with_limit(found: Certification, check: BoundedCheck) -> Certification:
 def updated(
     found: Certification, protocol: Protocol, certificate: InductionCertificate, evidence: Sequence[Evidence]
 ) -> Certification:
-    """A claim is proved up to model errors, and `Certification.is_proved` asks that there are none."""
-    dropped, by_name = {each.name: each for each in certificate.dropped}, {e.name: e for e in protocol.properties}
+    """Set the status of each invariant and lemma from the evidence. The certificate says why one is not proved.
+
+    A claim is proved only for runs without a model error. `Certification.is_proved` asks that there are no others."""
+    dropped = {each.name: each for each in certificate.dropped}
+    by_name = {each.name: each for each in protocol.properties}
     proofs = [each for each in evidence if isinstance(each, Inductive)]
     scope = Scope.of(protocol, found.spec)
 
     def claim(predicate: Predicate) -> Claim:
-        name, summary = predicate.name, " ".join(predicate.summary.split())
+        name = predicate.name
+        summary = " ".join(predicate.summary.split())
         if isinstance(predicate, LivenessProperty):
             return Claim(name, Status.LIVENESS, summary)
         holds = judged(scope, predicate, proofs, up_to_errors=True).verdict is Verdict.HOLDS

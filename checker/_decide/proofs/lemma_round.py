@@ -9,7 +9,8 @@ from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock, Observer
 from tidegauge.checker._core.results.certify.round import Round
 from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
-from tidegauge.checker._decide.methods.induction import Proof
+from tidegauge.checker._decide.methods.actions import is_users
+from tidegauge.checker._decide.methods.induction import Proof, lost_lemmas
 from tidegauge.checker._decide.methods.review import review
 from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker._decide.proofs.claims import for_proof
@@ -22,32 +23,38 @@ from tidegauge.model.errors import UsageError
 
 
 def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool = False) -> Round:
-    """Lemmas may be inductive by an accident of small bounds, so a proof is repeated with each of them one larger."""
+    """Try to prove the invariants with the written lemmas, and with guessed ones if `guesses` is set.
+
+    Lemmas may be inductive by an accident of small bounds, so a proof is repeated with each bound one larger."""
     safety = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
     if not safety or spec.unbounded:
         raise UsageError("lemmas needs an invariant, and a number for each bound", instead="Use tidegauge check")
-    spec, clock = replace(spec, invariants=safety), options.clock(observer)
+    spec = replace(spec, invariants=safety)
+    clock = options.clock(observer)
     first = _at_its_bounds(spec, options, clock, guesses)
+    if not first.is_proved or first.guesses:
+        return first
     raised = (name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in kept_counts(spec))
-    if first.is_proved and not first.guesses and (larger := {name: spec.all_bounds()[name] + 1 for name in raised}):
+    if larger := {name: spec.all_bounds()[name] + 1 for name in raised}:
         with suppress(*TOO_LARGE), sized_for_proofs():
-            return replace(_at_its_bounds(spec._resized(larger), options, clock, False), first=spec)
+            return replace(_at_its_bounds(spec._resized(larger), options, clock, guesses=False), first=spec)
     return first
 
 
 def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) -> Round:
+    """Return a counterexample, a proof, or else the review of the failed proof."""
     try:
         check = for_proof(spec, options, clock)
-        plan = plans.LEMMA_ROUND_WITH_GUESSES if guesses else plans.LEMMA_ROUND
-        if limit := check.run_plan(plan).limit:
-            raise limit
+        check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if guesses else plans.LEMMA_ROUND)
+        if check.limit:
+            raise check.limit
         given = check.shared(Proof).certificate
         if check.refuted or given is None:
             return Round(spec, violation=next(map(check.trace_to, check.refuted), None))
         if not check.unproved:
-            own = (each.name for each in check.whole.lemmas if each.place and not each.place.is_ours)
-            unproved = () if check.account.guesses else tuple(name for name in own if name not in given.names)
-            return Round(spec, True, unproved=unproved, guesses=check.account.guesses)
+            if check.account.guesses:
+                return Round(spec, True, guesses=check.account.guesses)
+            return Round(spec, True, unproved=tuple(each.name for each in lost_lemmas(check, given) if is_users(each)))
         with prints_aside():
             found = review(check, given)
         runs = (each.run for each in found.setbacks if each.run and each.name in spec.invariants)

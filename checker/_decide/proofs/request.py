@@ -1,8 +1,8 @@
-"""Which proof is meant by a spec's `[certify]` table or its method, together with what the user has asked for."""
+"""Chooses between a proof within bounds and one for all sizes, by the spec and by what the user has asked for."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 
@@ -18,24 +18,28 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 def requested(
     spec: Spec, all_sizes: bool, bounds: Mapping[str, int | str]
 ) -> tuple[Spec, Callable[..., Certification]]:
-    """The spec with the table's bounds and invariants, and the function that proves it once it has been changed.
-    `bounds` includes the settings, since `--set` takes bounds too."""
+    """Return the spec with the bounds and invariants of its `[certify]` table, and the function that proves it.
+
+    The caller applies the user's `bounds` in between. They include the settings, since `--set` takes bounds too."""
     from tidegauge.checker._decide.proofs.claims import certify_within_bounds
 
-    request, subject = spec.proof, spec.at_proof_bounds()
-    if RECOVERABILITY in spec.document.data.get(PROGRESS, ()):  # new projects select it, and the report warns of this
+    request = spec.proof
+    subject = spec.at_proof_bounds()
+    # New projects select `Recoverability`, which induction cannot prove. The report warns that it is left out.
+    if RECOVERABILITY in spec.document.data.get(PROGRESS, ()):
         others = tuple(name for name in subject.invariants if name != RECOVERABILITY)
         subject = replace(subject, invariants=others or subject.invariants)
-    numbers: Collection[str] = [name for name, value in bounds.items() if value != UNBOUNDED]
+    kept = {name for name, value in bounds.items() if value != UNBOUNDED}  # these keep their numbers in any proof
     is_sizeless = request is None and (spec.method == SIZELESS or spec._is_unsized)
     is_bounded = request.is_bounded if request else not is_sizeless
-    if not all_sizes and (is_bounded or any(name in numbers for name in SIZES)):
+    if not all_sizes and (is_bounded or kept.intersection(SIZES)):
         return subject, certify_within_bounds
     from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
 
-    if request is not None and request.all_sizes:
-        subject = replace(subject, invariants=request.all_sizes)
-    kept, inherited = (request.kept, ()) if request else ((), spec.document.fixed_counts)
+    if request:
+        if request.all_sizes:
+            subject = replace(subject, invariants=request.all_sizes)
+        return subject, partial(certify_all_sizes, kept=kept.union(request.kept), inherited=())
     if is_sizeless and not all_sizes:
-        numbers = [*numbers, *kept_counts(spec)]
-    return subject, partial(certify_all_sizes, kept={*numbers, *kept}, inherited=inherited)
+        kept.update(kept_counts(spec))
+    return subject, partial(certify_all_sizes, kept=kept, inherited=spec.document.fixed_counts)

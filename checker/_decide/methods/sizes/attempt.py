@@ -24,21 +24,24 @@ from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proof
 def attempt_at(
     spec: Spec, lifted: Collection[str], options: Options, clock: Clock, context: Context, with_lemmas: bool = True
 ) -> Attempt:
-    """Audited, and proved at the spec's own bounds. Its certificate is only for the invariants unless `with_lemmas`."""
-    bounds, edits = spec.all_bounds(), traits_of(spec.protocol_source).edits()
+    """Begin a proof for any values of the `lifted` bounds: stage the spec, audit it, and prove it at its own bounds.
+
+    Without `with_lemmas`, the certificate will be only for the invariants."""
+    bounds = spec.all_bounds()
+    fixed = {*bounds} - {*lifted}
+    edits = traits_of(spec.protocol_source).edits()
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        form, unknown = symbolic_form(spec, fixed := {*bounds} - {*lifted})
+        form, unknown = symbolic_form(spec, fixed)
         system = System(form, options.kept())
-        attempt = Attempt(
-            Finite(system, spec.full_protocol(), bounds), (*unknown,), spec.invariants, options, clock, context
-        )
-        above = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in lifted})
-        above.stops = bool(edits)  # a machine's verdict says where the audit stopped
-        above.unreached = attempt.unreached = unreached(spec, system, fixed)
-    if edits:
-        suspects = {each.name for each in system.actions[1:]} - above.unreached
+        finite = Finite(system, spec.full_protocol(), bounds)
+        attempt = Attempt(finite, tuple(unknown), spec.invariants, options, clock, context)
+        audit = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in lifted})
+        audit.stops = bool(edits)  # a machine's verdict says where the audit stopped
+        audit.unreached = attempt.unreached = unreached(spec, system, fixed)
+    if edits:  # the original's proof is tried first, and a failure is likeliest at an edited action
+        suspects = {each.name for each in system.actions[1:]} - audit.unreached
         attempt.advice = Advice(read_records(edits.records(system.has_crowd)), suspects)
     with clock.phase("comparing stagings"):
-        attempt.audit(above, bool(spec.code), with_lemmas)
+        attempt.audit(audit, bool(spec.code), with_lemmas)
     attempt.at_small_bounds()
     return attempt

@@ -21,24 +21,29 @@ from tidegauge.checker.spec._internal.symbolic import symbolic_form
 _KIND: Final = "outlines"
 
 
-def _of_the_original(spec: Spec, system: System, fixed: Collection[str], machine: str) -> Outline:
-    cache, names = IN_USE.get(), sorted(each.name for each in system.actions)  # these tell `on_fetch`
-    key = key_of(source_hash(), repr((machine, names, system.has_crowd, sorted(fixed), spec.all_bounds())))
-    if kept := cache.load(_KIND, key):
-        return Outline(*json.loads(kept))
-    source = traits_of(spec.protocol_source).without_code(spec.document)
-    assert source is not None
-    found = Outline.of(System(symbolic_form(replace(spec, protocol_source=source, user_invariants=None), fixed)[0]))
-    cache.store(_KIND, key, json.dumps(found).encode())
-    return found
-
-
 def unreached(spec: Spec, system: System, fixed: Collection[str]) -> set[str]:
-    """`system` is the spec's, with these bounds fixed."""
-    if not ((edits := traits_of(spec.protocol_source).edits()) and (alike := edits.like_the_original())):
+    """Return the actions that equal the original's at any bounds. `system` is the spec's, with these bounds fixed."""
+    edits = traits_of(spec.protocol_source).edits()
+    if not edits or not (alike := edits.like_the_original()):
         return set()
-    ours, theirs = Outline.of(system), _of_the_original(spec, system, fixed, edits.sketch.name)
+    ours = Outline.of(system)
+    theirs = _of_the_original(spec, system, fixed, edits.sketch.name)
     if not {*theirs.types} <= {*ours.types}:
         return set()
     start = system.actions[0].name  # every audit compares the initial states
     return {name for name in (start, *alike) if name in ours.actions and ours.actions[name] == theirs.actions.get(name)}
+
+
+def _of_the_original(spec: Spec, system: System, fixed: Collection[str], machine: str) -> Outline:
+    """Stage the original as `system` was staged, and return its outline. That is stored."""
+    cache = IN_USE.get()
+    names = sorted(each.name for each in system.actions)  # they show whether the machine uses `on_fetch`
+    key = key_of(source_hash(), repr((machine, names, system.has_crowd, sorted(fixed), spec.all_bounds())))
+    if stored := cache.load(_KIND, key):
+        return Outline(*json.loads(stored))
+    source = traits_of(spec.protocol_source).without_code(spec.document)
+    assert source is not None
+    form, _ = symbolic_form(replace(spec, protocol_source=source, user_invariants=None), fixed)
+    found = Outline.of(System(form))
+    cache.store(_KIND, key, json.dumps(found).encode())
+    return found
