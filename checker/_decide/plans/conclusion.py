@@ -116,7 +116,7 @@ TURN_OF_RECOVERY: Final[Plan] = [
             Row("listed stall", stalls.decide_recovery, when=[lists_a_stall], plan=LISTED_STALL),
             Row("recovery", stalls.decide_recovery, when=[unless(lists_a_stall)], plan=RECOVERY),
             Row("longer logs", stalls.in_longer_logs, when=[recovers, has_number_for_stalls], plan=STALL_SEARCH),
-            # Its plan has run in the row "with losses", so this only reads the result.
+            # Its plan has run in the row "with losses", unless a stored proof has ended `RECOVERY` before it.
             Row("after losses", lost_messages.at_first_bounds, when=[recovers, has_unlisted_kinds], plan=RECOVERY),
             Row(
                 "longer logs with losses",
