@@ -47,7 +47,7 @@ GROUPS = {
         "graph": "Write the state graph of a small model.",
     },
     "Develop your own rules": {
-        "new": "Create a project with a machine or a policy, and a CI job.",
+        "new": "Create a project with a machine to edit, or with a policy.",
         "lemmas": "Make one round of a proof, and say which lemma to write.",
         "gate": "Check specs against their expectations, for CI.",
         "diff": "Find a trace that only one of two specs allows.",
@@ -61,7 +61,7 @@ GROUPS = {
     },
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
-_FIRST = ("overview", "check", "export", "explore", "new", "gate")
+_FIRST = ("new", "check", "explore", "gate")
 #: The commands whose module is not in `cli/`.
 _ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
 _ELSEWHERE |= {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}

@@ -37,6 +37,11 @@ def test_help_lists_every_command_once() -> None:
     assert (ended.code, sorted(listed)) == (0, sorted(path.stem for path in modules))
 
 
+def test_help_leads_with_the_commands_of_a_designer() -> None:
+    listed = re.findall(r"^  (\w+)  ", tidegauge("--help").out, flags=re.MULTILINE)
+    assert listed[:4] == ["new", "check", "explore", "gate"]
+
+
 def test_who_says_nothing_gets_the_help() -> None:
     """But no success: a script may have lost its arguments."""
     ended = tidegauge()
@@ -289,6 +294,16 @@ def test_the_help_of_check_has_every_option_once_and_the_everyday_ones_first() -
     shown = [each.opts[-1] for each in command.params if each.opts[-1].startswith("--") and not each.hidden]
     assert sorted(listed) == sorted([*shown, "--help"])
     assert listed[0] == "--policy"
+
+
+def test_the_short_help_of_check_fits_on_a_screen() -> None:
+    ended = tidegauge("check", "-h")
+    assert (ended.code, "--reach" in ended.out, "--cluster" in ended.out) == (0, True, False)
+    assert len(ended.out.splitlines()) <= 24
+
+
+def test_the_help_of_check_lists_no_argument_as_an_option() -> None:
+    assert "[SPEC]" not in tidegauge("check", "--help").out.partition("options:")[2]
 
 
 def test_prove_points_to_certify_and_passes_although_an_invariant_is_violated() -> None:
