@@ -17,6 +17,7 @@ from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.spec import Known, load_spec
+from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
 from tidegauge.model.errors import ExitCode
@@ -102,7 +103,7 @@ def _serve(explorer: Explorer, walk: Walk, port: int, is_shown: bool) -> None:
 
 def _where(explorer: Explorer, address: str) -> list[Line]:
     return [
-        line(f"Exploring {explorer.spec.name} at"),
+        line(f"Exploring {shown_name(explorer.spec)} at"),
         line(f"  {address}"),
         line("Anyone on this machine with the URL can open it. Press Ctrl-C to stop."),
     ]

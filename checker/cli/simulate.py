@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import click
@@ -15,6 +16,7 @@ from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
+from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import ExitCode
 
@@ -54,6 +56,7 @@ def command(
     stored = TraceFolder()
     paths = stored.add(subject, found.outcome, output)
     document = simulation_document(subject, found, paths)
-    emit(lambda width: simulation_report(subject, found, paths, width), document, json_file, quiet)
+    shown = replace(subject, name=shown_name(subject))
+    emit(lambda width: simulation_report(shown, found, paths, width), document, json_file, quiet)
     stored.raise_failure()
     return found.outcome.exit_code

@@ -25,6 +25,7 @@ from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._commands.web.document import model_document, view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name, render
+from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.checker.spec.wording import explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError
 
@@ -174,7 +175,13 @@ def walk_of(text: bytes) -> Walk:
 
 def _page(explorer: Explorer, begin: Walk) -> str:
     spec = explorer.spec
-    return filled("web/page.html", spec=spec, about=within_and_source(spec), data=model_document(explorer, begin))
+    return filled(
+        "web/page.html",
+        name=shown_name(spec),
+        spec=spec,
+        about=within_and_source(spec),
+        data=model_document(explorer, begin),
+    )
 
 
 def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:

@@ -127,7 +127,7 @@ class Terminal:
 
     @property
     def _timeline(self) -> Timeline:
-        return without_diagram(self._view.trace, self.explorer.spec.name)
+        return without_diagram(self._view.trace, shown_name(self.explorer.spec))
 
     def _here(self) -> Iterator[Line]:
         timeline = self._timeline
@@ -216,7 +216,7 @@ class Terminal:
         return wrapped(f"Saved. Print it with `{explaining(spec, path)}`.", self.width, Style.GOOD)
 
     def _evaluate(self, argument: str) -> Iterable[Line]:
-        """A variable may be a whole log or record. Any other expression has one value."""
+        """Print the variables at or below a path, each with its name, or else the value of an expression."""
         if not argument:
             raise UsageError("eval needs an expression", instead="eval len(state.quorum.isr)")
         path = re.compile(rf"{re.escape(argument.removeprefix('state.'))}($|[.\[])")
