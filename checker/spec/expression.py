@@ -14,7 +14,7 @@ import warnings
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, Final, NoReturn
 
 from tidegauge.checker._base.text import cut
@@ -90,11 +90,14 @@ _ENDLESS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 *
 
 
 def condition(
-    text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _is_plain: bool = False
+    text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _run: Callable[..., Any] | None = None
 ) -> Formula:
     """The condition, staged over the state of a protocol. `scope` has further names, and `label` is what errors call
-    where it stands: `--never`. Raises `UsageError`, with the column, for whatever is wrong in it."""
-    return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_is_plain)
+    where it stands: `--never`. Raises `UsageError`, with the column, for whatever is wrong in it.
+
+    With `_run`, the text is plain Python. That is given a function which computes its value, and returns the condition.
+    """
+    return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_run)
 
 
 class _Text:
@@ -107,12 +110,12 @@ class _Text:
         self.protocol = protocol
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
-    def staged(self, is_plain: bool) -> Formula:
+    def staged(self, run: Callable[..., Any] | None) -> Formula:
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parsed()))
         free = _free(nodes)
-        if is_plain or any(map(_is_plain, nodes)) or (free & BUILT_IN_NAMES.keys()).difference(self.scope):
-            return self._staged(None)
+        if run or any(map(_is_plain, nodes)) or (free & BUILT_IN_NAMES.keys()).difference(self.scope):
+            return self._staged(None, run)
         words = (free & VOCABULARY.keys()) | ({getattr(node, "attr", "") for node in nodes} - self._fields)
         is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
         cautions: list[Caution] = []
@@ -135,7 +138,7 @@ class _Text:
             return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
         return False
 
-    def _staged(self, cautions: list[Caution] | None) -> Formula:
+    def _staged(self, cautions: list[Caution] | None, run: Callable[..., Any] | None = None) -> Formula:
         """In the explicit dialect, which adds to the `cautions`; without them, as plain Python."""
         try:
             with warnings.catch_warnings(action="ignore"):  # Python has its own about what is refused here or harmless
@@ -150,7 +153,7 @@ class _Text:
             )
 
         def the_condition(state: Any) -> Any:
-            result = compute(state)
+            result = run(partial(compute, state)) if run else compute(state)
             return result if isinstance(result, Truth | bool) else _refuse_other(result)
 
         the_condition.__name__ = "the condition"  # as messages have it
@@ -238,6 +241,12 @@ class _Text:
                 is_of_state = isinstance(value, ast.Name) and value.id == STATE
                 known = list(self.protocol.variables if is_of_state else _ATTRIBUTES | self._fields)
                 self._refuse_node(node, f"there is no variable or field {name!r}", nearest(name, known))
+            case (
+                ast.Subscript(ast.Name(name) as at)
+                | ast.comprehension(_, ast.Name(name) as at)
+                | ast.Attribute(ast.Name(name) as at)
+            ) if name in free and name in self.protocol.variables and isinstance(self.scope.get(name), int):
+                self._refuse_node(at, f"{name} is a number here, and not the variable", f"Write {STATE}.{name}")
             case ast.BinOp(op=operator) if type(operator) in _ENDLESS:
                 sign, instead = _ENDLESS[type(operator)]
                 self._refuse_node(node, f"the language has no {sign}", instead)

@@ -13,6 +13,7 @@ from typing import Any, Final
 from tidegauge.checker.spec._internal.taken import Taken
 from tidegauge.model.errors import ModelError, TraceError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language._plain.files import is_rewritten
 from tidegauge.model.language.domains import Enum, Scalarset
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.formula import Formula, Shape
@@ -38,20 +39,36 @@ class Query:
         """What the invariant or witness is called."""
         return f"{NEVER}({self.text})" if self.kind == NEVER else self.text
 
-    def _staged(self, protocol: Protocol, names: Mapping[str, Any], label: str, is_plain: bool = False) -> Formula:
+    def _staged(
+        self,
+        protocol: Protocol,
+        names: Mapping[str, Any],
+        flat: Mapping[str, Any],
+        label: str,
+        run: Callable[..., Any] | None = None,
+    ) -> Formula:
+        """Stage the condition. Of a `flat` file's names it gets the functions. Any other name hides them."""
         from tidegauge.checker.spec.expression import condition  # slow to import, with the plain dialect
+        from tidegauge.model.language._plain.queries import BUILT_IN_NAMES
 
-        return condition(self.text, {**_names_of(protocol), **names}, protocol, label, _is_plain=is_plain)
+        own = {name: each for name, each in flat.items() if is_rewritten(each) and name not in BUILT_IN_NAMES}
+        return condition(self.text, {**own, **_names_of(protocol), **names}, protocol, label, _run=run)
 
 
-def with_queries(protocol: Protocol, queries: Iterable[Query], names: Mapping[str, Any]) -> Protocol:
+def with_queries(
+    protocol: Protocol,
+    queries: Iterable[Query],
+    names: Mapping[str, Any],
+    *,
+    _flat: Mapping[str, Any] = {},
+) -> Protocol:
     """The protocol with the queries after its own invariants and witnesses. They may use those, the members of its
     domains, and further `names`. Raises `UsageError`, with the column, for an error in a query."""
     never, reach = list[Predicate](), list[Predicate]()
     for query in queries:
         is_action = query.kind == REACH and query.text in protocol.action_named
         text = f"enabled({query.text!r})" if is_action else query.text
-        formula = Query(query.kind, text)._staged(protocol, names, f"--{query.kind}")
+        formula = Query(query.kind, text)._staged(protocol, names, _flat, f"--{query.kind}")
         if query.kind == NEVER:
             never.append(Predicate(query.name, denied(formula), None, ""))
         else:

@@ -85,6 +85,7 @@ RUNS = {
     "false-from-the-last-start": ('then = "not state.wide"', 6, 0),
     "enabled-from-one-start": ('refused = ["jump()"]', 6, 0),
     "only-starts-that-allow-it": ('steps = ["jump()"]\nthen = "state.wide"', None, 1),
+    "a-read-that-fails-in-other-states": ('then = "[5, 6][state.n] == 5"', None, 0),
     "an-expected-violation": ('steps = ["jump()", "jump()"]\nthen = "not Low(state)"', None, 2),
 }
 
@@ -214,7 +215,10 @@ def explored(monkeypatch, *typed):
     return ended.code, ended.out.partition(f"> {typed[-1]}\n")[2]
 
 
-@pytest.mark.parametrize(("text", "value"), [("state.n + 3", "5"), ("state.n == 1", "no"), ("state.n", "n 2")])
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [("state.n + 3", "5"), ("state.n == 1", "no"), ("state.n", "n 2"), ("state.n # n", "2"), ("[state.n] # n", "[2]")],
+)
 def test_the_explorer_evaluates_after_named_steps(monkeypatch, text, value):
     code, out = explored(monkeypatch, "add(by=2)", f"eval {text}")
     assert (code, out.split()) == (0, value.split())
@@ -225,7 +229,9 @@ def test_the_explorer_writes_a_scenario(monkeypatch):
     assert tomllib.loads(out) == {"scenarios": {"twice": {"steps": ["add(by=1)", "add(by=1)"]}}}
 
 
-@pytest.mark.parametrize("typed", ["jump()", "add(by=3)", "eval", "eval state.m", "eval [1]", "scenario a b"])
+@pytest.mark.parametrize(
+    "typed", ["jump()", "add(by=3)", "eval", "eval state.m", "eval [1][state.n + 1]", "scenario a b"]
+)
 def test_the_explorer_refuses(monkeypatch, typed):
     assert explored(monkeypatch, typed) == (2, "")
 

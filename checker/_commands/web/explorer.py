@@ -15,10 +15,9 @@ from tidegauge.checker._commands.web.view import View, lassos, view_of
 from tidegauge.checker._core.trace import WALK, Trace, replay
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.one_state import formula_in, shown_in
 from tidegauge.model.errors import TraceError, UsageError
-from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol
-from tidegauge.model.language.scalars import Scalarlike
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,22 +78,16 @@ class Explorer:
                     break
 
     def value(self, walk: Walk, text: str) -> str:
-        """Of an expression at the end of the walk. Raises `UsageError` for an error in it."""
-        values: list[object] = []
+        """Write the value of an expression at the end of the walk. Raises `UsageError` for an error in it."""
+        state = self.trace_of(walk).states[-1]
+        shown = []
 
-        def note(value: object) -> bool:  # a query must be a condition
-            values.append(value)
+        def note(value: object) -> bool:  # what is staged must be a condition
+            shown.append(shown_in(state, value))
             return True
 
-        try:
-            self.spec._condition(f"value({text})", "eval", is_plain=True, value=note)
-        except UsageError:  # such as a read that fails in other states
-            self.spec._condition(f"value({text})", "eval", value=note)
-        if isinstance(value := values[-1], Scalarlike):
-            return value.domain.show(evaluate(value.expr, self.trace_of(walk).states[-1]))
-        if not isinstance(value, int | str):
-            raise UsageError(f"{text} has no single value", instead="Ask for a variable, a number or a condition")
-        return str(value)
+        formula_in(state, self.spec, text, "eval", note)
+        return shown[-1]
 
     def trace_to_save(self, walk: Walk) -> Trace:
         """The walk as a trace to share. If a property is violated at its end, the trace is about that property, so that

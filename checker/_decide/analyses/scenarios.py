@@ -18,6 +18,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import SCENARIOS
 from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec._internal.one_line import in_one_line
+from tidegauge.checker.spec._internal.one_state import formula_in
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
@@ -63,8 +64,6 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
     text = table.text("then", lines=True) if "then" in table.values else "True"
     steps = list(_steps(protocol, table, "steps"))
     refused = list(_steps(protocol, table, "refused"))
-    with blaming(table.place("then")):
-        then = Predicate("then", spec._condition(text, "then", is_plain=True), None, "")
     may_fail = {name for name, each in spec.expect.items() if each.verdict is Verdict.VIOLATED}
     invariants = [each for each in protocol.invariants if each.name not in may_fail]
 
@@ -87,6 +86,8 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
             step = step_text(protocol, steps[taken])
             why = unmet_requirement(protocol, steps[taken], last)
             return result(states, f"Step {taken + 1}, {step}, is disabled. {why}.", "steps", taken)
+        with blaming(table.place("then")):
+            then = Predicate("then", formula_in(last, spec, text, "then"), None, "")
         if not evaluate(then.expr, last):
             values = ", ".join(f"{each.path}={each.value}" for each in reason_for(protocol, then, last).readings)
             failure = f"`{in_one_line(text)}` is false at the end."
