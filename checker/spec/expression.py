@@ -108,16 +108,19 @@ class _Text:
         self.text = in_one_line(text)
         self.scope = scope
         self.protocol = protocol
+        self.label = label
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
     def staged(self, run: Callable[..., Any] | None) -> Formula:
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parsed()))
         free = _free(nodes)
-        if run or any(map(_is_plain, nodes)) or (free & BUILT_IN_NAMES.keys()).difference(self.scope):
+        if any(map(_is_plain, nodes)) or (free & BUILT_IN_NAMES.keys()).difference(self.scope):
             return self._staged(None, run)
         words = (free & VOCABULARY.keys()) | ({getattr(node, "attr", "") for node in nodes} - self._fields)
         is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
+        if run:
+            return self._on_one_state(run, may_be_explicit=is_explicit and self.label == "eval")
         cautions: list[Caution] = []
         try:
             formula = self._staged(cautions)
@@ -131,6 +134,16 @@ class _Text:
             cautions.append(Caution(SourceLocation(self.file, 0), _DIFFERS))
         warn(cautions)
         return formula
+
+    def _on_one_state(self, run: Callable[..., Any], may_be_explicit: bool) -> Formula:
+        """Stage it as Python. `eval` also takes the explicit dialect, in which the full model is written."""
+        try:
+            return self._staged(None, run)
+        except UsageError:
+            if may_be_explicit:
+                with suppress(UsageError):
+                    return self._staged([], run)
+            raise
 
     def _is_as_in_python(self, explicit: Formula) -> bool:
         with suppress(UsageError):

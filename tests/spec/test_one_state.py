@@ -87,6 +87,9 @@ def value():
         ("state.replicas[state.quorum.leader].log", "[m0(e0)]"),
         ("candidates(state)", "{A, B}"),
         ("[replicas[0] for replicas in [[7]]]", "[7]"),
+        # The explicit dialect, which released explorers took.
+        ("state.replicas[A].log.last.epoch", "0"),
+        ("~(state.quorum.isr.size == 2)", "no"),
     ],
 )
 def test_eval_prints_sets_lists_and_results_of_the_machines_functions(value, text, shown):
