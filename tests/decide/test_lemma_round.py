@@ -228,11 +228,20 @@ REDESIGNS = {
 
 
 @pytest.mark.slow
-@pytest.mark.thorough
-@pytest.mark.parametrize("name", REDESIGNS)
-def test_the_bug_of_a_redesign_is_found(name):
+@pytest.mark.parametrize(
+    ("name", "violated"),
+    [
+        ("logless-witness", "Durability"),
+        ("messages-late-diverging", "Durability"),
+        ("messages-strict-standbys", "Durability"),
+        ("quorum-failover", "Durability"),
+    ],
+)
+def test_the_bug_of_a_redesign_is_found(name, violated):
     project(name, redesign(f"{name}-bug"), REDESIGNS[name])
-    assert tidegauge("check", FILE, "--workers=1", "--memory-limit=5G").code == 1
+    ended = tidegauge("check", FILE, "--workers=1", "--memory-limit=5G", "--json=-")
+    assert ended.code == 1
+    assert json.loads(ended.out)["invariants"][violated]["verdict"] == "violated"
 
 
 @pytest.mark.slow

@@ -270,6 +270,19 @@ def test_the_line_that_hides_a_number(name):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("edit", "counts"),
+    [((), True), (HIDING["text"][0], False), (relaxed("len(own.log) > 3"), False)],
+    ids=["unedited", "hidden number", "larger number"],
+)
+def test_a_bounded_proof_counts_only_above_every_number_whichever_row_made_it(edit, counts):
+    sized = machine_check(edit)
+    sized.wider = wider = sized.bounded(sized.searched_at(sized.table.at_least(4)))
+    wider.add(Inductive(wider.scope, wider.protocol.invariants, in_domains=True))
+    assert sized.is_widened == counts
+
+
+@pytest.mark.slow
 def test_a_file_without_any_symbolic_form_may_hide_one_too():
     edit = field("Broker", "tier: Annotated[int, Range(1, 2)] | None")
     assert machine_check(edit).opaque_line.portable_file == "machine.py"

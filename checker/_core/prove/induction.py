@@ -122,9 +122,8 @@ def prove_inductive(
     if given is not None:
         given.require_for(protocol)
     known = _claim("what is already proved", given.invariant if given else TRUE)
-    normal = _claim(
-        NORMAL_FORM, normal_form(protocol.cells)
-    )  # a candidate like any other: it is never assumed unproved
+    # A candidate like any other: it is never assumed unproved.
+    normal = _claim(NORMAL_FORM, normal_form(protocol.cells))
     candidates = tuple(candidates)
     claims, dropped = _true_initially(protocol, (normal, *candidates))
 

@@ -22,7 +22,8 @@ _PATH: Final = ContextVar[tuple[str, ...]]("rows", default=())
 def logged(name: str, bounds: Mapping[str, int], budget: int | None, found: Iterable[Evidence]) -> Iterator[None]:
     """Write one line when a row ends, however it ends. The line names the rows whose plans it is part of.
 
-    `found` is read only then. The CPU time is that of this process, and includes that of the rows inside."""
+    `found` is read only then. The CPU time is that of this process, and includes that of the rows inside. The
+    bounds are those of the row's group: for a row with `at`, the rows inside show the bounds that it has chosen."""
     started = time.process_time()
     with switched(_PATH, (*_PATH.get(), name)) as path:
         try:
