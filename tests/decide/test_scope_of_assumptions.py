@@ -77,13 +77,25 @@ ELSEWHERE = {
         reads_follower_if("len(own.isr) > 2 and len(own.isr) == min_insync + 1"),
         ["4 replicas and min ISR 2", "propose_expansion", "replicas.log"],
     ),
+    "idle-crash": (
+        after("lossy = 1 if kept < len(own.log) else 0", "if len(own.isr) > 2 * min_insync: kept = len(own.log)"),
+        ["lose_power"],
+    ),
     "one-crash-at-a-time": (
         (ASSUMES, ASSUMES.replace("min_insync", "min(min_insync, 2)")),
         ["min ISR 3", "lose_power"],
     ),
     "read-in-a-long-log": (reads_follower_if("len(own.isr) > 3 and len(own.log) > 2"), ["5 replicas", "replicas.log"]),
 }
-QUICKEST = ("one-replica", "beyond-the-audit", "crash-guard", "other-code", "kept-variable", "remote-read")
+QUICKEST = (
+    "one-replica",
+    "beyond-the-audit",
+    "crash-guard",
+    "other-code",
+    "kept-variable",
+    "remote-read",
+    "idle-crash",
+)
 
 
 @pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(name in QUICKEST)) for name in ELSEWHERE])
@@ -94,10 +106,19 @@ def test_what_is_assumed_only_in_another_cluster_is_named(case):
 
 
 GAPS = "kept >= 2 and own.high_watermark - kept >= 2 and len(own.log) - own.high_watermark >= 2"
+ACKNOWLEDGES = "state.acknowledged[own.log[offset].id] = offset"
+LATE = "own.epoch_start >= 2 and offset - own.epoch_start >= 2 and len(own.log) - offset >= 2"
 GUARDS = {
     "gaps-add-up": (after(ASSUMES, f"require(not ({GAPS}))"), ["lose_power"]),
     "reported": (after(ASSUMES, f"require({SPARES_LEADERS})"), []),
     "implied": (after(JOINS, "require(number(own.positions[follower]) >= own.epoch_start)"), []),
+    "crash-that-loses-nothing": (
+        ("truncate(own, kept)", f"truncate(own, len(own.log) if {GAPS} else kept)"),
+        ["lose_power"],
+    ),
+    "forgotten-commit": ((ACKNOWLEDGES, f"if not ({LATE}):\n        {ACKNOWLEDGES}"), ["advance_high_watermark"]),
+    "reported-effect": (("truncate(own, kept)", "truncate(own, 0)"), []),
+    "renamed": (("def elect_preferred(", "def elect_first(", ", elect_preferred)", ", elect_first)"), []),
     "further-parameter": (
         (
             *("def write(state: State, leader: Replica", "def write(state: State, leader: Replica, upto: Offset"),

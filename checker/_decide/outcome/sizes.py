@@ -94,7 +94,7 @@ def machine_outcome(check: MachineCheck) -> Outcome:
     if not (is_general or check.has_own_cluster or check.warnings):
         notes.append(_one_cluster(check))
     if check.may_block:
-        text = f"At some larger size, the edit may block {listed(check.may_block)}. That can hide a loss."
+        text = f"At some larger size, the edit may block or weaken {listed(check.may_block)}. That can hide a loss."
         outcome = outcome._noting(Caveat(CaveatKind.LARGER_BOUNDS, text))
     return _noted(check, outcome, " ".join(filter(None, notes)))
 

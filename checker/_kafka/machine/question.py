@@ -37,6 +37,8 @@ _FIXED: Final = {
     **dict.fromkeys((*_LEADERS, "requests.leader"), "which decides whose log Durability reads"),
     **dict.fromkeys(("replicas.up", "quorum.fenced"), "which records a fault"),
 }
+#: The variables on which a verdict's meaning rests.
+OF_THE_QUESTION: Final = (*_HISTORY, *_FIXED)
 
 #: The variable to declare, what the action does wrong, and the states from which it does so.
 _Breach: TypeAlias = tuple[str, str, ex.Expr]

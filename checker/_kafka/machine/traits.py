@@ -8,7 +8,7 @@ from typing import Any
 
 from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import Pair, declared_as, full_model, spec_of
-from tidegauge.checker._kafka.machine.question import weakenings
+from tidegauge.checker._kafka.machine.question import OF_THE_QUESTION, weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.stamps import SMALL
 from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
@@ -237,6 +237,9 @@ class MachineEdits:
 
         yield from weakenings(self._pair, self._lines)
         yield from remote_uses(self._pair, self._lines)
+
+    def is_of_the_question(self, variable: str) -> bool:
+        return variable in OF_THE_QUESTION
 
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         return self._lines.behind(action, [place])

@@ -128,6 +128,9 @@ class Edits(Interface):
     def weakenings(self) -> Iterator[Weakening]:
         """The ways in which a step of the copy may change the question."""
 
+    def is_of_the_question(self, variable: str) -> bool:
+        """Whether another effect on this variable may be such a way, as for a bound's counter or a history."""
+
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         """The edit behind a difference that shows at this line."""
 
