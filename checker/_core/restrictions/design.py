@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -18,11 +17,11 @@ from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import DURABLE, RESTRICTS, START
-from tidegauge.checker.spec._internal.meaning import assuming_text, assumption_of, caveats_of
+from tidegauge.checker.spec._internal.meaning import assuming_text, assumption_of, caveats_of, declaring, own_line
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
+from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError
 from tidegauge.model.language.protocol import Protocol
 
 #: The name of the phase.
@@ -39,6 +38,7 @@ class Findings:
 
     found: tuple[Difference | Caveat, ...]
     declared: Sequence[str] = ()  # under `restricts`
+    line: SourceLocation | None = None  # of that key
 
     def caveats(self, *kinds: CaveatKind | Shown) -> list[Caveat]:
         """Return the caveats of these kinds, or that are shown in these places, in the order of `CaveatKind`."""
@@ -82,8 +82,8 @@ class Findings:
     @property
     def advice(self) -> str:
         """How to declare the undeclared restrictions."""
-        names = json.dumps([*self.declared, *self.undeclared])
-        return f"That can hide a loss. If you mean it, write {RESTRICTS} = {names} at the top of the spec."
+        names = [*self.declared, *self.undeclared]
+        return f"That can hide a loss. If you mean it, {declaring(RESTRICTS, names, self.line)}."
 
     @property
     def code_warnings(self) -> list[str]:
@@ -177,7 +177,7 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
             found = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
         found = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
-    return Findings(found, spec.document.data.get(RESTRICTS, ()))
+    return Findings(found, spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS))
 
 
 def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
@@ -269,7 +269,7 @@ def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat
     missing = [name for name in variables if name not in declared and name.partition(".")[2] not in declared]
     if missing:
         what = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
-        advice = f"Reset it in lose_power, or write {DURABLE} = {json.dumps([*declared, *missing])} in the spec."
+        advice = f"Reset it in lose_power, or {declaring(DURABLE, [*declared, *missing], own_line(spec, DURABLE))}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
         yield Caveat(CaveatKind.UNDECLARED, f"{what} {advice} {belief}", DURABLE)
 

@@ -20,7 +20,7 @@ from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec._internal.meaning import idle_caveats
+from tidegauge.checker.spec._internal.meaning import idle_caveats, own_line
 from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
@@ -200,7 +200,7 @@ class Outcome:
     def _findings(self, spec: Spec) -> Findings:
         """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
         found = *self._about(spec).found, *self._noted, *self._vacuity()
-        return Findings(tuple(dict.fromkeys(found)), spec.document.data.get(RESTRICTS, ()))
+        return Findings(tuple(dict.fromkeys(found)), spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS))
 
     def _about(self, spec: Spec) -> Findings:
         """Return the findings about the spec and its custom code.

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from pathlib import Path
 
 from tidegauge.checker._base.text import agreeing, count_text, listed
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -13,7 +15,7 @@ from tidegauge.checker.spec.proof import CLUSTER, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
-from tidegauge.model.errors import TidegaugeError
+from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: A name whose plural ends in a plain s.
@@ -144,6 +146,18 @@ def _warnings(spec: Spec) -> Iterator[Caveat]:
         yield Caveat(CaveatKind.UNLIMITED, text, "bounds")
     if getattr(spec.protocol_source, "_as_in_0_4", False):
         yield Caveat(CaveatKind.OLDER_RULES, _UNCORRECTED)
+
+
+def own_line(spec: Spec, key: str) -> SourceLocation | None:
+    """Return the line of a key, if it is in the spec's own file and not in a base."""
+    place = spec.document.lines.get((key,))
+    return place if place and Path(place.file) == spec.path else None
+
+
+def declaring(key: str, names: Sequence[str], line: SourceLocation | None) -> str:
+    """Say how to list these names under a key that may have a line: `change mine.toml:9 to restricts = ["write"]`."""
+    text = f"{key} = {json.dumps([*names])}"
+    return f"change {line} to {text}" if line else f"write {text} at the top of the spec"
 
 
 def shown_name(spec: Spec) -> str:

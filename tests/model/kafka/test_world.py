@@ -210,6 +210,16 @@ def test_a_stall_after_a_lost_message_is_no_violation(case):
     assert recovery(edits, text) == (Verdict.HOLDS, caveats)
 
 
+def test_the_advice_on_a_lost_message_can_be_followed():
+    spec = spec_of(greeting(), "reliable = []").changed(invariants=["Recoverability"])
+    warning = decided(spec, OPTIONS, SILENT, CHECK)._findings(spec).text(CaveatKind.UNDECLARED)
+    line = warning.partition("change mine/machine.toml:2 to ")[2].removesuffix(".")
+    spec.path.write_text(spec.path.read_text().replace("reliable = []", line))
+    declared = load_spec(spec.path).changed(invariants=["Recoverability"])
+    assert line
+    assert not decided(declared, OPTIONS, SILENT, CHECK)._findings(declared).text(CaveatKind.UNDECLARED)
+
+
 def test_a_right_design_needs_only_the_proof_with_losses(monkeypatch):
     proved, prove = [], methods._proof
 

@@ -5,7 +5,6 @@ It is decided as if those kinds were lossy. A stall that needs a loss is an unde
 
 from __future__ import annotations
 
-import json
 from contextlib import suppress
 from dataclasses import replace
 from typing import Final
@@ -24,6 +23,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RELIABLE
+from tidegauge.checker.spec._internal.meaning import declaring, own_line
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
 
@@ -95,7 +95,7 @@ def _undeclared(spec: Spec, trace: Trace) -> Caveat:
     kinds = _unlisted(spec)
     losses = [step.action for step in trace.steps if step.action.startswith(_LOSES)]
     lost = [name for name in kinds if any(each.endswith(f".{name}") for each in losses)] or kinds
-    reliable = json.dumps([*spec.document.data.get(RELIABLE, []), *lost])
+    reliable = declaring(RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost], own_line(spec, RELIABLE))
     what = f"If {listed(lost)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
-    advice = f"Send it again, and write .lossy() after Messages(…). Or write {RELIABLE} = {reliable}."
+    advice = f"Send it again, and write .lossy() after Messages(…). Or {reliable}."
     return Caveat(CaveatKind.UNDECLARED, f"{what} {trace.ending} {advice}", RELIABLE)
