@@ -152,14 +152,15 @@ def _by_edits(trace: Trace) -> Cause | None:
         return None
     first, named = parts[0], parts[:_MOST_STEPS]
     steps, numbers = sorted({number for each in parts for number in each.steps}), [each.steps[0] for each in named]
-    texts = [text for each in named for text in (each.text, *each.diff)]
+    texts = [*first.texts, *first.values, *(text for each in named[1:] for text in each.texts)]
     if others := [str(each) for each in steps if each not in numbers]:
         texts.append(f"The trace also needs the edits in step{'s' if len(others) > 1 else ''} {listed(others)}.")
-    fault = f"follows the edit at {listed(first.lines)}"
-    title = first.disables and f"the edit at {first.lines[0]} disables {first.disables}"
+    fault = f"depends on the edit at {listed(first.lines)}"
+    effect = f"disables {first.disables}" if first.disables else f"{first.verb} step {numbers[0]}"
+    title = f"the edit at {listed(first.lines)} {effect}"
     if len(named) > 1:
         before = listed([f"step {each.steps[0]} ({', '.join(each.lines)})" for each in named[1:]])
-        title = f"{title or f'step {numbers[0]} {fault}'}, after {before}"
+        title += f", after {before}"
     return Cause(numbers[0], fault, tuple(texts), (), is_in_words=True, title=title, steps=tuple(steps))
 
 

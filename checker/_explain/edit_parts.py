@@ -2,30 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.blockage import Obstacle
-from tidegauge.checker._core.trace.reason import deciding, unit_of
+from tidegauge.checker._core.trace.own_lines import edit_behind
+from tidegauge.checker._core.trace.own_names import OwnNames
+from tidegauge.checker._core.trace.reason import values_behind
 from tidegauge.checker._core.trace.trace import Trace
 from tidegauge.checker._explain.departure import continued
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError
-from tidegauge.model.language.show import show_state
+from tidegauge.model.language.evaluate import evaluate, step_text
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import State, Step
 
 _MOST_VALUES: Final = 8
 
 
 class Part(NamedTuple):
-    """A step with the lines by which it does harm. `steps` has its number, and then earlier ones with those lines."""
+    """A step with the lines by which it does harm. `steps` has its number, and then earlier ones with those lines.
+
+    `verb` says what the lines do to the step. `texts` are a sentence and a diff, and `values` those of the guard.
+    """
 
     lines: tuple[str, ...]
     steps: tuple[int, ...]
-    text: str
-    diff: list[str]
+    texts: tuple[str, ...]
+    values: tuple[str, ...] = ()
+    verb: str = "allows"
     disables: str = ""  # an action that recovery needs
 
 
@@ -42,28 +50,38 @@ def parts_of(trace: Trace) -> list[Part]:
 
 def _parts(trace: Trace, stuck: Obstacle, edits: Edits | None) -> Iterator[Part]:
     if stuck.place and stuck.disabled:
-        diff, line = [*edits.diff(stuck.place)] if edits else [], stuck.place.portable
-        yield Part((line,), (len(trace.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
+        texts = [f"Stuck at {stuck.text}"]
+        values: tuple[str, ...] = ()
+        if edits:
+            step = stuck.disabled
+            unmet = [each.expr for each in step.guard if not evaluate(each.expr, trace.states[-1])]
+            texts = [f"Stuck at {step_text(trace.protocol, step)}.{stuck.remarks}", *edits.diff(stuck.place)]
+            values = (*_values(trace, step, trace.states[-1], unmet),)
+        yield Part((stuck.place.portable,), (len(trace.states),), (*texts,), values, disables=stuck.disabled.action)
     if edits is None:
         return
-    found, sentences = [*edits.causes(trace.steps, trace.states)], trace.sentences()
+    found = [*edits.causes(trace.steps, trace.states)]
     needed = [each for each in found if trace.steps[each.number - 1] == stuck.changed or _is_needed(trace, each)]
     if not (needed or stuck.place) and trace._stall and (lacking := listed(edits.lacking(trace.states[-1]))):
         text = f"The design lacks {lacking}, with which the original could go on."
-        yield Part((edits.line("actions", None).portable,), (len(trace.steps),), text, [], lacking)
+        yield Part((edits.line("actions", None).portable,), (len(trace.steps),), (text,), disables=lacking)
         return
     blamed = needed if needed or stuck.place else found
     for number in sorted({each.number for each in blamed}, reverse=True):
-        some = [each for each in blamed if each.number == number]
-        said = (f"Step {number}:", sentences[number - 1], *(e.text for e in some), *(_values(trace, e) for e in some))
-        places = [one.place for each in some for one in each.details if _is_needed(trace, one)]
-        if places:
-            diff = edits.quote(places)
-        else:
-            places = [each.place for each in some]
-            diff = [text for hunk in dict.fromkeys((*edits.diff(each),) for each in places) for text in hunk]
-        lines = tuple(dict.fromkeys(each.portable for each in places))
-        yield Part(lines, (number,), " ".join(filter(None, dict.fromkeys(said))), diff)
+        yield _part(trace, [each for each in blamed if each.number == number], edits)
+
+
+def _part(trace: Trace, found: list[Deviation], edits: Edits) -> Part:
+    """Describe the deviations of one step. What the step changes is left to its row in the trace."""
+    number = found[0].number
+    step = trace.steps[number - 1]
+    said = (f"Step {number} is {step_text(trace.protocol, step)}.", *(each.text for each in found))
+    details = [one for each in found for one in each.details if _is_needed(trace, one)]
+    lines, diff = edit_behind(edits, found, details)
+    guards = [guard for each in found for guard in each.guards]
+    values = _values(trace, step, trace.states[number - 1], guards)
+    texts = (" ".join(filter(None, dict.fromkeys(said))), *diff)
+    return Part((*lines,), (number,), texts, (*values,), "allows" if guards else "changes")
 
 
 def _is_needed(trace: Trace, found: Deviation) -> bool:
@@ -73,11 +91,10 @@ def _is_needed(trace: Trace, found: Deviation) -> bool:
     return True
 
 
-def _values(trace: Trace, found: Deviation) -> str:
-    state = trace.states[found.number - 1]
-    shown = dict(show_state(trace.protocol, state))
-    cells = (cell for guard in found.guards for cell in sorted(deciding(guard, state)))
-    paths = [*dict.fromkeys(unit_of(str(trace.protocol.cells[cell].path), shown) for cell in cells)]
-    more = [f"{len(paths) - _MOST_VALUES} more"] if len(paths) > _MOST_VALUES else []
-    values = listed([*(f"{path}={shown[path]}" for path in paths[:_MOST_VALUES]), *more])
-    return values and f"Before it, the guard's variables were {values}."
+def _values(trace: Trace, step: Step, state: State, guards: Sequence[Expr]) -> Iterator[str]:
+    """Yield a line with the values that decide these guards before the step, if there are any."""
+    values = values_behind(trace.protocol, state, guards, OwnNames(trace.protocol, step, state, guards))
+    if len(values) > _MOST_VALUES:
+        values[_MOST_VALUES:] = [f"and {len(values) - _MOST_VALUES} more"]
+    if values:
+        yield f"where {', '.join(values)}"

@@ -109,6 +109,15 @@ class Timeline:
         return self._diagram if self._diagram and len(self._diagram.rows) == len(self.frames) else None
 
     @property
+    def _opening(self) -> str:
+        """A sentence on who leads at first, from the first lane that has badges and no log. Empty without one."""
+        for lane in (each.lane for each in self.frames[0].lanes):
+            if lane.cells is None and lane.badges:
+                parts = [*(each.text for each in lane.badges), *(f"{each.name} {each.text}" for each in lane.facts[:1])]
+                return f"Initially: {', '.join(parts)}."
+        return ""
+
+    @property
     def most_arrows(self) -> int:
         """Arrows in the step that has most of them."""
         return max((len(frame.arrows) for frame in self.frames), default=0)

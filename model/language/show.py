@@ -220,8 +220,7 @@ def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -
         who, name = "The controller" if actor == "Controller" else actor, call.removesuffix("()")
         return (f"{who} runs {name}." if who else f"{name} happens.") + further if edit else call
     try:
-        said = _said(protocol, step, before, usual, "describe", telling.text)
-        return f"{'In the original: ' if usual != after else ''}{said}{further}"
+        return _said(protocol, step, before, usual, "describe", telling.text) + further
     except ModelError as slip:
         return f"{step_text(protocol, step)} ({telling.remark(slip)}){further}"
 

@@ -116,7 +116,7 @@ class SpaceTime:
 
     def _number(self, number: int, top: int, bottom: int) -> Iterator[str]:
         again = "↻" if self._timeline.is_repeated(number) else ""
-        if number or not self._spacing.is_compact:
+        if number or self._diagram.rows[0] or not self._spacing.is_compact:
             yield label(4, top + self._spacing.padding + 12, f"{number}{again}", 13, BAD if again else FAINT, "bold")
         if again:
             yield f'<path d="M0 {top}V{bottom}" stroke="{BAD}" stroke-width="3"/>'

@@ -1,4 +1,4 @@
-"""The report of `check` on one spec: the verdict, then what it rests on, then the shortest counterexample."""
+"""The report of `check` on one spec: what happened, the trace and its cause, the scope, and one next step."""
 
 from __future__ import annotations
 
@@ -6,10 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from tidegauge.checker._base.sliced import flags_text, only_smaller_text
 from tidegauge.checker._base.text import (
     BLANK,
-    LABEL_WIDTH,
     Line,
     Piece,
     Style,
@@ -21,40 +19,43 @@ from tidegauge.checker._base.text import (
     line,
     listed,
     plain,
-    rate_text,
-    seconds_text,
     steps_text,
     wrapped,
 )
 from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.report.one_screen.scope import (
+    AT_FIRST,
+    conditions,
+    is_proof,
+    method_text,
+    scope_lines,
+    slice_lines,
+    statistics,
+    unchecked,
+)
+from tidegauge.checker._commands.report.one_screen.scope import stored_unit as stored_unit  # released
 from tidegauge.checker._commands.report.one_screen.verdicts import verdict_lines
 from tidegauge.checker._commands.report.proofs.caveats import learned_text, objections
-from tidegauge.checker._commands.report.reductions import reduction_summary
 from tidegauge.checker._commands.report.suggestion import reduction_suggestions
 from tidegauge.checker._core.restrictions.design import Findings
-from tidegauge.checker._core.results.account import LAST, RuledOut
+from tidegauge.checker._core.results.account import RuledOut
 from tidegauge.checker._core.results.outcome import PROOF, Endings, InvariantOutcome, Outcome, surprise
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._explain.other_rules import also_in_base
-from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import PASTE
 from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text, shown_name
 from tidegauge.checker.spec.proof import SIZELESS
-from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.wording import (
     bounds_text,
     drawing_all,
     explaining,
     exporting,
-    rules_of,
     rules_text,
 )
 
 STYLE_OF = {Verdict.HOLDS: Style.GOOD, Verdict.VIOLATED: Style.BAD, Verdict.INCONCLUSIVE: Style.WARNING}
-_AT_FIRST = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
 
 
 def check_report(
@@ -63,115 +64,120 @@ def check_report(
     """The whole report. `stored` says where the trace of each violated invariant has been stored. `_short` fits a
     verdict on one screen, without timings."""
     spec = outcome._spec or spec
-    has_failed = outcome.explored.stopped is Stopped.SCENARIO
-    first = wrapped(headline(spec, outcome, _with_first=not has_failed), width, STYLE_OF[outcome.verdict])
-    if has_failed:
+    style = STYLE_OF[outcome.verdict]
+    if outcome.explored.stopped is Stopped.SCENARIO:
         from tidegauge.checker._commands.report.one_screen.counterexample import scenario_lines
 
+        first = wrapped(headline(spec, outcome, _with_first=False), width, style)
         return (*first, *labelled("bounds", bounds_text(spec), width), *scenario_lines(spec, outcome, stored, width))
-    if _short and (outcome.is_answered or any(found.trace for found in outcome.invariants)):
-        return tuple(_one_screen(spec, outcome, stored, width))
-    is_proof = any(found.method == PROOF for found in outcome.invariants) and not outcome.sought
-    if _short and is_proof and outcome.verdict is Verdict.HOLDS:
-        lines = tuple(_proof(spec, outcome, width))
-        return tuple(each for each in lines if each != BLANK or len(lines) <= 15 or outcome.coverage or outcome.threats)
-    return (*first, *_below_headline(spec, outcome, stored, width, _short))
+    first = wrapped(_short_headline(spec, outcome) if _short else headline(spec, outcome), width, style)
+    if _short and (traces := _traces(outcome)):
+        from tidegauge.checker._commands.report.one_screen.counterexample import failure_lines
+
+        first += failure_lines(spec, traces, width)
+    return (*first, *below_headline(spec, outcome, stored, width, _short))
 
 
-def _proof(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    """The headline says which kinds of caveat there are, and one list has them."""
+def _short_headline(spec: Spec, outcome: Outcome) -> str:
+    """That of a proof only names the kinds of caveat, since the verdicts and a list of the caveats follow."""
+    if not is_proof(outcome):
+        return headline(spec, outcome, _with_first=not (outcome.explored.stopped in AT_FIRST and _traces(outcome)))
     found = outcome._findings(spec)
     kinds = {"an assumption": found.text(CaveatKind.ASSUMES), "fixes for known bugs": found.text(CaveatKind.FIXES)}
     kinds["undeclared restrictions" if found.undeclared else "restrictions"] = " ".join(found.restricted)
     given = listed([kind for kind, text in kinds.items() if text])
-    rest = (
+    sentences = (
+        f"{shown_name(spec)}: HOLDS{given and f', with {given}'}.",
         found.text(CaveatKind.WEAKENED),
         learned_text(outcome._account.learned, None),
         *objections(found.caveats(Shown.HEADLINE)),
     )
-    head = (f"{shown_name(spec)}: HOLDS{given and f', with {given}'}.", *rest)
-    yield from (*wrapped(" ".join(filter(None, head)), width, Style.GOOD), BLANK)
-    listing = labelled("changed", rules_of(spec.changed_features) if spec.name == spec.document.name else "", width)
-    listing += (*_conditions(spec, outcome, width, ("bounds",), with_fixes=True), *_idleness(outcome, width))
-    listing += labelled("recovery", " ".join(text for each in outcome.invariants for text in each._provisos), width)
-    for name, bounds in outcome._account.sliced.only_smaller.items() if outcome._account.sliced else ():
-        listing += labelled("warning", only_smaller_text(name, bounds), width, Style.WARNING)
-    yield from (*listing, BLANK) if listing else ()
-    yield from (*verdict_lines(spec, outcome, width, with_provisos=False), *_analyses(outcome, width))
-    if source := outcome._account.guesses:
-        yield from (BLANK, *wrapped(PASTE, width), BLANK, *map(line, source.splitlines()))
+    return " ".join(filter(None, sentences))
 
 
-def _one_screen(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
-    """The verdict, the trace and whatever qualifies them. The cause and the next command come last."""
-    from tidegauge.checker._commands.report.one_screen.counterexample import command_lines, counterexample_lines
-    from tidegauge.checker._explain.cause import cause_of
-
-    traces, account, is_first = _traces(outcome), outcome._account, outcome.explored.stopped in _AT_FIRST
-    cause = cause_of(replace(traces[0], _spec=spec)) if traces[0].is_about_runs else None
-    edit = f" {cause.heading}." if cause and cause.steps else ""
-    yield from wrapped(headline(spec, outcome, _with_first=not is_first) + edit, width, STYLE_OF[outcome.verdict])
-    is_changed = bool(spec.changed_features) or spec.path is None or spec.path.resolve() not in shipped_specs().values()
-    is_partial = outcome.method in (QUICK, SIZELESS) or account.replayed == LAST or bool(account.sliced)
-    bounds = labelled("bounds", bounds_text(spec), width)
-    method = labelled("method", _method(outcome), width) if is_partial else []
-    early, late = (method, []) if len(bounds) + len(method) <= 3 else ([], method)
-    yield from (*bounds, *early, BLANK)
-    rest = [BLANK, *late, *labelled("rules", spec.title + (spec.source and f" ({spec.source})"), width)]
-    rest += labelled("built on" if spec.built_on else "changed", rules_text(spec) if is_changed else "", width)
-    # What a model leaves out or assumes only qualifies a property that holds.
-    holds = any(found.verdict is Verdict.HOLDS for found in outcome.invariants)
-    rest += _conditions(spec, outcome, width, ("bounds",) if holds else ("bounds", "merges", "assumes"), holds)
-    rest += _slices(outcome, width, with_count=False)
-    if any(found.verdict is Verdict.INCONCLUSIVE for found in outcome.invariants):
-        stopped = labelled("stopped", "at the first counterexample", width)
-        rest += stopped if is_first else _explored(outcome, width) if outcome.explored.distinct else ()
-    rest += _symmetry(outcome, width) if outcome.symmetry.notes else ()
-    rest += (*_idleness(outcome, width), *_analyses(outcome, width), *_endings(spec, outcome, stored, width))
-    glosses = {each.name: gloss(spec, each) for each in traces[0].protocol.invariants}
-    rest += (BLANK, *found_lines(spec, outcome, width, _glosses=glosses))
-    yield from counterexample_lines(spec, traces, width, rest)
-    yield from _base_lines(spec, outcome, width) if is_changed else ()
-    yield from command_lines(spec, traces, stored, width)
+def below_headline(
+    spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int, is_short: bool
+) -> tuple[Line, ...]:
+    """The report without its headline. It begins with a blank line."""
+    return (*(_short_body if is_short else _long_body)(spec, outcome, stored, width),)
 
 
-def _below_headline(
-    spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int, short: bool
-) -> Iterator[Line]:
-    holds = short and outcome.verdict is Verdict.HOLDS and not outcome.sought
+def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
+    """The trace and its cause or the failed proof, then the other verdicts, their scope, and one next step."""
+    traces = _traces(outcome)
+    failure, advice = _failed_proof(outcome, width)
+    if traces:
+        from tidegauge.checker._commands.report.one_screen.counterexample import command_lines, counterexample_lines
+
+        failure = [BLANK, *counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
+        advice = [*command_lines(spec, traces, stored, width)]
+    elif outcome._account.guesses:
+        advice = [BLANK, *wrapped(PASTE, width), BLANK, *map(line, outcome._account.guesses.splitlines())]
+    yield from failure
+    for part in ([*_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
+        if part:
+            yield from (BLANK, *part)
+    if spec.code and not traces:
+        yield from reduction_suggestions(outcome.reductions, width)
+    yield from (*_analyses(outcome, width), *_endings(spec, outcome, stored, width), *advice)
+    if not (traces or advice or is_proof(outcome)):
+        yield from _witnesses(spec, outcome.reached, stored)
+
+
+def _verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+    """The result of each property, unless it is the only violated one, or that violation has left it unchecked."""
+    if outcome.verdict is Verdict.HOLDS and not outcome.sought:
+        yield from verdict_lines(spec, outcome, width)
+        return
+    violated = [each for each in outcome.invariants if each.trace]
+    shown = [each for each in outcome.invariants if each not in unchecked(outcome)]
+    # A violation is plainly unexpected, unless the spec expects one of another length.
+    expected = {name: each for name, each in spec.expect.items() if each.steps is not None or not violated}
+    spec = replace(spec, expect=expected)
+    if len(violated) == 1 and not (violated[0].trap or surprise(spec, violated[0])):
+        shown.remove(violated[0])
+    glosses = {each.trace.predicate.name: gloss(spec, each.trace.predicate) for each in violated if each.trace}
+    yield from found_lines(spec, replace(outcome, invariants=(*shown,)), width, _glosses=glosses)
+
+
+def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
+    """What `--verbose` prints: all conditions and statistics, each verdict, and the trace with every variable."""
     yield BLANK
-    yield from model_lines(spec, width, _without=("assumes", "bounds") if holds else (), _of=outcome)
-    yield from labelled("method", _method(outcome), width)
-    yield from _slices(outcome, width)
-    if outcome.method != SEARCH and not outcome.explored.distinct:
-        yield from labelled("time", "" if short else _phases(outcome), width)
-    else:
-        yield from _explored(outcome, width)
-        yield from labelled("time", "" if short else _time(outcome), width)
-        yield from _symmetry(outcome, width)
-    yield from reduction_summary(outcome.reductions, width)
-    yield from _liveliness(outcome, width)
+    yield from model_lines(spec, width, _of=outcome)
+    yield from labelled("method", method_text(outcome), width)
+    yield from slice_lines(outcome, width)
+    yield from statistics(outcome, width, with_time=True)
     if spec.code:
         yield from reduction_suggestions(outcome.reductions, width)
-    yield BLANK
-    yield from (verdict_lines if holds else found_lines)(spec, outcome, width)
-    if outcome._account.is_reviewed and outcome._account.failure:
-        from tidegauge.checker._commands.report.proofs.induction import review_lines
-
-        yield from (BLANK, *review_lines(outcome._account.to_write, width))
-    elif outcome._account.counterexample:
-        from tidegauge.checker._commands.report.proofs.induction import induction_lines
-
-        yield from (*induction_lines(outcome._account.counterexample, width), BLANK)
-        for text in outcome._account.to_write:
-            yield from wrapped(text.strip(), width, margin="  " if text.startswith(" ") else "")
-        add = "If the first state is unreachable, add a lemma that excludes it."
-        search = "Kafka's lemmas do not fit this design. Write your own, or try --method search at smaller bounds."
-        yield from wrapped(search if outcome._account.false_lemmas else add, width)
-    yield from _ruled_out(outcome._account.ruled_out, width)
+    yield from (BLANK, *found_lines(spec, outcome, width))
+    for part in _failed_proof(outcome, width):
+        yield from part
     yield from _analyses(outcome, width)
     yield from story_lines(spec, outcome, stored, width)
     yield from _endings(spec, outcome, stored, width)
+
+
+def _failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
+    """Why induction failed, if it did, and then what is ruled out and what to do next."""
+    account = outcome._account
+    ruled_out = [*_ruled_out(account.ruled_out, width)]
+    is_reviewed = account.is_reviewed and account.failure
+    if not (is_reviewed or account.counterexample):
+        return [], ruled_out
+    from tidegauge.checker._commands.report.proofs.induction import induction_lines, review_lines
+
+    if is_reviewed:
+        *review, advice = account.to_write
+        return [BLANK, *review_lines(review, width)], [*ruled_out, BLANK, *review_lines([advice], width)]
+    lines = [*induction_lines(account.counterexample, width)]
+    if account.to_write:
+        lines.append(BLANK)
+    for text in account.to_write:
+        lines += wrapped(text.strip(), width, margin="  " if text.startswith(" ") else "")
+    advice = "If the first state is unreachable, add a lemma that excludes it."
+    if account.false_lemmas:
+        advice = "Kafka's lemmas do not fit this design. Write your own, or try --method search at smaller bounds."
+    return lines, [*ruled_out, BLANK, *wrapped(advice, width)]
 
 
 def _ruled_out(found: RuledOut | None, width: int) -> Iterator[Line]:
@@ -197,7 +203,7 @@ def _analyses(outcome: Outcome, width: int) -> Iterator[Line]:
 def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
     """The verdict in a sentence or two."""
     fallen = [found for found in outcome.invariants if found.verdict is Verdict.VIOLATED]
-    reasons = " ".join(e.text for e in outcome.reasons if _with_first or e.stopped not in _AT_FIRST)
+    reasons = " ".join(e.text for e in outcome.reasons if _with_first or e.stopped not in AT_FIRST)
     sought = _sought_in_words(outcome)
     match outcome.verdict:
         case Verdict.VIOLATED if fallen:
@@ -256,127 +262,13 @@ def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
     return ", ".join(parts)
 
 
-def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Outcome | None = None) -> Iterator[Line]:
+def model_lines(spec: Spec, width: int, *, _of: Outcome | None = None) -> Iterator[Line]:
     """What is checked: rules, bounds, notes."""
     yield from labelled("rules", spec.title, width)
     yield from labelled("source", spec.source, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
-    yield from _conditions(spec, _of, width, _without)
-
-
-def _conditions(
-    spec: Spec, outcome: Outcome | None, width: int, without: Sequence[str] = (), with_fixes: bool = False
-) -> Iterator[Line]:
-    found = outcome._findings(spec) if outcome else Findings((*caveats_of(spec),))
-    rows = [("assumes", found.text(CaveatKind.ASSUMES)), ("fixes", found.text(CaveatKind.FIXES) if with_fixes else "")]
-    rows += [("merges", found.text(CaveatKind.MERGES)), ("bounds", bounds_text(spec))]
-    rows += [("warning", found.text(Shown.WARNING)), ("starts from", traits_of(spec.protocol_source).initial_text())]
-    warnings = " ".join(found.code_warnings)
-    rows += [("notes", " ".join(spec.notes.split())), ("warning", warnings), ("custom code", found.intended)]
-    rows += [("sizes", found.text(CaveatKind.SIZES))]
-    if outcome and outcome._scenarios:
-        rows += [("scenarios", f"{listed([each.name for each in outcome._scenarios])} passed")]
-    for label, text in (each for each in rows if each[0] not in without):
-        yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
-
-
-def _method(outcome: Outcome) -> str:
-    """Empty for the complete search, which is the default."""
-    if outcome.method == SEARCH:
-        return ""
-    if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
-        return f"replay of {outcome._account.replayed}: a shorter trace may exist"
-    if outcome.method == SIZELESS:
-        if any(found.trace for found in outcome.invariants):
-            return f"{SIZELESS}: growing bounds; a shorter trace may exist"
-        return f"{SIZELESS}: growing bounds, and induction"
-    if outcome.method == QUICK and any(found.trace and not found.is_about_runs for found in outcome.invariants):
-        is_known = all(found.method != QUICK for found in outcome.invariants)
-        return f"{QUICK}: " + ("the trace is a shortest one" if is_known else "a shorter trace may exist")
-    if any(found.method == QUICK for found in outcome.invariants):
-        return f"{outcome.method}: a shorter trace may exist"
-    proved = sum(found.method == PROOF for found in outcome.invariants)
-    text = f"{outcome.method}: {proved} of {len(outcome.invariants)} proved by induction"
-    if outcome._account.learned:
-        text += " with learned lemmas"
-    if not outcome.explored.distinct and outcome.explored.stopped is Stopped.SETTLED:
-        text += ", and nothing left to search" + (
-            "; witnesses are reached by replayed traces" if outcome.reached else ""
-        )
-    return text if outcome.explored.complete else f"{text}. Only actions with custom code are tested for being enabled."
-
-
-def _slices(outcome: Outcome, width: int, with_count: bool = True) -> Iterator[Line]:
-    if (sliced := outcome._account.sliced) is None:
-        return
-    text = f"{count_text(sliced.states, 'states')}, by width search"
-    if sliced.found_at:
-        text += f". The trace was found with {flags_text(sliced.found_at)}, and replayed at the bounds above."
-    yield from labelled("sampled", text if sliced.slices and (with_count or sliced.found_at) else "", width)
-    for name, bounds in sliced.only_smaller.items():
-        yield from labelled("warning", only_smaller_text(name, bounds), width, Style.WARNING)
-
-
-def _explored(outcome: Outcome, width: int) -> Iterator[Line]:
-    explored, unit = outcome.explored, stored_unit(outcome)
-    is_done = outcome.is_answered or explored.stopped is Stopped.SETTLED
-    extent = "complete" if explored.complete else "stopped at the target" if is_done else "not complete"
-    stored, successors = count_text(explored.distinct, unit), count_text(explored.generated, "successors")
-    counts = f"{stored}, {successors}, depth {explored.depth}: {extent}"
-    yield from labelled("explored", counts, width)
-
-
-def _time(outcome: Outcome) -> str:
-    """`0.30 s of search, 905,000 states a second; 2.70 s in all (staging 0.19 s, …)`."""
-    explored = outcome.explored
-    rate = f"{rate_text(explored.states_per_second)} states a second"
-    search = f"{seconds_text(explored.seconds)} of search, {rate}"
-    return f"{search}; {_phases(outcome)}" if outcome.phases else search
-
-
-def _phases(outcome: Outcome) -> str:
-    each = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in outcome.phases.items())
-    return f"{seconds_text(sum(outcome.phases.values()))} in all ({each})" if each else ""
-
-
-def stored_unit(outcome: Outcome) -> str:
-    """What one stored state represents."""
-    if outcome.is_reduced:
-        return "reduced states"
-    return "states up to symmetry" if outcome.symmetry.order > 1 else "states"
-
-
-def _symmetry(outcome: Outcome, width: int) -> Iterator[Line]:
-    used = outcome.symmetry
-    if used.order > 1:
-        what = f"{used.group}, proved: each stored state represents up to {used.order:,} states"
-        what = f"{used.group}, proved" if outcome.is_reduced else what
-    else:
-        what = "none"
-    yield from labelled("symmetry", what, width)
-    for note in used.notes:
-        for text in note.splitlines():
-            yield line(text, Style.FAINT, " " * (LABEL_WIDTH + 2))
-
-
-def _liveliness(outcome: Outcome, width: int) -> Iterator[Line]:
-    """Whether anything happened at all: witnesses, and actions that were never enabled."""
-    witnesses = {name: steps for name, steps in outcome.witnesses.items() if name not in outcome.sought}
-    reached = [f"{name} in {steps_text(steps)}" for name, steps in witnesses.items() if steps is not None]
-    if reached:
-        yield from labelled("reached", ", ".join(reached), width)
-    yield from _idleness(outcome, width)
-
-
-def _idleness(outcome: Outcome, width: int) -> Iterator[Line]:
-    if missed := [name for name, steps in outcome.witnesses.items() if steps is None and name not in outcome.sought]:
-        yield from labelled("not reached", ", ".join(missed), width, Style.WARNING)
-    lacking = dict.fromkeys(found.unexercised.situation for found in outcome.invariants if found.unexercised)
-    yield from labelled("never true", " ".join(lacking), width, Style.WARNING)
-    yield from labelled("not enabled", ", ".join(outcome.never_enabled), width, Style.WARNING)
-    yield from labelled("not seen", ", ".join(outcome._unseen), width, Style.WARNING)
-    if outcome.fault is not None:
-        yield from labelled("model error", str(outcome.fault), width, Style.WARNING)
+    found = _of._findings(spec) if _of else Findings((*caveats_of(spec),))
+    yield from conditions(spec, _of, found, width, ("fixes",))
 
 
 def found_lines(
@@ -390,6 +282,7 @@ def found_lines(
     holding = (each.name for each in outcome.invariants if each.verdict is Verdict.HOLDS)
     skips = {name: outcome._findings(spec).text(CaveatKind.SKIPS, name=name) for name in holding}
     skips |= {each.name: " ".join(each._provisos) for each in outcome.invariants if each._provisos}
+    limits = outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
     shown = spec.stated_bounds()
     scopes = {each.name: scope_text(each._bounds) for each in outcome.invariants if dict(each._bounds) != shown}
     for ((name, _), *found), whole in zip(rows, lines, strict=True):
@@ -399,6 +292,7 @@ def found_lines(
             yield from wrapped(titles.get(name, name), width, margin="  ")
             yield from grid([found], margin="    ")
         yield from wrapped(scopes.get(name, ""), width, Style.FAINT, "    ")
+        yield from wrapped(f"with {limits}" if limits and name in skips else "", width, Style.FAINT, "    ")
         yield from wrapped(skips.get(name, ""), width, Style.WARNING, "    ")
 
 

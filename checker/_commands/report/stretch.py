@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import dropwhile
 from pathlib import Path
 from typing import Any, TypeAlias
 
@@ -21,7 +20,7 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._base.verdict import Verdict
-from tidegauge.checker._commands.report.check import STYLE_OF, check_report, headline, violations_text
+from tidegauge.checker._commands.report.check import STYLE_OF, below_headline, headline, violations_text
 from tidegauge.checker._commands.report.result import result_document
 from tidegauge.checker._commands.suite.stretch import CHANGED, PROVED, SEARCHED, UNKNOWN, Stretch, worst_verdict
 from tidegauge.checker._core.results.outcome import Outcome
@@ -37,8 +36,7 @@ def stretch_report(
 ) -> tuple[Line, ...]:
     """The report at the spec's bounds, under the worst verdict, and then the larger bounds."""
     first = wrapped(_headline(spec, outcome, stretches), width, STYLE_OF[worst_verdict(outcome, stretches)])
-    report = check_report(spec, outcome, stored.get(spec.name, {}), width, _short=not verbose)
-    own = dropwhile(lambda each: each != BLANK, report)
+    own = below_headline(outcome._spec or spec, outcome, stored.get(spec.name, {}), width, not verbose)
     return (*first, *own, *_larger(stretches, stored, width))
 
 

@@ -26,7 +26,7 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
 from tidegauge.checker._core.trace.compact import step_named
-from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.checker._core.trace.reason import Reason, obstacle_as_written
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker._explain.frames import DrawnLane, Timeline, without_diagram
 from tidegauge.checker._explain.lanes import Lanes
@@ -174,10 +174,14 @@ class Terminal:
             raise UsageError(f"there is no action {argument!r}", instead=nearest(argument, actions))
         for name, obstacles in actions.items():
             if obstacles and not argument:
-                yield from _entry(name, _values(obstacles[0].reason), self.width)
+                yield from _entry(name, _values(self._reason(obstacles[0].text)), self.width)
         for each in actions.get(argument, ()):
             yield from wrapped(each.text, self.width)
-            yield from _why(each.reason, self.width)
+            yield from _why(self._reason(each.text), self.width)
+
+    def _reason(self, step: str) -> Reason:
+        protocol = self.explorer.protocol
+        return obstacle_as_written(protocol, step_named(protocol, step), self._view.trace.states[-1])
 
     def _properties(self, _argument: str) -> Iterable[Line]:
         rows = [(_invariant(each), each.predicate.name, "broken") for each in self._view.invariants]

@@ -108,8 +108,8 @@ class Recovers(Evidence):
         """The evidence of a proof of recovery, with provisos on the actions that its plan relies on."""
         goal = certificate.goal
         used = certificate.actions
-        spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and skip the write at a bound."
-        provisos = [f"It is not certain: an ISR may flap forever. {spare}"]
+        spare = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
+        provisos = [f"Recovery is possible, not guaranteed. {spare}"]
         if custom := [name for name in goal.custom if name in used]:
             provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
         provisos += [text for name, text in goal.caveats if name in used]

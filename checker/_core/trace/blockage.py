@@ -15,7 +15,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.trace.own_lines import Usual
-from tidegauge.checker._core.trace.reason import deciding, quoted, unit_of
+from tidegauge.checker._core.trace.reason import deciding, deciding_paths, quoted
 from tidegauge.checker._core.trace.stuck import MOST_STATES, Runs, Stall, conjuncts
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Clause
@@ -56,6 +56,7 @@ class Obstacle(NamedTuple):
     disabled: Step | None = None
     place: SourceLocation | None = None
     changed: Step | None = None  # would help if it had Kafka's effect
+    remarks: str = ""  # the sentences of `text` that the edit at `place` does not make plain
 
 
 def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
@@ -124,7 +125,7 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
         attempt = _benign_path(stall.runs, history[-1], goal)
     if found is None:
         return Obstacle("", attempt)
-    text = _text(stall.runs, found, history, usual)
+    text, remarks = _text(stall.runs, found, history, usual)
     if not found.unmet:
         if is_ahead and is_stuck:
             attempt += (found.step,)
@@ -132,7 +133,7 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
     place = found.place if usual.is_users(found.place) else None
     if usual.edits and usual.after(found.step, found.state, found.state):
         place = usual.edits.line(found.step.action, found.place)
-    return Obstacle(text, attempt, found.step, place)
+    return Obstacle(text, attempt, found.step, place, remarks=remarks)
 
 
 def _benign_path(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
@@ -243,8 +244,8 @@ def _custom_line(formula: Formula | None, state: State, usual: Usual) -> SourceL
     return inner or (formula.place if usual.is_users(formula.place) else None)
 
 
-def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual) -> str:
-    """Describe an obstacle.
+def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual) -> tuple[str, str]:
+    """Describe an obstacle, and return the remarks at the end of that text too.
 
     For example: fetch(follower=B), which is disabled by `require(~own.failed)` in mine.py:9, where replicas[B].failed =
     yes before the step.
@@ -260,7 +261,7 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
         """The step since which the variable has had its present value."""
         return max((at + 1 for at, each in enumerate(before) if each[path] != now[path]), default=0)
 
-    paths = sorted(dict.fromkeys(unit_of(str(protocol.cells[cell].path), now) for cell in cells), key=since)
+    paths = sorted(deciding_paths(protocol, state, unmet), key=since)
     if len(paths) > _MOST_VALUES:
         paths = [*filter(since, paths)] or paths
     values = []
@@ -281,10 +282,11 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     text += "."
 
     assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
+    remarks = ""
     if difference:
         text += f" {difference}"
     elif assigned:
-        text += f" It may be waiting for {assigned} to run."
+        remarks = f" It may be waiting for {assigned} to run."
     if unmet and usual.after(step, state, state):
-        text += " Kafka takes this step."
-    return text
+        remarks += " Kafka takes this step."
+    return text + remarks, remarks

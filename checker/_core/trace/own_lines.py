@@ -5,26 +5,27 @@ from __future__ import annotations
 
 import sys
 from collections import defaultdict
-from collections.abc import Collection, Iterator
-from contextlib import suppress
-from dataclasses import fields, is_dataclass, replace
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import fields, is_dataclass
 from functools import cache
 from pathlib import Path
 from traceback import walk_stack
 from types import FrameType
 from typing import Any
 
+from tidegauge.checker._core.trace.own_names import stage_again
 from tidegauge.checker._core.trace.reason import unit_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import SetValue
 from tidegauge.model.language._internal.draft import drafts
-from tidegauge.model.language._internal.source_location import is_language, watched_by
+from tidegauge.model.language._internal.source_location import is_language
 from tidegauge.model.language._internal.updates import step_of
 from tidegauge.model.language._plain.flow import Flow
-from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text
+from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, Truth
 from tidegauge.model.language.show import differences, show_state
@@ -46,10 +47,7 @@ class Calls:
         self._state = state
         self._memo = Memo()
         self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
-        stager: Any = protocol._stagers.get(step.action)
-        with suppress(TidegaugeError), prints_aside(), watched_by(self._observe):
-            if stager:
-                stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
+        stage_again(protocol, step, self._observe)
 
     def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
         """Yield the user's lines in this step, each with a sentence, the likeliest to be wrong first.
@@ -125,6 +123,16 @@ class Calls:
                 shown = ", ".join(f"{name}={self._shown(part)}" for name, part in parts.items())
                 return f"{type(value).__name__}({shown})"
         return str(value) if isinstance(value, int) else ""
+
+
+def edit_behind(edits: Edits, found: Sequence[Deviation], details: Sequence[Deviation]) -> tuple[list[str], list[str]]:
+    """Return the lines and the diff of a step's deviations. Of a new action, those of some `details` stand for it."""
+    places = [each.place for each in details or found]
+    if details:
+        diff = edits.quote(places)
+    else:
+        diff = [text for hunk in dict.fromkeys((*edits.diff(each),) for each in places) for text in hunk]
+    return [*dict.fromkeys(each.portable for each in places)], diff
 
 
 class Beside:

@@ -13,10 +13,12 @@ from __future__ import annotations
 import ast
 import re
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final, assert_never
 
+from tidegauge.checker._core.trace.own_names import OwnNames, chosen
 from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -86,6 +88,39 @@ def obstacle(protocol: Protocol, step: Step, state: State) -> Reason:
     unmet = _unmet(step, state)
     formula = unmet.formula or Formula(Shape.ATOM, unmet.expr)
     return _reason(protocol, replace(formula, place=unmet.place), unmet.place, state)
+
+
+def obstacle_as_written(protocol: Protocol, step: Step, state: State) -> Reason:
+    """As `obstacle`, but a machine's false condition is in the names of its file. That takes some milliseconds."""
+    reason = obstacle(protocol, step, state)
+    unmet = _unmet(step, state)
+    if not (protocol._edited_step and unmet.place):
+        return reason
+    names = OwnNames(protocol, step, state, [unmet.expr])
+    values = ", ".join(values_behind(protocol, state, [unmet.expr], names))
+    return replace(reason, comparison=f"`{_argument(quoted(unmet.place), names.argument)}` is false: {values}")
+
+
+def _argument(call: str, number: int) -> str:
+    """Return one condition of a call of `require`, or all the text if it is no such call."""
+    with suppress(SyntaxError):
+        match ast.parse(call, mode="eval").body:
+            case ast.Call(ast.Name("require"), arguments) if "*" not in call:
+                return ast.unparse(arguments[number % len(arguments)])
+    return call
+
+
+def values_behind(protocol: Protocol, state: State, conditions: Iterable[Expr], names: OwnNames) -> list[str]:
+    """Return the locals and the variables that decide these conditions, each with its value."""
+    shown = dict(show_state(protocol, state))
+    return [*names.numbers, *(names.value(path, shown[path]) for path in deciding_paths(protocol, state, conditions))]
+
+
+def deciding_paths(protocol: Protocol, state: State, conditions: Iterable[Expr]) -> list[str]:
+    """Return the variables that decide these conditions in this state, as `show_state` names them."""
+    shown = dict(show_state(protocol, state))
+    cells = sorted({cell for each in conditions for cell in deciding(each, state)})
+    return [*dict.fromkeys(unit_of(str(protocol.cells[cell].path), shown) for cell in cells)]
 
 
 def _reason(protocol: Protocol, formula: Formula, start: SourceLocation | None, state: State) -> Reason:
@@ -274,7 +309,7 @@ def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     relation = _RELATIONS.get((expr.op, wanted))
     if relation is None:
         return ""
-    left, right = (_chosen(side, state) for side in expr.args)
+    left, right = (chosen(side, state) for side in expr.args)
     if left.op is right.op is Op.CONSTANT:
         return ""
     if relation in _TURNED and left.op is Op.CONSTANT:  # what varies is what a reader looks for
@@ -294,14 +329,6 @@ def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
         else:
             expr = next(part for part in expr.args if bool(evaluate(part, state)) is not wanted)
     return expr, wanted
-
-
-def _chosen(expr: Expr, state: State) -> Expr:
-    """Resolve the conditionals at the top of an expression to the branches that this state takes."""
-    while expr.op is Op.IF:
-        condition, then, otherwise = expr.args
-        expr = then if evaluate(condition, state) else otherwise
-    return expr
 
 
 def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:

@@ -46,7 +46,7 @@ class _Statement(NamedTuple):
     def code(self, margin: int) -> str:
         """Return its source on one line and without comments, indented from the column `margin`."""
         lines = (re.sub("(^|  )#.*", "", each.source()) for each in self.places)
-        return " " * (self.column - margin) + " ".join(filter(None, lines))
+        return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(", )", ")")
 
 
 class _Reader(NamedTuple):
@@ -166,11 +166,12 @@ class Lines:
             for at, each in enumerate(old, start=new_start):
                 self._edits |= dict.fromkeys(each.places, own[min(at, new_end - 1)])
 
-    def behind(self, action: str, places: Sequence[SourceLocation | None]) -> SourceLocation:
+    def behind(self, action: str, places: Sequence[SourceLocation | None], is_effect: bool = False) -> SourceLocation:
         """Return the line of the copy to blame for a difference in an action, which shows at these lines.
 
         The lines may be of either file, and need not be edited. For example, an unchanged guard blocks a step if a
-        function that it calls is edited. The answer is then that function's edit.
+        function that it calls is edited. The answer is then that function's edit. If the difference `is_effect`, an
+        edited `if` around these lines comes next, and a guard last, since that changes no effect.
         """
         own = [each for each in places if each and each.file != self._original_file]
         shown = [each for each in self._own if not set(own).isdisjoint(each.places)]
@@ -178,10 +179,13 @@ class Lines:
         # Take the nearest edit: at these lines, in what they use, in their functions, or in the action.
         edits = (
             [self._edits[each] for each in places if each in self._edits]
+            or [each for one in shown for each in self._around(one) if is_effect and each.places[0] in self._edits]
             or self._nearest_edits({name for each in shown for name in each.names})
             or self._nearest_edits({each.owner for each in shown})
             or self._nearest_edits({action})
         )
+        if is_effect:
+            edits.sort(key=lambda each: "require" in each.names)
         if own and not edits:
             return own[0]
         # With no edit and no line, take the action's definition, the call that adds it, or the list of actions.
@@ -191,12 +195,21 @@ class Lines:
         edits = edits or self._nearest_edits({"actions"})
         return edits[0].places[0] if edits else SourceLocation(self._file, 0)
 
+    def _around(self, inner: _Statement) -> Iterator[_Statement]:
+        """Yield the headers of the blocks around a statement, from the innermost to its function's `def`."""
+        body = self._owned_by(inner.owner)
+        for each in reversed(body[: body.index(inner)]):
+            if each.column < inner.column:
+                inner = each
+                yield each
+
     def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
         """Return the line to blame for what a step does to these cells, or fails to do as its twin does."""
         updates = step.updates
         if twin:
             updates += twin.updates
-        return self.behind(step.action, [each.place for each in updates if each.cell in cells])
+        places = [each.place for each in updates if each.cell in cells]
+        return self.behind(step.action, places, is_effect=True)
 
     def owner(self, place: SourceLocation) -> str:
         """Return the name of the function that has this line of the copy, or that the line defines, if any."""
@@ -220,9 +233,13 @@ class Lines:
         """Yield the edit at this line, as lines that begin with `-` or `+`."""
         for edit, (old, new) in self._hunks.items():
             if place in edit.places:
+                # Old lines that a new `if` now encloses are part of the edit.
+                enclosed = [each for each in self._owned_by(edit.owner) if {*new[-1:]} & {*self._around(each)}]
                 margin = min(each.column for each in old + new)
                 yield from (f"- {each.code(margin)}" for each in old)
                 yield from (f"+ {each.code(margin)}" for each in new)
+                if not old:
+                    yield from (f"+ {each.code(margin)}" for each in enclosed)
                 return
 
     def within(self, action: str, place: SourceLocation | None) -> SourceLocation | None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.model.language._internal.messages import networks
@@ -24,7 +26,7 @@ def edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[st
     # It "sets" the variables that the original's step does not cover: the new ones, or all if there is no such step.
     unset = tuple(before[at] if usual is None or at not in pair.shared else value for at, value in enumerate(after))
     sets = [
-        f"{each.path}={each.after}"
+        f"{_owned(each.path)} to {each.after}"
         for each in differences(copy, unset, after)
         if each.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
     ]
@@ -32,11 +34,16 @@ def edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[st
     leaves = [f"{each.path}={each.after} (not {each.before})" for each in differences(copy, usual or after, after)]
     further = ""
     if sets:
-        further += f" It sets {listed(sets)}."
+        further += f" This sets {listed(sets)}."
     if leaves:
-        further += f" The edit leaves {listed(leaves)}."
+        further += f" But the edit leaves {listed(leaves)}."
 
     twin = pair.twin(step)
     is_like_original = usual == after or (twin and evaluate(twin.enabled, before))
     actor = "" if action._is_fault else next(iter(pair.parties(step)), "")
     return actor, usual if is_like_original else None, further
+
+
+def _owned(path: str) -> str:
+    """Return a broker's variable in words, such as `C's log`."""
+    return re.sub(r"^replicas\[(\w+)\]\.", r"\1's ", path)

@@ -7,6 +7,7 @@ from typing import Final
 
 #: A sentence that fits no pattern stays whole.
 _SHORTER: Final = (
+    (r"^Initially: leader (\w+), (epoch \d+),", r"\1 leads \2 with"),
     (r"^Preferred leader election: (\w+) leads (epoch \d+) with", r"\1 is elected for \2 with"),
     (r"^The controller elects (\w+) leader of (epoch \d+) with", r"\1 is elected for \2 with"),
     (r"(truncates nothing|its log is intact) \(log end \d+\)", r"\1"),

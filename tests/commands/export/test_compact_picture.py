@@ -67,7 +67,7 @@ def test_every_step_fits_a_slide_with_the_logs_twice_and_no_variable(name, brows
     root, shown = ElementTree.fromstring(picture), texts(picture)
     assert int(root.get("width")) <= 1200
     assert int(root.get("height")) <= 900
-    assert [int(each) for each in shown if each.isdecimal()] == list(range(1, len(stored(name).trace.states)))
+    assert [int(each) for each in shown if each.isdecimal()] == list(range(len(stored(name).trace.states)))
     assert len([each for each in shown if re.search(r"HW \d", each)]) == 2 * 3
     assert not re.search(r"\w\[|quorum\.", " ".join(shown))
     (path := tmp_path / "picture.svg").write_text(picture, encoding="utf-8")

@@ -1,10 +1,19 @@
 """A caveat reaches the JSON of a check and the gate. The example is an invariant that its domain makes true."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._commands.report.check import check_report
+from tidegauge.checker._core.restrictions.design import Findings
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 
 pytestmark = [pytest.mark.smoke, pytest.mark.usefixtures("elsewhere")]
 
@@ -49,3 +58,15 @@ def test_the_json_of_a_check_lists_it(most, expected):
 def test_it_is_a_notice_that_fails_no_gate(most, expected, options):
     (spec,) = passed(most, "gate", *options)["specs"]
     assert [(each["kind"], each["name"]) for each in spec["notices"]] == expected
+
+
+@pytest.mark.parametrize("method", ["search", "auto"])
+def test_a_pass_prints_every_kind_after_its_headline_or_in_it(method):
+    passed(2, "check")
+    spec = load_spec("counter.toml")
+    found = Findings(tuple(Caveat(kind, f"<{kind.name}>", "Safe") for kind in CaveatKind))
+    outcome = replace(check(spec, Options(method=method, workers=1)), _found=found)
+    text = text_of(check_report(spec, outcome, {}, 80, _short=True))
+    # MERGES repeats MERGED, a difference has the sentence of a restriction, and loading warns of ambiguous code.
+    elsewhere = {CaveatKind.MERGED, CaveatKind.RESTRICTED, CaveatKind.AMBIGUOUS}
+    assert {kind for kind in CaveatKind if f"<{kind.name}>" not in text} == elsewhere

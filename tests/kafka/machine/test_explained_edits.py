@@ -18,6 +18,8 @@ from tidegauge.checker._commands.report.one_screen.counterexample import counter
 from tidegauge.checker._commands.web.document import view_document
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker._core.trace.compact import step_named
+from tidegauge.checker._core.trace.reason import obstacle_as_written
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker._explain.cause import cause_of
 from tidegauge.checker._explain.cause_text import ATTEMPT
@@ -67,13 +69,45 @@ def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
     assert "advance_high_watermark" not in trace.sentences()[3]
     assert (cause.step, cause.steps, lines_of(cause)) == (4, (4,), [ANY[1]])
     assert diff_of(cause) == [f"- {ANY[0]}", f"+ {ANY[1]}"]
-    assert all(each in cause.sentences[0] for each in ("positions[B]=1", "positions[C]=none"))
+    values = cause.sentences[-1].removeprefix("where ").split(", ")
+    assert {"offset is 0", "own.positions[B] is 1", "own.positions[C] is None"} <= set(values)
+
+
+def test_a_guard_that_only_blocks_steps_is_not_blamed_for_an_effect():
+    guard = "require(not own.up, replica in state.quorum.fenced)"
+    discards = "state.quorum.eligible.discard(replica)"
+    edits = (
+        guard,
+        guard.replace("(", "(crashes > 0, "),
+        f"{discards}\n    require",
+        f"if own.up:\n        {discards}\n    require",
+    )
+    steps = ("fence(replica=B)", "lose_power(replica=C, kept=0)", "fence(replica=C)", "register_uncleanly(replica=C)")
+    trace = traced(edits, steps, "")
+    edits = traits_of(trace._spec.protocol_source).edits()
+    (found,) = edits.causes(trace.steps, trace.states)
+    assert [*edits.diff(found.place)] == ["+ if own.up:", f"+     {discards}"]
+
+
+def test_a_disabled_step_is_explained_by_its_false_condition_in_the_names_of_the_file():
+    trace = traced(ANY, LOSS[:1], "")
+    reasons = [
+        obstacle_as_written(trace.protocol, step_named(trace.protocol, each), trace.states[0]).comparison
+        for each in ("write(leader=B)", "advance_high_watermark(leader=A)")
+    ]
+    assert reasons[0] == "`own.leader == leader` is false: own.leader is A"
+    assert reasons[1].startswith("`offset < len(own.log)` is false: offset is 0, own.log is []")
+
+
+def test_a_trace_and_its_picture_begin_with_the_leader():
+    trace = traced(ANY, LOSS)
+    assert " 0  A leads epoch 0" in text_of(counterexample_lines(trace._spec, [trace], 80))
+    assert "leader A, epoch 0, ISR" in svg(StoredTrace(trace, trace._spec, ""))
 
 
 def test_an_edited_effect_lists_only_the_differences():
     trace = traced((NOTES, NOTES.replace("own.log", "source.log")), LOSS[:2], "")
     assert re.findall(r"\S+=\S+", trace.sentences()[1]) == ["replicas[A].positions[B]=1"]
-    assert trace.sentences()[1].startswith("In the original")
 
 
 def test_a_step_with_the_originals_effect_keeps_its_arrows():
@@ -123,7 +157,7 @@ def test_a_new_action_is_drawn_at_its_actor():
     asks = action("ask(replica: Replica)", "state.quorum.asked = True", by="by=Controller")
     trace = traced((*field("Controller", "asked: bool"), *asks), ["ask(replica=B)"], "")
     (note,) = drawn_step(trace.protocol, trace.steps[0], *trace.states)
-    assert (note.over, "quorum.asked=yes" in note.text) == (("Controller",), True)
+    assert (note.over, "quorum.asked to yes" in note.text) == (("Controller",), True)
 
 
 def test_a_harmless_edit_that_comes_first_is_not_blamed():
@@ -164,7 +198,7 @@ def test_the_last_three_needed_steps_are_named_once_and_fit_the_screen():
     cause = cause_of(trace)
     assert (cause.step, cause.steps, lines_of(cause)[1:]) == (5, (2, 3, 4, 5), ["own.c = True", "own.b = True"])
     assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3"]
-    assert "Durability fails" in "".join(text_of(counterexample_lines(trace._spec, [trace], 80)).splitlines()[-20:])
+    assert "Cause" in "".join(text_of(counterexample_lines(trace._spec, [trace], 80)).splitlines()[-17:])
 
 
 def test_a_picture_has_the_differences_once_and_the_name_of_the_project():
@@ -242,25 +276,22 @@ def test_a_saved_trace_remembers_that_it_may_not_be_a_shortest_one(is_long):
     assert ("shorter" in timeline_of_stored(stored).heading) == is_long
 
 
-def test_the_cause_comes_last():
+def test_the_cause_follows_the_trace():
     trace = traced(ANY, LOSS)
     text = text_of(counterexample_lines(trace._spec, [trace], 80))
-    assert text.index("◆4") < text.index("Durability fails") < text.index("Cause") < text.index("any(")
+    assert text.index("◆4") < text.index("Cause") < text.index("any(") < text.index("own.positions[C]")
 
 
 @pytest.mark.slow
 @pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", ["majority-tails-bug", "witness-fix-stalls", "flush-before-ack-bug"])
-def test_the_last_screen_has_the_failure_the_cause_and_the_command(name):
+def test_the_last_screen_has_the_cause_and_the_command(name):
     ended = tidegauge("check", str(project("", redesign(name))), "--workers=1")
     lines = ended.out.splitlines()
     screen = [part for each in lines for part in re.findall(".{1,80}|^$", each)][-24:]
     assert ended.code == 1
-    assert all(
-        any(each in line for line in screen) for each in (" fails", "◆ Cause", "machine.py:", "tidegauge export")
-    )
-    assert lines.index("") - next(at for at, each in enumerate(lines) if each.startswith("  bounds")) <= 3
-    saved = json.loads(Path(lines[-1].split()[2]).read_text(encoding="utf-8"))
+    assert all(any(each in line for line in screen) for each in ("◆ Cause", "machine.py:", "tidegauge export"))
+    saved = json.loads(tidegauge(*lines[-1].split()[1:3], "--format=json", "--output=-").out)
     assert ("shortest" in saved) == ("shorter trace" in ended.unwrapped)
 
 

@@ -64,7 +64,7 @@ def test_a_right_edit_is_proved(edit, declared):
 def test_a_wrong_edit_is_the_cause(name):
     line = project(*WRONG[name])
     assert (ended := check()).code == 1
-    assert f"edit at machine.py:{line}." in ended.unwrapped
+    assert f"edit at machine.py:{line} " in ended.unwrapped
     assert gate() == 1
 
 
@@ -107,7 +107,7 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
     for text in (
         "- require(own.leader == leader, len(own.isr) >= min_insync, offset",
         "appends m0",
-        ".flag=yes",
+        "'s flag to yes",
         f"machine.py:{line}",
     ):
         assert text in ended.unwrapped
@@ -122,7 +122,7 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
 def test_a_wrong_new_action_is_the_cause():
     line = project(*new_action("own.log.truncate(0)"), spec=SMALL)
     said = check().unwrapped
-    assert (f"edit at machine.py:{line + 3}." in said, said.count("own.log.truncate(0)")) == (True, 1)
+    assert (f"edit at machine.py:{line + 3} " in said, said.count("own.log.truncate(0)")) == (True, 1)
 
 
 @pytest.mark.slow

@@ -20,10 +20,11 @@ from tidegauge.checker._commands.export.ink import (
     label,
 )
 from tidegauge.checker._commands.export.picture import blocks
-from tidegauge.checker._commands.export.picture.summary import outcome, without_repeats
+from tidegauge.checker._commands.export.picture.summary import outcome
 from tidegauge.checker._commands.export.space_time import SpaceTime, Spacing
 from tidegauge.checker._explain.diagram import Diagram
 from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline
+from tidegauge.model.language.sequence_diagram import Note
 
 EDGE: Final = 16
 SLIDE_WIDTH: Final = 1200
@@ -59,7 +60,11 @@ class _Column:
 
 class _Picture:
     def __init__(self, timeline: Timeline, diagram: Diagram, size: int) -> None:
-        self._timeline, self._diagram = timeline, without_repeats(diagram, timeline)
+        self._timeline = timeline
+        self._diagram = diagram
+        if timeline._opening:
+            note = Note(diagram.participants[:1], timeline._opening)
+            self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
         self._cell, count = blocks.cell_width(timeline), len(diagram.participants)
         gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell + 24, 144)
         left = max(224, gap // 2 + 30)

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._explain.diagram import Diagram, Event
 from tidegauge.checker._explain.frames import Timeline
-from tidegauge.model.language.sequence_diagram import Note
 
 
 def outcome(timeline: Timeline) -> str:
@@ -23,18 +20,6 @@ def outcome(timeline: Timeline) -> str:
     if set(others) == {first} and first.startswith("lacks "):
         return f"{listed(list(losses))} lack {first.removeprefix('lacks ')}."
     return " ".join(f"{name} {text}." for name, text in losses.items())
-
-
-def without_repeats(diagram: Diagram, timeline: Timeline) -> Diagram:
-    """A step's note leaves out the values that the cause lists."""
-    said = " ".join(timeline.cause.sentences) if timeline.cause else ""
-
-    def short(each: Event | Note, number: int) -> Event | Note:
-        if isinstance(each, Note) and f"Step {number}: {each.text}" in said:
-            return replace(each, text=re.split(" It sets | The edit leaves ", each.text)[0])
-        return each
-
-    return replace(diagram, rows=tuple(tuple(short(each, at) for each in row) for at, row in enumerate(diagram.rows)))
 
 
 def only_changes(timeline: Timeline) -> Timeline:

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import groupby, zip_longest
+from itertools import zip_longest
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, cut, line, listed, wrapped
+from tidegauge.checker._commands.export.project import last_counterexample, project_name
 from tidegauge.checker._commands.report.one_screen.steps import step_table
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
@@ -23,64 +24,65 @@ from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.checker.spec.wording import explaining, exporting
 from tidegauge.model.language._internal.messages import networks
 
-#: What a terminal of 24 lines has for the cause, beside the failure and the next command.
+#: What a terminal of 24 lines has for the cause, beside the scope and the next command.
 _ROOM: Final = 17
-#: The most lines for the first step's sentences, for its diff, and for each later part.
-_SHARES: Final = ((_ROOM, _ROOM, _ROOM), (4, 6, 4), (3, 5, 3), (3, 5, 2), (2, 5, 2), (3, 5, 1), (1, 2, 1))
 
 
-def counterexample_lines(
-    spec: Spec, traces: Sequence[Trace], width: int, between: Iterable[Line] = ()
-) -> Iterator[Line]:
-    """The first trace, the lines `between`, why each property that it is the counterexample of fails, and the cause."""
+def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
+    """What is wrong at the end of the first trace, for each property that it is the counterexample of."""
+    together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
+    timeline = without_diagram(together[0], spec.name)
+    for each in together:
+        if each.is_counterexample:
+            yield from _failure(spec, each, timeline, max(width, NARROWEST), is_alone=len(traces) == 1)
+
+
+def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
+    """The steps of the first trace, and its cause."""
     together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
     trace, width, cause = together[0], max(width, NARROWEST), next(filter(None, map(cause_of, together)), None)
     timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
-    yield from step_table(timeline, list(_sentences(spec, trace, timeline)), width)
-    yield from (*between, BLANK) if trace.is_counterexample else between
-    for each in (each for each in together if each.is_counterexample):
-        yield from _failure(spec, each, timeline, width)
-    for text in trace.reason().missing if trace.is_about_runs and not cause else ():
-        yield from wrapped(f"Stuck at {text}", width, Style.WARNING)
-    yield from _cause(cause, width) if cause else ()
+    opening = traits_of(spec.protocol_source).abridged(timeline._opening)
+    yield from step_table(timeline, [opening, *_sentences(spec, trace, timeline)], width)
+    if cause:
+        yield from (BLANK, *_cause(cause, width))
+    elif trace.is_about_runs:
+        for text in trace.reason().missing:
+            yield from (BLANK, *wrapped(f"Stuck at {text}", width, Style.WARNING))
 
 
 def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """Each scenario that has failed, with its run."""
     for name, trace, place, failure in (each for each in outcome._scenarios if each.failure):
         yield from (BLANK, *wrapped(f"The scenario {name} fails at {place}:", width, Style.HEADING))
-        yield from counterexample_lines(spec, [trace], width) if trace.steps else ()
+        if trace.steps:
+            yield from (*counterexample_lines(spec, [trace], width), *failure_lines(spec, [trace], width))
         yield from wrapped(failure, width, Style.BAD)
         if path := stored.get(f"scenario_{name}"):
             yield from (line("To draw its run:", Style.FAINT), line(exporting(spec, path, _to=Path("out.svg"))))
 
 
 def _cause(cause: Cause, width: int) -> list[Line]:
-    """If it is too long, sentences and diffs are shortened, those of the first step least."""
+    """The heading and its paragraphs. Steps that do not fit are left to the heading."""
     texts = cause.paragraphs if cause.steps else (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
-    for room in _SHARES:
-        lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
-        for at, (is_diff, group) in enumerate(groupby(texts, is_of_diff)):
-            most, some = room[min(at, 2)], [*group]
-            if is_diff and sum(len(paragraph(each, width)) for each in some) > most:
-                some = _essential(some)
-            for shown in [some] if is_diff else [[each] for each in some]:
-                whole = [one for each in shown for one in paragraph(each, width)]
-                if len(whole) > most:
-                    whole[most - 1] = line(cut(f"{whole[most - 1].text} …", width), whole[most - 1].pieces[-1][1])
-                lines += whole[:most]
-        if len(lines) <= _ROOM or not cause.steps:
-            break
+    lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
+    starts = []  # of the steps
+    diff = [*filter(is_of_diff, texts)]
+    for text in texts:
+        if text.startswith(("Step ", "Stuck ")):
+            starts.append(len(lines))
+        lines += paragraph(_without_common_end(text, diff, width - 4), width)
+    while len(lines) > _ROOM and starts[1:]:
+        del lines[starts.pop() :]
     return lines
 
 
-def _essential(diff: list[str]) -> list[str]:
-    """Of new code, what follows its guards. Of changed code, the new guards."""
-    new = [each for each in diff if each[0] == "+"]
-    guards = [each for each in new if re.match(r"\+ +require", each)]
-    if new == diff and any(each.startswith("+ if") for each in new):
-        return [each for each in new if not each.startswith("+ require")]
-    return guards or new or diff
+def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
+    """Cut a line of a diff to the width, if a line with the other sign ends in the same way."""
+    end = text[width - 8 :]  # with a little of what stays, so that a difference at the cut is not hidden
+    if text in diff and any(each[0] != text[0] and each.endswith(end) for each in diff):
+        return cut(text, width)
+    return text
 
 
 def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
@@ -96,19 +98,21 @@ def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
             yield traits.abridged(frame.sentence)
 
 
-def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int) -> Iterator[Line]:
+def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:
+    """If the trace `is_alone`, the headline has named its property."""
     name, reason = trace.predicate.name, trace.reason()
     who: dict[str, list[str]] = {}
     for replica, what in losses(replace(timeline, reason=reason), trace):
         who.setdefault(what.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
     lost = "; ".join(f"{'each of ' if len(names) > 1 else ''}{listed(names)} {what}" for what, names in who.items())
     if lost and gloss(spec, trace.predicate):
-        yield from wrapped(f"{name} fails: {lost}.", width)
+        yield from wrapped(f"{lost[0].upper()}{lost[1:]}." if is_alone else f"{name} fails: {lost}.", width)
+        return
+    if trace._stall:
+        yield from wrapped(timeline.ending if is_alone else f"{name} fails. {timeline.ending}", width)
         return
     case = reason.bindings_text and f" for {reason.bindings_text}"
     yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {timeline.ending}", width)
-    if trace._stall:
-        return
     values = ", ".join(f"{each.path}={each.value}" for each in reason.readings)
     is_ours = trace.predicate.place and trace.predicate.place.is_ours
     parts = [("Required", trace.predicate.summary)]
@@ -127,5 +131,8 @@ def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path
         shown = [explaining(spec, stored[name]) for name in others if name in stored]
         noun = "traces" if len(shown) > 1 else "trace"
         what = f"print the other {noun}, and draw this one" if shown else "draw this trace"
-        yield from (BLANK, *wrapped(f"--verbose shows every variable. To {what}:", width, Style.FAINT))
-        yield from map(line, (*shown, exporting(spec, first, _to=Path("out.svg"))))
+        command = exporting(spec, first, _to=Path("out.svg"))
+        if traits_of(spec.protocol_source).edits() and first == last_counterexample(spec):
+            command = shlex.join(["tidegauge", "export", project_name(spec), "-o", "out.svg"])
+        yield from wrapped(f"--verbose shows every variable. To {what}:", width, Style.FAINT)
+        yield from map(line, (*shown, command))

@@ -7,7 +7,7 @@ from typing import Final
 
 from tidegauge.checker._base.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
 from tidegauge.checker._explain.cause_text import ATTEMPT
-from tidegauge.checker._explain.frames import Timeline
+from tidegauge.checker._explain.frames import START, Timeline
 from tidegauge.checker._explain.lanes import MARKS
 from tidegauge.model.language.drawing import Lane
 
@@ -16,24 +16,29 @@ _NARROWEST: Final = 32
 
 
 def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iterator[Line]:
+    """`sentences` begins with that of row 0, which may be empty. Logs that stay empty are left out."""
     logs = [{each.lane.name: _log(each.lane) for each in frame.lanes} for frame in timeline.frames]
-    used = (each.lane for frame in timeline.frames for each in frame.lanes if each.lane.cells is not None)
+    used = [each.lane for frame in timeline.frames for each in frame.lanes if each.lane.cells is not None]
+    if not any(each.cells for each in used):
+        used = []
     sizes = {lane.name: max(len(lane.name), *(len(each.get(lane.name, "")) for each in logs)) for lane in used}
-    margin = " " * (len(str(len(sentences))) + 3)
+    margin = " " * (len(str(len(sentences) - 1)) + 3)
     room = width - sum(size + 2 for size in sizes.values())
     columns, room = (sizes, room) if room - len(margin) >= _NARROWEST else ({}, width)
-    legend = _legend(timeline)
+    legend = _legend(timeline) if used else ""
     room = min(room, len(margin) + max(_NARROWEST, len(legend), *map(len, sentences)))
     if not columns or len(legend) > room:
         yield from wrapped(legend, width, Style.FAINT)
         legend = ""
     if columns:
         yield _beside([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
-    starts_empty = not any(each.lane.cells for each in timeline.frames[0].lanes)
-    for number, text in list(enumerate(("Initially.", *sentences)))[starts_empty:]:
+    is_empty = not any(each.lane.cells for each in timeline.frames[0].lanes)
+    for number, text in list(enumerate((sentences[0] or START, *sentences[1:])))[is_empty and not sentences[0] :]:
         cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
         now = {name: logs[number].get(name, "") for name in sizes}
-        changed = [name for name in sizes if not number or now[name] != logs[number - 1].get(name, "")]
+        changed = [name for name in sizes if now[name] != logs[max(number - 1, 0)].get(name, "")]
+        if not (number or is_empty):
+            changed = [*sizes]
         if timeline.loop == number - 1 or timeline.attempt == number:
             yield line(ATTEMPT if timeline.attempt else "Cycle:", Style.HEADING)
         head, *rest = wrap(text, room, margin) or [""]
@@ -43,7 +48,8 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         ]
         yield _beside([label, plain(one_line(head.lstrip()))], room, cells)
         yield from map(line, rest)
-        for name in () if columns else sizes if number == len(sentences) else changed:
+        below = sizes if number == len(sentences) - 1 else changed
+        for name in (each for each in below if not columns):
             yield from wrapped(f"{name}  {now[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
 
 

@@ -23,7 +23,8 @@ def holds_text(spec: Spec, found: InvariantOutcome) -> str:
     return f"{verdict} {scope}{found.remark and f'; {found.remark}'}"
 
 
-def verdict_lines(spec: Spec, outcome: Outcome, width: int, with_provisos: bool = True) -> Iterator[Line]:
+def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+    """A line for each property of a pass. The provisos of a proof are among the rows of its scope."""
     names, previous = [each.name for each in outcome.invariants], ""
     for found in outcome.invariants:
         text, style = holds_text(spec, found), Style.WARNING if found.unexercised else Style.GOOD
@@ -34,8 +35,7 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int, with_provisos: bool 
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (
-            outcome._findings(spec).text(CaveatKind.SKIPS, name=found.name)
-            or (" ".join(found._provisos) if with_provisos else ""),
+            outcome._findings(spec).text(CaveatKind.SKIPS, name=found.name),
             surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
         ):
             yield from wrapped(note, width, Style.WARNING, "    ")

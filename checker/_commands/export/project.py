@@ -1,0 +1,38 @@
+"""Where a check stores a project's traces, so that `export` can find the last one."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._core.trace.trace_file import file_name
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.search import called
+from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS
+
+DEFAULT_FOLDER: Final = "tidegauge-out"
+
+
+def trace_folders(spec: Spec, output: Path) -> list[Path]:
+    """A file in another folder has a subfolder for its traces. Scripts look in `output` itself, so that gets a copy
+    unless the name belongs to a file in the working directory."""
+    file = next((each for each in spec.files if each.stem == spec.name), None)
+    if file is None or "/" not in called(file):
+        return [output]
+    subfolder = output / Path(called(file)).parent
+    return [subfolder] if Path(file.name).exists() else [output, subfolder]
+
+
+def last_counterexample(spec: Spec) -> Path | None:
+    """Return the newest trace in the default folder that violates a property in a user's spec, if there is one."""
+    folder = trace_folders(spec, Path(DEFAULT_FOLDER))[-1]
+    names = (name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))
+    paths = [folder / file_name(spec, name) for name in names if spec.path]
+    return max(filter(Path.is_file, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
+
+
+def project_name(spec: Spec) -> str:
+    """Return the spec's folder if that has no other spec at any depth, and else its file."""
+    assert spec.path is not None
+    folder = spec.path.parent
+    return str(folder if folder.name and [*folder.rglob("*.toml")] == [spec.path] else spec.path)

@@ -1,0 +1,231 @@
+"""The labelled rows of a check's report: what its verdicts assume, and how they were reached."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import Final
+
+from tidegauge.checker._base.sliced import flags_text, only_smaller_text
+from tidegauge.checker._base.text import (
+    LABEL_WIDTH,
+    Line,
+    Style,
+    count_text,
+    labelled,
+    line,
+    listed,
+    rate_text,
+    seconds_text,
+    steps_text,
+)
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.report.reductions import reduction_summary
+from tidegauge.checker._core.restrictions.design import Findings
+from tidegauge.checker._core.results.account import LAST
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
+from tidegauge.checker.options import QUICK, SEARCH
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.shipped import shipped_specs
+from tidegauge.checker.spec.wording import (
+    bounds_text,
+    rules_of,
+    rules_text,
+)
+
+#: The reasons to stop at a counterexample, which leave the other properties unchecked.
+AT_FIRST: Final = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
+
+
+def is_proof(outcome: Outcome) -> bool:
+    """Whether all properties hold, and some by induction."""
+    is_proved = any(found.method == PROOF for found in outcome.invariants)
+    return is_proved and outcome.verdict is Verdict.HOLDS and not outcome.sought
+
+
+def unchecked(outcome: Outcome) -> list[InvariantOutcome]:
+    """The properties that have no verdict because the check stopped at another's counterexample."""
+    has_stopped = outcome.explored.stopped in AT_FIRST and any(each.trace for each in outcome.invariants)
+    return [each for each in outcome.invariants if has_stopped and each.verdict is Verdict.INCONCLUSIVE]
+
+
+def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+    """The rows of the short report. `--verbose` has those that it leaves out."""
+    found = outcome._findings(spec)
+    has_trace = outcome.is_answered or any(each.trace for each in outcome.invariants)
+    if is_proof(outcome):
+        is_renamed = spec.name != spec.document.name  # then its name has the changed rules
+        yield from labelled("changed", "" if is_renamed else rules_of(spec.changed_features), width)
+    else:
+        title = spec.title + (spec.source and f" ({spec.source})")
+        yield from labelled("rules", "" if traits_of(spec.protocol_source).edits() else title, width)
+        is_shipped = spec.path is not None and spec.path.resolve() in shipped_specs().values()
+        is_plain = has_trace and is_shipped and not spec.changed_features
+        yield from labelled("built on" if spec.built_on else "changed", "" if is_plain else rules_text(spec), width)
+    if has_trace:
+        yield from _of_a_trace(spec, outcome, width)
+    elif is_proof(outcome):
+        yield from (*conditions(spec, outcome, found, width, ("bounds",)), *_idleness(outcome, width))
+        yield from labelled("recovery", " ".join(text for each in outcome.invariants for text in each._provisos), width)
+        yield from slice_lines(outcome, width, with_count=False)
+    else:
+        # The headline of a pass has the assumption, and each of its verdicts has the bounds.
+        is_pass = outcome.verdict is Verdict.HOLDS and not outcome.sought
+        yield from conditions(spec, outcome, found, width, ("fixes", "assumes", "bounds") if is_pass else ("fixes",))
+        yield from labelled("method", method_text(outcome), width)
+        yield from (*slice_lines(outcome, width), *statistics(outcome, width, with_time=False))
+
+
+def _of_a_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+    """Assumptions and restrictions only qualify what holds, and declaring one would not end a violation."""
+    found = outcome._findings(spec)
+    caveats = [each for each in found.found if isinstance(each, Caveat) and each.kind is not CaveatKind.UNDECLARED]
+    yield from conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
+    if any(each.verdict is Verdict.HOLDS for each in outcome.invariants) and found.found:
+        yield from labelled("assumes", "--verbose lists the limits of what holds.", width)
+    if "shorter" in (method := method_text(outcome)):
+        yield from labelled("method", method, width)
+    yield from slice_lines(outcome, width, with_count=False)
+    if names := [each.name for each in unchecked(outcome)]:
+        yield from labelled("not checked", listed(names), width)
+    elif outcome.explored.distinct and any(each.verdict is Verdict.INCONCLUSIVE for each in outcome.invariants):
+        yield from _explored(outcome, width)
+    if outcome.symmetry.notes:
+        yield from _symmetry(outcome, width)
+    yield from _idleness(outcome, width)
+
+
+def conditions(
+    spec: Spec, outcome: Outcome | None, found: Findings, width: int, without: Collection[str]
+) -> Iterator[Line]:
+    """A row for each kind of finding and for the bounds, except those with the labels in `without`."""
+    rows = [
+        ("assumes", found.text(CaveatKind.ASSUMES)),
+        ("fixes", found.text(CaveatKind.FIXES)),
+        ("merges", found.text(CaveatKind.MERGES)),
+        ("bounds", bounds_text(spec)),
+        ("warning", found.text(Shown.WARNING)),
+        ("starts from", traits_of(spec.protocol_source).initial_text()),
+        ("notes", " ".join(spec.notes.split())),
+        ("warning", " ".join(found.code_warnings)),
+        ("custom code", found.intended),
+        ("sizes", found.text(CaveatKind.SIZES)),
+    ]
+    if outcome and outcome._scenarios:
+        rows.append(("scenarios", f"{listed([each.name for each in outcome._scenarios])} passed"))
+    for label, text in rows:
+        if label not in without:
+            yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
+
+
+def statistics(outcome: Outcome, width: int, *, with_time: bool) -> Iterator[Line]:
+    """What the search explored and reduced, and which witnesses it reached."""
+    if outcome.method != SEARCH and not outcome.explored.distinct:
+        yield from labelled("time", _phases(outcome) if with_time else "", width)
+    else:
+        yield from _explored(outcome, width)
+        yield from labelled("time", _time(outcome) if with_time else "", width)
+        yield from _symmetry(outcome, width)
+    yield from reduction_summary(outcome.reductions, width)
+    yield from _liveliness(outcome, width)
+
+
+def method_text(outcome: Outcome) -> str:
+    """Empty for the complete search, which is the default."""
+    if outcome.method == SEARCH:
+        return ""
+    if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
+        return f"replay of {outcome._account.replayed}: a shorter trace may exist"
+    if outcome.method == SIZELESS:
+        if any(found.trace for found in outcome.invariants):
+            return f"{SIZELESS}: growing bounds; a shorter trace may exist"
+        return f"{SIZELESS}: growing bounds, and induction"
+    if outcome.method == QUICK and any(found.trace and not found.is_about_runs for found in outcome.invariants):
+        is_known = all(found.method != QUICK for found in outcome.invariants)
+        return f"{QUICK}: " + ("the trace is a shortest one" if is_known else "a shorter trace may exist")
+    if any(found.method == QUICK for found in outcome.invariants):
+        return f"{outcome.method}: a shorter trace may exist"
+    proved = sum(found.method == PROOF for found in outcome.invariants)
+    text = f"{outcome.method}: {proved} of {len(outcome.invariants)} proved by induction"
+    if outcome._account.learned:
+        text += " with learned lemmas"
+    if not outcome.explored.distinct and outcome.explored.stopped is Stopped.SETTLED:
+        text += ", and nothing left to search" + (
+            "; witnesses are reached by replayed traces" if outcome.reached else ""
+        )
+    return text if outcome.explored.complete else f"{text}. Only actions with custom code are tested for being enabled."
+
+
+def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterator[Line]:
+    if (sliced := outcome._account.sliced) is None:
+        return
+    text = f"{count_text(sliced.states, 'states')}, by width search"
+    if sliced.found_at:
+        text += f". The trace was found with {flags_text(sliced.found_at)}, and replayed at the bounds above."
+    yield from labelled("sampled", text if sliced.slices and (with_count or sliced.found_at) else "", width)
+    for name, bounds in sliced.only_smaller.items():
+        yield from labelled("warning", only_smaller_text(name, bounds), width, Style.WARNING)
+
+
+def _explored(outcome: Outcome, width: int) -> Iterator[Line]:
+    explored, unit = outcome.explored, stored_unit(outcome)
+    is_done = outcome.is_answered or explored.stopped is Stopped.SETTLED
+    extent = "complete" if explored.complete else "stopped at the target" if is_done else "not complete"
+    stored, successors = count_text(explored.distinct, unit), count_text(explored.generated, "successors")
+    counts = f"{stored}, {successors}, depth {explored.depth}: {extent}"
+    yield from labelled("explored", counts, width)
+
+
+def _time(outcome: Outcome) -> str:
+    """`0.30 s of search, 905,000 states a second; 2.70 s in all (staging 0.19 s, …)`."""
+    explored = outcome.explored
+    rate = f"{rate_text(explored.states_per_second)} states a second"
+    search = f"{seconds_text(explored.seconds)} of search, {rate}"
+    return f"{search}; {_phases(outcome)}" if outcome.phases else search
+
+
+def _phases(outcome: Outcome) -> str:
+    each = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in outcome.phases.items())
+    return f"{seconds_text(sum(outcome.phases.values()))} in all ({each})" if each else ""
+
+
+def stored_unit(outcome: Outcome) -> str:
+    """What one stored state represents."""
+    if outcome.is_reduced:
+        return "reduced states"
+    return "states up to symmetry" if outcome.symmetry.order > 1 else "states"
+
+
+def _symmetry(outcome: Outcome, width: int) -> Iterator[Line]:
+    used = outcome.symmetry
+    if used.order > 1:
+        what = f"{used.group}, proved: each stored state represents up to {used.order:,} states"
+        what = f"{used.group}, proved" if outcome.is_reduced else what
+    else:
+        what = "none"
+    yield from labelled("symmetry", what, width)
+    for note in used.notes:
+        for text in note.splitlines():
+            yield line(text, Style.FAINT, " " * (LABEL_WIDTH + 2))
+
+
+def _liveliness(outcome: Outcome, width: int) -> Iterator[Line]:
+    """Whether anything happened at all: witnesses, and actions that were never enabled."""
+    witnesses = {name: steps for name, steps in outcome.witnesses.items() if name not in outcome.sought}
+    reached = [f"{name} in {steps_text(steps)}" for name, steps in witnesses.items() if steps is not None]
+    if reached:
+        yield from labelled("reached", ", ".join(reached), width)
+    yield from _idleness(outcome, width)
+
+
+def _idleness(outcome: Outcome, width: int) -> Iterator[Line]:
+    if missed := [name for name, steps in outcome.witnesses.items() if steps is None and name not in outcome.sought]:
+        yield from labelled("not reached", ", ".join(missed), width, Style.WARNING)
+    lacking = dict.fromkeys(found.unexercised.situation for found in outcome.invariants if found.unexercised)
+    yield from labelled("never true", " ".join(lacking), width, Style.WARNING)
+    yield from labelled("not enabled", ", ".join(outcome.never_enabled), width, Style.WARNING)
+    yield from labelled("not seen", ", ".join(outcome._unseen), width, Style.WARNING)
+    if outcome.fault is not None:
+        yield from labelled("model error", str(outcome.fault), width, Style.WARNING)
