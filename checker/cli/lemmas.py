@@ -30,7 +30,7 @@ def command(
     """Make one round of a proof of SPEC, usually a machine.py, and say which lemma to write next.
 
     It tries induction with the written lemmas, and learns none. If that fails, it lists the claims that the invariants
-    need as false, broken by a step, or lost only with those. A success is confirmed at larger bounds.
+    need as false, broken by a step, or dependent on those. A success is confirmed at larger bounds.
 
     Exit codes: 0 the invariants are proved within bounds, 1 a run violates one, 3 not proved.
     """

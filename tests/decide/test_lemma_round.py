@@ -9,7 +9,7 @@ import jsonschema
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
-from typed_edits import COMMITS, field, net, project, redesign
+from typed_edits import COMMITS, action, field, net, project, redesign
 
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.system import System
@@ -73,6 +73,29 @@ def test_the_users_claims_come_first_each_with_its_fate():
     broken = next(each for each in rest if each["status"] == "broken")
     assert broken["actions"] == ["propose_expansion"]
     assert "joinable" in json.dumps(broken["counterexample_to_induction"])
+
+
+def test_a_broken_lemma_shows_the_edited_line_its_false_case_and_the_history_that_it_read():
+    project("", PERMIT, TINY)
+    line = Path(FILE).read_text().splitlines().index(f"    {PERMIT[-1]}") + 1
+    ended = tidegauge("lemmas", FILE, "--workers=1")
+    assert f"at machine.py:{line} then sets" in ended.unwrapped
+    assert f"+ {PERMIT[-1]}" in ended.unwrapped
+    assert re.search(r"is false for [^:]*offset = 0.* first committed\[0\]=m0", ended.unwrapped)
+
+
+GRANT = "class Grant(Struct):\n    sender: Replica\n    receiver: Replica\n"
+SENDS = "state.net.grant.send(sender=replica, receiver=to)"
+
+
+@pytest.mark.parametrize(("trusted", "is_to_itself"), [("", False), ("sender=leader, ", True)])
+def test_a_message_to_its_own_sender_is_shown_only_if_no_other_breaks_the_lemma(trusted, is_to_itself):
+    hasty = f"require(state.net.grant.any({trusted}receiver=leader) or {COMMITS[8:]}"
+    sends = action("grant(replica: Replica, to: Replica)", "require(len(state.quorum.isr) > 2)", SENDS)
+    project("", (*net(GRANT, "Messages(grant=Grant)"), *sends, COMMITS, hasty), TINY)
+    found = next(filter(None, (each["counterexample_to_induction"] for each in lemmas()[1]["claims"])))
+    (message,) = found["before"]["net"]["grant"]
+    assert (message["sender"] == message["receiver"]) == is_to_itself
 
 
 def test_lemmas_that_suffice_only_at_the_first_bounds_are_no_proof():

@@ -262,13 +262,13 @@ def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
     return ", ".join(parts)
 
 
-def model_lines(spec: Spec, width: int, *, _of: Outcome | None = None) -> Iterator[Line]:
+def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Outcome | None = None) -> Iterator[Line]:
     """What is checked: rules, bounds, notes."""
     yield from labelled("rules", spec.title, width)
     yield from labelled("source", spec.source, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     found = _of._findings(spec) if _of else Findings((*caveats_of(spec),))
-    yield from conditions(spec, _of, found, width, ("fixes",))
+    yield from conditions(spec, _of, found, width, ("fixes", *_without))
 
 
 def found_lines(

@@ -31,19 +31,19 @@ def _restated(found: Round) -> list[str]:
 def lemmas_report(found: Round, width: int) -> Iterator[Line]:
     spec, style = found.spec, Style.GOOD if found.is_proved else Style.WARNING
     yield from (*wrapped(_headline(found), width, style), BLANK)
+    if found.violation:
+        yield from (*wrapped(f"{'; '.join(run_of(found.violation)) or 'The initial state'}.", width), BLANK)
+    elif found.review:
+        yield from (*review_lines([*found.review.lines(_MOST_SHOWN)], width), BLANK)
     yield from labelled("proved at" if found.first else "bounds", bounds_text(found.first or spec), width)
     if found.first:
         label = "and at" if found.is_proved else "stopped at" if found.stopped else "but not at"
         yield from labelled(label, bounds_text(spec), width)
     yield from labelled("assumes", assumption_of(spec) if found.is_proved else "", width)
-    has_terms = found.review and any(each.terms for each in found.review.setbacks)
+    has_terms = found.review and any(each.terms and each.fate is Fate.FALSE for each in found.review.setbacks)
     unlisted = "no term is listed under protocol(lemmas=[…])" if has_terms else ""
     yield from labelled("restated", listed(_restated(found)) or unlisted, width)
     yield from labelled("not needed", (found.unproved and f"{listed(found.unproved)}, and not proved") or "", width)
-    if found.violation:
-        yield from (BLANK, *wrapped(f"{'; '.join(run_of(found.violation)) or 'The initial state'}.", width))
-    elif found.review:
-        yield from (BLANK, *review_lines([*found.review.lines(_MOST_SHOWN)], width))
     if found.guesses:
         yield from (BLANK, *map(line, found.guesses.splitlines()))
     if advice := _advice(found):

@@ -9,14 +9,16 @@ from functools import cache, partial
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, Dropped, InductionCertificate
 from tidegauge.checker._core.prove.support import Support, unlike_steps
 from tidegauge.checker._core.results.certify.diagnosis import counterexample
+from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.results.certify.review import Fate, Review, Setback
+from tidegauge.checker._core.results.certify.trivial import names_twice, not_trivial
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.methods.actions import custom_actions, is_users
 from tidegauge.checker._decide.methods.induction import lost_lemmas
 from tidegauge.checker._decide.methods.replayer import without_needless_steps
 from tidegauge.checker._heuristics.learn.refutation import refuted
-from tidegauge.model.language.expr import TRUE
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate
 
 
@@ -43,7 +45,8 @@ def review(check: BoundedCheck, given: InductionCertificate) -> Review:
         for each in unimplied:
             if each.name not in false:
                 support.need(each)
-        steps = unlike_steps(whole, given)
+        # Each action is reported by its first step that fails, so one that names an actor twice comes last.
+        steps = sorted(unlike_steps(whole, given), key=lambda step: names_twice(whole, step))
         support.close(sorted(steps, key=lambda step: (step.action not in new, step.action not in edited)))
         # A false lemma matters only if it would have ruled out a failure.
         missed = {each.name for failure in support.broken for each in support.excusing(failure, false_lemmas)}
@@ -62,7 +65,7 @@ def review(check: BoundedCheck, given: InductionCertificate) -> Review:
     named = {each.name for each in setbacks}
     unneeded = tuple(each.name for each in lost if each.name not in named)
     found = Review(not unimplied, tuple(setbacks), unneeded, false)
-    return replace(found, history=edits.history) if edits else found
+    return replace(found, history=edits.history, edits=edits) if edits else found
 
 
 def _setback(check: BoundedCheck, claim: Predicate, run: Trace | None, broken: Sequence[Dropped]) -> Setback:
@@ -81,7 +84,20 @@ def _setback(check: BoundedCheck, claim: Predicate, run: Trace | None, broken: S
 
 def _broken(check: BoundedCheck, found: Setback, failures: Sequence[Dropped]) -> Setback:
     """Add the actions that break the claim, and a counterexample to induction that is made only if it is shown."""
-    preferred = check.edits.plain_history() if check.edits else TRUE
-    minimal = partial(counterexample, check.whole, failures[0], _preferring=preferred)
+    minimal = partial(_least_trivial, check, failures)
     actions = tuple(check.whole.steps[each.step or 0].action for each in failures)
     return replace(found, fate=Fate.BROKEN, actions=actions, counterexample=cache(minimal))
+
+
+def _least_trivial(check: BoundedCheck, failures: Sequence[Dropped]) -> InductionCounterexample | None:
+    """Minimise the first failure that needs no trivial state, or else the first of all."""
+    preferred = [not_trivial(check.whole)]
+    if check.edits:
+        preferred.append(check.edits.plain_history())
+    first = None
+    for each in failures:
+        found = counterexample(check.whole, each, _preferring=preferred)
+        if found and evaluate(preferred[0], found.before):
+            return found
+        first = first or found
+    return first

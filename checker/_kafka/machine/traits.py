@@ -229,8 +229,8 @@ class MachineEdits:
     def plain_history(self) -> Expr:
         return repeats_acknowledged(self._source.protocol())
 
-    def history(self, state: State) -> Mapping[str, str]:
-        return {VISIBLE: "" if evaluate(self.plain_history(), state) else "first committed"}
+    def history(self, _state: State, /) -> Mapping[str, str]:
+        return {VISIBLE: "first committed"}
 
     def weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses

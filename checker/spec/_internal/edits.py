@@ -122,8 +122,8 @@ class Edits(Interface):
     def plain_history(self) -> Expr:
         """Where the variables that proofs add only repeat the copy's own."""
 
-    def history(self, state: State) -> Mapping[str, str]:
-        """What to call each of those variables in a state; nothing if it repeats another."""
+    def history(self, state: State, /) -> Mapping[str, str]:
+        """What to call each of those variables in a state."""
 
     def weakenings(self) -> Iterator[Weakening]:
         """The ways in which a step of the copy may change the question."""

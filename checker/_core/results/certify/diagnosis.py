@@ -29,7 +29,7 @@ from tidegauge.model.errors import InternalError, ModelError, ModelFault, SpecEr
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Length
 from tidegauge.model.language.evaluate import apply, evaluate
-from tidegauge.model.language.expr import TRUE, Expr, conjunction
+from tidegauge.model.language.expr import Expr, conjunction
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protocol, State, Step
 
 #: States that the small search stores, unless the user gives another limit.
@@ -59,7 +59,7 @@ def root_cause(
 
 
 def counterexample(
-    protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False, _preferring: Expr = TRUE
+    protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False, _preferring: Sequence[Expr] = ()
 ) -> InductionCounterexample | None:
     """A minimised counterexample to induction, confirmed by the evaluator. None if no step is known to break the
     claim."""
@@ -82,11 +82,12 @@ def counterexample(
 
 
 def _minimised(
-    protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Expr
+    protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Sequence[Expr]
 ) -> State:
-    """A counterexample whose cells are as near to their initial values as possible, and `preferred` if it can be.
+    """A counterexample whose cells are as near to their initial values as possible.
 
-    The cells are fixed one at a time, beginning with the lengths of sequences.
+    First it is made to satisfy each of the `preferred` conditions in turn, if it can. Then the cells are fixed one at a
+    time, beginning with the lengths of sequences.
     """
     now = arbitrary(protocol.cells)
     after = now.after(step.updates)
@@ -97,9 +98,10 @@ def _minimised(
         broken = (now.holds(claim.violation(step)),)
     with SatSolver(now, _CONFLICTS_TO_SIMPLIFY) as solver:
         solver.assume(now.holds(hypothesis), now.holds(step.enabled), *broken)
-        if preferred is not TRUE and isinstance(answer := solver.prove(-now.holds(preferred)), Refuted):
-            state = answer.state
-            solver.assume(now.holds(preferred))
+        for each in preferred:
+            if isinstance(answer := solver.prove(-now.holds(each)), Refuted):
+                state = answer.state
+                solver.assume(now.holds(each))
         for cell in sorted(protocol.cells, key=lambda each: not isinstance(each.path.parts[-1], Length)):
             value = now.values[cell.number]
             initial = protocol.initial[0][cell.number]

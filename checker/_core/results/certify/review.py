@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -11,9 +11,13 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.prove.places import custom_place
 from tidegauge.checker._core.results.certify.result import InductionCounterexample
 from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.own_lines import edit_behind
+from tidegauge.checker._core.trace.reason import deciding_paths, reason_for
+from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol, State
-from tidegauge.model.language.show import differences
+from tidegauge.model.language.show import differences, show_state
 
 _LONGEST_RUN: Final = 20  # steps that are printed
 
@@ -52,7 +56,8 @@ class Review:
     setbacks   the needed claims that are not proved, the user's own first
     unneeded   the names of the other unproved lemmas
     false      a trace for each lemma that is refuted
-    history    the name to show for each variable that only proofs have; empty where it repeats another
+    history    the name to show for each variable that only proofs have
+    edits      of a machine, to name the edited lines of a step
     """
 
     follows: bool
@@ -60,6 +65,7 @@ class Review:
     unneeded: tuple[str, ...] = ()
     false: Mapping[str, Trace] = field(default_factory=dict)
     history: Callable[[State], Mapping[str, str]] = lambda _: {}
+    edits: Edits | None = None
 
     def lines(self, most: int) -> Iterator[str]:
         """Yield the details of at most `most` claims, and then the names of the others. Details are indented."""
@@ -75,7 +81,7 @@ class Review:
         for fate, title in (
             (Fate.FALSE, "Also false"),
             (Fate.BROKEN, "Also broken"),
-            (Fate.LOST, "Lost only with those"),
+            (Fate.LOST, "These depend on those"),
         ):
             if names := [each.name for each in self.setbacks if each.fate is fate and each not in shown]:
                 yield f"{title}: {listed(names)}."
@@ -99,36 +105,65 @@ class Review:
         else:
             yield f"  The solver could not decide whether {listed(setback.actions)} preserves it."
         if setback.terms:
-            yield f"  Its terms: {listed(setback.terms)}. Restate any that your design changes."
+            yield f"  Its terms: {listed(setback.terms)}."
 
     def _step(self, found: InductionCounterexample) -> Iterator[str]:
-        """Yield the state before a step that breaks a claim, and what the step sets."""
+        """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false.
+
+        Of the history, the state has only what makes the claim false.
+        """
         protocol = found.protocol
-        place = custom_place(protocol, found.step.action)
-        yield from self._values(protocol, protocol.initial[0], found.before)
+        claim = found.predicate
+        after = found.after
+        read: list[str] = []
+        if claim and after and not isinstance(claim, StepInvariant):
+            read = deciding_paths(protocol, after, [claim.expr])
+        history = [each for each in read if each.partition("[")[0] in self.history(found.before)]
+        yield from self._values(protocol, protocol.initial[0], found.before, history)
         step = step_text(protocol, found.step)
-        if place:
+        lines, diff = self._edit(found)
+        if place := listed(lines) or custom_place(protocol, found.step.action):
             step += f" at {place}"
-        if found.after:
-            yield f"  {step} then sets:"
-            yield from self._values(protocol, found.before, found.after)
-        else:
+        if after is None:
             yield f"  {step}: {found.fault}."
+            return
+        yield f"  {step} then sets:"
+        yield from self._values(protocol, found.before, after)
+        if diff:
+            yield from ("  The edit:", *(f"    {each}" for each in diff))
+        if claim and read:
+            reason = reason_for(protocol, claim, after)
+            case = reason.bindings_text and f" for {reason.bindings_text}"
+            is_own = claim.place and not claim.place.is_ours  # Kafka's source has names that the reader has not met
+            part = f"`{reason.condition}`" if is_own else "the lemma"
+            yield f"  Then {part} is false{case}{reason.where and f' at {reason.where}'}, where:"
+            yield from self._values(protocol, after, after, read)
 
-    def _values(self, protocol: Protocol, old: State, new: State) -> Iterator[str]:
-        return (f"  {each}" for each in by_owner(protocol, old, new, self.history(new)))
+    def _edit(self, found: InductionCounterexample) -> tuple[list[str], list[str]]:
+        """Return the lines by which the step departs from the original, and their diff."""
+        if not (self.edits and found.after):
+            return [], []
+        # One without a `usual` state only says that the first state is not initial.
+        causes = [each for each in self.edits.causes([found.step], [found.before, found.after]) if each.usual]
+        return edit_behind(self.edits, causes, [one for each in causes for one in each.details])
+
+    def _values(self, protocol: Protocol, old: State, new: State, read: Collection[str] = ()) -> Iterator[str]:
+        return (f"  {each}" for each in by_owner(protocol, old, new, self.history(new), read))
 
 
-def by_owner(protocol: Protocol, old: State, new: State, names: Mapping[str, str] | None = None) -> Iterator[str]:
-    """The values that differ between two states, on one line for each record such as `replicas[A]`.
+def by_owner(
+    protocol: Protocol, old: State, new: State, names: Mapping[str, str] | None = None, read: Collection[str] = ()
+) -> Iterator[str]:
+    """The values that differ between two states or are `read`, on one line for each record such as `replicas[A]`.
 
-    `names` renames variables, and hides those whose name it makes empty.
+    `names` renames variables. Those that only proofs have are shown only if they are read.
     """
+    changed = {each.path: each.after for each in differences(protocol, old, new)}
     values: dict[str, list[str]] = {}
-    for change in differences(protocol, old, new):
-        variable, bracket, rest = change.path.partition("[")
-        if name := (names or {}).get(variable, variable):
-            *owner, path = f"{name}{bracket}{rest}".split(".", 1)
+    for whole, value in show_state(protocol, new):
+        if whole in changed or whole in read:
+            variable, bracket, rest = whole.partition("[")
+            *owner, path = f"{(names or {}).get(variable) or variable}{bracket}{rest}".split(".", 1)
             heading = f"{owner[0]}: " if owner else ""
-            values.setdefault(heading, []).append(f"{path}={change.after}")
+            values.setdefault(heading, []).append(f"{path}={changed.get(whole, value)}")
     return (f"  {owner}{', '.join(some)}" for owner, some in values.items())
