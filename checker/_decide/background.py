@@ -1,4 +1,4 @@
-"""A second worker, which starts on what a check asks last. It saves time, and changes nothing else."""
+"""A second worker, which begins at once the work that a check needs last. It saves time, and changes no result."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def background_worker(
 
 
 def warm_cache(spec: Spec, options: Options) -> None:
-    """Make the audit and the search for a stuck state, which store their results. The first process reports errors."""
+    """Fill the cache with the audit and the search for a stuck state. Errors are left to the first process."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
@@ -71,7 +71,7 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
 
 
 def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
-    """Wait for the worker, and meanwhile do the staging that would follow."""
+    """Return the second worker's proof of recovery. While waiting, do the staging that would follow it."""
     with check.clock.phase("proving recovery"):
         warn(check.roomy._cautions)  # the worker has dropped these warnings
         if check.command.tests_vacuity:

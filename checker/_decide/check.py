@@ -56,7 +56,7 @@ def _with_analyses(end: Conclusion) -> Outcome:
 
 
 def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:
-    """Leave an outcome open if it is about a version of a file that is gone."""
+    """Return the outcome, made inconclusive if one of the spec's files was saved during the check."""
     saved = saved_meanwhile(spec.files)
     reason = InconclusiveReason(ReasonKind.REQUEST, f"{saved}; check again.")
     return outcome.with_reason(reason) if saved and reason not in outcome.reservations else outcome

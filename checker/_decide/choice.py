@@ -31,6 +31,7 @@ class Sizes(enum.Enum):
 
     @property
     def is_sizeless(self) -> bool:
+        """Whether the plan tries a proof for all sizes."""
         return self in (Sizes.MACHINE, Sizes.ALL)
 
 
@@ -77,7 +78,8 @@ def fitting_method(check: BoundedCheck) -> str:
     method = check.options.method or SEARCH
     if method != SEARCH:
         require_compatible(check.options)
-    if check.spec and check.spec.unbounded:  # a proof would be about the window only
+    # A proof would cover only the window, the finite range in which an unbounded search stays.
+    if check.spec and check.spec.unbounded:
         return SEARCH
     wants_shortest = check.sought or not check.properties  # a query, or only witnesses
     return AUTO if method == QUICK and wants_shortest else method

@@ -58,7 +58,8 @@ def _for_all_sizes(check: AllSizesCheck) -> Outcome:
     if check.live.names:
         titles.insert(1, f"{listed(check.live.names)} at small bounds")
     check.stages = checklist(check.clock, check.recovery, *titles)
-    helps = options.cache and options.workers > (2 if check.recovery else 1)  # recovery has a worker already
+    busy_workers = 2 if check.recovery else 1  # this process, and the one that proves recovery
+    helps = options.cache and options.workers > busy_workers
     with background_worker(warm_cache, replace(check.spec, invariants=tuple(check.safety)), options, helps):
         return all_sizes_outcome(check.run_plan(POLICY))
 

@@ -16,17 +16,26 @@ class Stalls(enum.Enum):
 
 @dataclass(frozen=True)
 class Command:
-    """The plans read these in their conditions."""
+    """What a command wants of a check. The conditions of the plans read these fields."""
 
-    may_stop_early: bool = False  # at the first counterexample; else a spec's `quick` means `auto`
-    compares_lengths: bool = False  # then `auto` gives a shortest counterexample or none
-    judges_idle: bool = False  # whether `never_enabled` is a claim, and not an excuse
-    tests_vacuity: bool = True  # whether a proved invariant must be exercised, and actions be seen to run
-    has_searched: bool = False  # whether the caller has looked for a counterexample already
-    replays_last: bool = False  # whether to try the project's last counterexample first
-    finds_threats: bool = False  # which invariants a mutant violates
-    finds_endings: bool = False  # all shortest counterexamples
-    stalls: Stalls | None = None  # without it, none is looked for unasked
+    #: Whether the first counterexample may end the check. If not, a spec's method `quick` is taken as `auto`.
+    may_stop_early: bool = False
+    #: Whether the lengths of traces matter. Then `auto` gives a shortest counterexample or none.
+    compares_lengths: bool = False
+    #: Whether to verify that the actions under `never_enabled` never run. If not, the list only silences warnings.
+    judges_idle: bool = False
+    #: Whether a proved invariant must be exercised, and actions must be seen to run.
+    tests_vacuity: bool = True
+    #: Whether the caller has looked for a counterexample already.
+    has_searched: bool = False
+    #: Whether to try the project's last counterexample first.
+    replays_last: bool = False
+    #: `--threats`: find which invariants a mutant violates.
+    finds_threats: bool = False
+    #: `--all`: find all shortest counterexamples.
+    finds_endings: bool = False
+    #: What a stuck state means if `Recoverability` is not selected. With None, none is looked for then.
+    stalls: Stalls | None = None
 
 
 CHECK: Final = Command(may_stop_early=True, replays_last=True)

@@ -53,7 +53,9 @@ def _with_recovery(end: Conclusion) -> None:
 
 
 def _without_recovery(end: Conclusion) -> tuple[Spec, Options]:
-    """Give the rest of the check. If that is only witnesses and actions, they need no complete search."""
+    """Return the spec and options for everything but `Recoverability`.
+
+    If only witnesses and actions are left, the method is `auto`, since they need no complete search."""
     spec = end.spec
     if spec.unbounded:
         what = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"

@@ -15,7 +15,7 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class Known:
-    """Each group notes its `verdicts` once its plan has run."""
+    """The verdicts of the running check so far. Each group notes its own once its plan has run."""
 
     verdicts: dict[str, InvariantOutcome] = field(default_factory=dict)
     #: Whether Ctrl-C has ended any plan, even one whose result is optional. No further plan starts then.

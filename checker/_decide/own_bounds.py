@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from tidegauge.checker._decide.groups.group import LaterGroup
     from tidegauge.checker.spec import Spec
 
+#: The titles in the checklist that a waiting user sees.
 STAGES = (
     "Check of short runs",
     "Proof within bounds, or a deep counterexample",

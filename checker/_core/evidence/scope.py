@@ -18,8 +18,11 @@ class Scope:
     For all sizes, `staged` is None. The `rules` then identify the scope, and they also determine its assumption.
     """
 
+    #: The parts of the staged protocol that determine its runs.
     staged: tuple[object, ...] | None = field(repr=False)
+    #: The name of each bound, with its value or `UNBOUNDED`.
     bounds: tuple[tuple[str, int | str], ...]
+    #: The spec's model and the user's code, whatever the bounds are.
     rules: object = field(repr=False)
     #: Whether the spec leaves its bounds to the checker, so that a verdict must state them.
     is_chosen: bool = False

@@ -50,8 +50,9 @@ class Evidence:
 
 @dataclass(frozen=True)
 class Reached(Evidence):
-    """A replayed trace that violates the goal, or reaches it if it is a witness. Only the method `search` gives a
-    shortest one."""
+    """A replayed trace that violates the goal, or reaches it if it is a witness.
+
+    Only the method `search` gives a shortest one."""
 
     trace: Trace
     method: str = SEARCH
@@ -119,7 +120,9 @@ class Recovers(Evidence):
 
 
 class Receipt:
-    """What the cache keeps of a certificate: the names of the proved goals. So its key must include their formulas."""
+    """What the cache keeps of a certificate.
+
+    That is only the names of the proved goals, so the cache key must include their formulas."""
 
     def __init__(self, certificate: InductionCertificate, goals: Sequence[Predicate]) -> None:
         proved = {(each.name, each.expr) for each in certificate.proved}

@@ -146,6 +146,7 @@ class _LateAdvice:
     def _conflict(self, timely: str, late: str) -> str:
         """Return a sentence on the variables that one action reads and the other writes, if they are few."""
         for reader, writer in ((timely, late), (late, timely)):
+            # A long list would not help to find the conflict.
             if names := self._shared(reader, writer):
                 return f" {reader} reads {listed(names)}, which {writer} writes." if len(names) <= 3 else ""
         return ""

@@ -31,6 +31,7 @@ class Unproved(Exception):
     """Recovery is not proved. The argument says why, as part of a sentence."""
 
 
+#: The `reason` of an `Unknown` whose budget has run out.
 BUDGET_SPENT = "the budget is spent"
 
 Answer: TypeAlias = Proved | Refuted | Unknown

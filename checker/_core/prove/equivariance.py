@@ -21,7 +21,7 @@ from tidegauge.checker._core.prove.type_correct import TypeCorrect
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.protocol import Permutation, Protocol, State
 
-#: A sum in the order encoding grows with the square of its range. Up to this many values, that does not matter.
+#: The most values of a number for which the order encoding is used. A sum in it grows with the square of its range.
 _MOST_VALUES: Final = 64
 
 

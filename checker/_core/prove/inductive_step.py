@@ -28,7 +28,7 @@ Left: TypeAlias = Mapping[int, Sequence[int]] | None
 #: The index of the claim that the step assigns nothing outside a domain.
 DOMAINS: Final = -1
 
-#: Gates times steps below which starting processes costs more than it saves.
+#: The least work, counted as gates times steps, for which starting processes saves more than it costs.
 WORTH_SHARING = 500_000
 
 _Question: TypeAlias = tuple[int, tuple[int, ...]]  # a step's number, and the claims that are assumed and asked
@@ -179,7 +179,8 @@ class StepPool:
 @lru_cache(maxsize=1)
 def _checker_for(pickled: bytes) -> _Checker:
     """Unpickle the problem, once for all the questions that a worker gets."""
-    return _Checker(pickle.loads(pickled)[1])
+    _nodes, problem = pickle.loads(pickled)
+    return _Checker(problem)
 
 
 def _check_in_worker(

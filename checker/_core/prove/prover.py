@@ -41,8 +41,8 @@ from tidegauge.model.language.protocol import Permutation, Protocol
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.symbolic import Symbolic
 
-#: z3's resource units for each permutation tried; `releases/kafka-4.3` takes about two million,
-#: and thirty million last about ten seconds.
+#: z3's resource units for each permutation tried. They last about ten seconds. `releases/kafka-4.3` needs about two
+#: million.
 BUDGET = 30_000_000
 
 #: Called with a description of the permutation that is tried next.

@@ -28,10 +28,13 @@ from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, Step
 
+#: The numbers of a plan's steps.
 Plan: TypeAlias = tuple[int, ...]
 #: The plans of each rung, by the numbers of the clause and the rung.
 Plans: TypeAlias = Mapping[tuple[int, int], Sequence[Plan]]
+#: The token without which no certificate can be made.
 _ISSUER: Final = object()
+#: The kind of the cache entries that say that a rung's plans were checked.
 _KIND: Final = "rungs"
 
 

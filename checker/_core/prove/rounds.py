@@ -82,10 +82,10 @@ def certificates(
 
 
 def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
-    """Whether one step of some action breaks a goal that the user wrote, even with all lemmas assumed.
+    """Whether a quick test finds a step that breaks a goal which the user wrote, even with all lemmas assumed.
 
-    Shipped lemmas say little about a user's invariants, so this is worth asking before any lemma is proved.
-    """
+    It tries one step of each action. Shipped lemmas say little about a user's invariants, so this is worth asking
+    before any lemma is proved."""
     own = [each for each in goals if not is_ours(each.place)]
     read = {cell for each in own for cell in cells_read(each.expr)}
     # For each action, its last step that writes a cell which those goals read

@@ -18,7 +18,7 @@ from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell
 
 _KIND: Final = "steps"
-#: For one step. Each round of a proof can add an entry, and the oldest goes.
+#: The most entries of one step. Each round of a proof can add one, and then the oldest goes.
 _MOST_ENTRIES: Final = 32
 
 

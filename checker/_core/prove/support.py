@@ -55,7 +55,7 @@ class Support:
             self._solver.assume(self._now.holds(claim.expr))
 
     def follows(self, goal: Predicate) -> bool:
-        """Whether the claims imply the goal. Those that it takes are then needed."""
+        """Whether the claims imply the goal. The spare ones that this uses become needed."""
         return self._shown(self._now.holds(goal.expr), TRUE) == Proved()
 
     def close(self, steps: Sequence[Step]) -> None:
@@ -106,7 +106,7 @@ class Support:
         return (self._given.invariant, *(each.expr for each in (*self.needed, *self._spare.values())))
 
     def _shown(self, goal: Literal, premise: Literal) -> Answer:
-        """Ask whether the goal follows from the premise and all claims. The spare ones that it takes become needed."""
+        """Ask whether the goal follows from the premise and all claims. The spare ones that it uses become needed."""
         circuit = self._now.circuit
         for part in circuit.conjuncts(goal):
             if self._solver.prove(part, [premise]) == Proved():

@@ -27,7 +27,7 @@ def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic
 
 
 def _summands(total: Expr) -> list[Expr]:
-    """Return the terms of a sum. A long sum is split only into its two arguments.
+    """Return the terms of a sum. One with more than nine is split only into its two arguments.
 
     The caller adds them in sorted order, so that a count of replicas has the same gates under any renaming.
     """

@@ -161,7 +161,7 @@ def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection
     """List the caveats of the spec, and then what `design_of` finds."""
     design = design_of(spec, stopped, any_size)
     caveats = caveats_of(spec)
-    if design.caveats(CaveatKind.ASSUMES):  # that one is for the larger bounds of the comparison
+    if design.caveats(CaveatKind.ASSUMES):  # it replaces the spec's, since it is for the comparison's larger bounds
         caveats = [each for each in caveats if each.kind is not CaveatKind.ASSUMES]
     return replace(design, found=(*caveats, *design.found))
 

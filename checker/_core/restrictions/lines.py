@@ -54,7 +54,8 @@ def with_edited_lines(found: Sequence[Difference], edits: Edits) -> list[Differe
 def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[SourceLocation | None, SourceLocation]:
     """Stage an action again, and watch its calls.
 
-    Return for the line of each guard the user's line that was running, or had run last. Under None is the last of all.
+    The result maps the line of each guard to the user's line that was running then, or had run last. The key None has
+    the last user's line that ran at all.
     """
     found: dict[SourceLocation | None, SourceLocation] = {}
     is_users = cache(lambda file: Path(file).resolve() in files)

@@ -21,7 +21,8 @@ def differences(
 ) -> list[Difference]:
     """Compare the steps of all of the base's actions but those in `without`.
 
-    `bookkeeping` is that of `Traits`. What the solver cannot decide counts as a difference. Raises `TooWide`.
+    `bookkeeping` names the fields that stand for bounds, history or messages, each with the change that would hide
+    behaviour, such as "lowered". What the solver cannot decide counts as a difference. Raises `TooWide`.
     """
     steps = [each for each in base.steps if each.action not in without]
     now = arbitrary(design.cells)

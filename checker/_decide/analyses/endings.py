@@ -2,7 +2,7 @@
 
 There are often hundreds, most of which take the same steps in another order. So they are grouped by final state: one
 trace for each, and the number of traces that lead there. The states on shortest counterexamples come from
-`levels.py`, and are then traversed forwards under their own names.
+`levels.py`, and are then traversed forwards without symmetry, so that replicas keep their names.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
     stopped = search.exploration.stopped
     if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
         raise LimitReached(stopped)
-    first_level(search, invariant)
+    first_level(search, invariant)  # raises unless the search has ended at a violation
     with clock.phase("walking back"):
         kept = kept_levels(prepared, search)
         group = report.certificate.group if report else Group()

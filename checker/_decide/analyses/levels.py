@@ -13,7 +13,8 @@ from tidegauge.model.errors import UsageError
 if TYPE_CHECKING:
     from tidegauge.checker._core.compile.packing import Words
 
-MOST_STORED: Final = 2_000_000  # stored states: walking back over them takes half a minute
+#: The most states that the search may store. Walking back over so many takes half a minute.
+MOST_STORED: Final = 2_000_000
 
 
 def first_level(search: Search, invariant: str) -> int:

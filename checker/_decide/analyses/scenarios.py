@@ -56,7 +56,7 @@ def failed_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome |
 
 
 def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
-    """Run one scenario from every initial state. Each of those from which it gets furthest must pass."""
+    """Run one scenario from every initial state, and test the runs that get furthest. All of those must pass."""
     table.want_only(("steps", "then", "refused"))
     if not any(table.values.values()):
         raise table.error(f"the scenario {name} tests nothing", instead="Give steps, then or refused")
@@ -68,7 +68,7 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
     invariants = [each for each in protocol.invariants if each.name not in may_fail]
 
     def result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
-        """`key` leads to the line of the table that has failed."""
+        """Return the result of the run through `states`. `key` is the path to the table's line that has failed."""
         trace = replay(protocol, goal, states[0], steps[: len(states) - 1])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 

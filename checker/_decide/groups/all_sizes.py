@@ -35,7 +35,7 @@ from tidegauge.model.language._symbolic import Refused
 
 @dataclass
 class AllSizesCheck(Group):
-    """It is about the invariants in `safety`. The spec's other properties are the group `live`."""
+    """The check of the invariants named in `safety`, for all sizes. The spec's other properties are in `live`."""
 
     spec: Spec
     safety: Sequence[str]
@@ -74,8 +74,9 @@ class AllSizesCheck(Group):
 
     @cached_property
     def constant(self) -> tuple[int, SourceLocation | None] | None:
-        """The largest number that meets an offset or an epoch in an action, and its line. None for code without a
-        symbolic form."""
+        """The largest constant that an action combines or compares with an offset or an epoch, and its line.
+
+        That is 5 for `offset > 5`, and also for `offset - 2 > 3`. None for code without a symbolic form."""
         with suppress(ModelError), self.clock.phase("staging"), prints_aside():
             form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
             return max((each.largest for each in form.actions()), key=lambda each: each[0])
@@ -83,11 +84,14 @@ class AllSizesCheck(Group):
 
     @property
     def largest_number(self) -> int:
+        """The value of `constant`. If that is unknown, the large number that the table assumes instead."""
         return self.constant[0] if self.constant else self.table.UNKNOWN_NUMBER
 
     @cached_property
     def opaque_line(self) -> SourceLocation | None:
-        """A line that may hide a number, as it does more with a bound, an offset or an epoch than add and compare."""
+        """A line that does more with a bound, an offset or an epoch than add and compare, if there is one.
+
+        Such a line may have a threshold that `constant` does not show."""
         with switched(OPAQUE, []) as found, self.clock.phase("staging"), prints_aside():
             try:
                 form, _ = symbolic_form(self.spec, self.fixed)
@@ -107,7 +111,10 @@ class AllSizesCheck(Group):
 
     @property
     def small(self) -> BoundedCheck | None:
-        """The check with which the proof begins."""
+        """The check at small bounds with which the proof begins.
+
+        It is known by its method: `at_small_bounds` alone asks for `auto`, and the other checks use `quick` or
+        `search`."""
         return next((each for each in self.checks if each.options.method == AUTO), None)
 
     @property
@@ -143,11 +150,11 @@ class AllSizesCheck(Group):
     # Checks at other bounds. A method makes one with `bounded`, runs its plan, and ends with `take` or `pass_on_end`.
 
     def at(self, bounds: Mapping[str, int]) -> Spec:
-        """Give the spec at these bounds, as far as they are lifted."""
+        """Return the spec with its lifted bounds set to these values. Its other bounds stay."""
         return resized(self.spec, {name: bounds[name] for name in self.lifted}, self.safety)
 
     def searched_at(self, bounds: Mapping[str, int]) -> Spec:
-        """The same without witnesses, for a check that only looks for a bug or a proof."""
+        """Return the spec of `at` without witnesses, for a check that only looks for a bug or a proof."""
         return replace(self.at(bounds), reachable=())
 
     def bounded(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:

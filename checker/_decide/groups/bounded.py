@@ -54,7 +54,7 @@ class Counted(Evidence):
     levels: Sequence[int] = ()
     #: Whether it ends the plan. If not, a later search may go further.
     is_final: bool = False
-    #: Set only by a short search, which has every invariant and no reductions.
+    #: The budget in states of a short search, which has every invariant and no reductions. 0 for any other search.
     budget: int = 0
 
     @property
@@ -64,14 +64,14 @@ class Counted(Evidence):
 
 
 class Faulty(Evidence):
-    """A sampled state has a model error."""
+    """Evidence that a sampled state has a model error."""
 
 
 @dataclass
 class BoundedCheck(Group):
     """A check at fixed bounds: its question, what is known so far, and what its methods share."""
 
-    #: It has only the selected properties and witnesses.
+    #: The protocol with only the selected properties and witnesses.
     protocol: Protocol
     #: The same with all of them, since a proof may use the others as lemmas.
     whole: Protocol
@@ -83,7 +83,7 @@ class BoundedCheck(Group):
     command: Command = field(default_factory=Command)
     #: Whether only induction may show that a goal holds.
     needs_proof: bool = False
-    #: The bounds that can keep a threshold out of reach, if not all.
+    #: The bounds to blame if a threshold in the user's code is out of reach. None means all of them.
     limiting: Collection[str] | None = None
     #: The check of a machine whose first bounds these are.
     machine: Group | None = field(default=None, init=False, repr=False)

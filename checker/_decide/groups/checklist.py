@@ -8,7 +8,7 @@ from tidegauge.checker._core.results.outcome import Outcome
 
 
 class Checklist:
-    """A line for each stage: passed, failed, running or waiting. It shows itself at once, unless it has no titles."""
+    """Shows a line for each stage: passed, failed, running or waiting. It first does so when it is made."""
 
     def __init__(self, observer: object = None, *titles: str) -> None:
         self._observer = observer

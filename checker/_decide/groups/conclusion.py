@@ -23,7 +23,7 @@ from tidegauge.model.errors import ModelFault
 
 @dataclass
 class Conclusion(Group):
-    """Its methods fill in the fields below, and none of them changes an outcome."""
+    """The group that collects the parts of an outcome. Methods fill in its fields, and `outcome` joins them."""
 
     spec: Spec
     options: Options
@@ -34,6 +34,7 @@ class Conclusion(Group):
     first: Outcome | None = field(default=None, init=False)
     #: Whether their plan was one for all sizes, however far it got.
     is_sizeless: bool = field(default=False, init=False)
+    #: The verdict on `Recoverability`, if there is one.
     on_recovery: InvariantOutcome | None = field(default=None, init=False)
     #: The thresholds that the bounds of that verdict do not reach.
     thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
@@ -45,7 +46,7 @@ class Conclusion(Group):
 
     @property
     def is_refuted(self) -> bool:
-        return False  # a counterexample has findings too
+        return False  # so that the plan of the findings runs after a counterexample too
 
     def outcome(self) -> Outcome:
         """Build the outcome of what is known now. After a limit it is never `holds`, so no gate reuses it."""
@@ -67,7 +68,10 @@ class Conclusion(Group):
         return replace(outcome, _found=self.findings or findings_of(outcome._spec or self.spec, stopped))
 
     def _with_recovery(self, first: Outcome) -> Outcome:
-        """Where the checker has chosen the bounds, a report shows those of the counterexample."""
+        """Add the verdict on `Recoverability` to the outcome of the other properties.
+
+        If it has the only counterexample and the checker has chosen the bounds, the report shows that trace's bounds.
+        """
         if (found := self.on_recovery) is None:
             return first
         shown = first._spec

@@ -21,11 +21,11 @@ from tidegauge.checker.spec import Spec
 
 
 class RefutedElsewhere(Evidence):
-    """Another group has a counterexample, so this one's goals may stay open."""
+    """Evidence that another group has a counterexample, so that this one's goals may stay open."""
 
 
 class LaterGroup(Protocol):
-    """What the plan of the invariants uses of `RecoveryCheck`, which documents it."""
+    """The part of `RecoveryCheck` that the plan of the invariants uses. That class documents the members."""
 
     spec: Spec
     options: Options
@@ -54,7 +54,7 @@ class Group:
 
     @property
     def bounds(self) -> dict[str, int]:
-        """For the log."""
+        """The spec's bounds, which the log shows."""
         spec = getattr(self, "spec", None)
         return spec.used_bounds() if spec else {}
 
@@ -99,7 +99,9 @@ class Group:
             yield from self._run(row)
 
     def meanwhile(self, plan: Plan) -> Iterator[Evidence]:
-        """Run a plan as one method in the plan of another group, which ends at a limit or a counterexample too."""
+        """Run a plan on this group, as one method in the plan of another group.
+
+        A limit or a counterexample here ends the other plan too."""
         if limit := self.run_plan(plan).limit:
             raise limit
         if self.is_refuted:
@@ -118,6 +120,7 @@ class Group:
                 yield entry
 
     def _run(self, row: Row) -> Iterator[Evidence]:
+        """Run one row, log it, and yield its evidence."""
         self.started.append(row)
         budget = row.budget(self) if row.budget else None
         arguments: list[object] = []
@@ -132,6 +135,7 @@ class Group:
                 yield each
 
     def _calls(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
+        """Call the row's method once, or once for each spec that `row.at` gives, until the group is over."""
         if row.at is None:
             yield from row.method(self, *arguments) or ()
             return

@@ -1,4 +1,4 @@
-"""The group of temporal properties beside all sizes. They need every state, so they have small bounds of their own."""
+"""The group of temporal properties in a check of all sizes. They need every state, so they get small bounds."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class LivenessCheck(Group):
-    """Its result is the `outcome` of the last search, which names its bounds."""
+    """The check of the temporal properties in `names`. Its result is the `outcome` of its last search."""
 
     spec: Spec
     names: Sequence[str]
     options: Options
     clock: Clock
-    #: In the user's code. It is set before the plan runs, since it takes a staging to find.
+    #: The largest constant in the actions. It is set before the plan runs, since it takes a staging to find.
     largest_number: int = field(default=0, init=False)
     outcome: Outcome | None = field(default=None, init=False)
 

@@ -12,12 +12,12 @@ from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 
-#: The code, a search or the solver does not take the bounds.
+#: The errors with which the user's code, a search or the solver refuses bounds.
 TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
 
 
 def table_of(spec: Spec) -> BoundsTable:
-    """Only for a spec of a shipped protocol, or of a copy of one."""
+    """Return the table of bounds to try. The spec must be of a shipped protocol, or of a copy of one."""
     table = traits_of(spec.protocol_source).bounds_table()
     assert table is not None
     return table

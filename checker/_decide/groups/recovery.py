@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import InductionCertificate
     from tidegauge.checker._heuristics.recovery.engine import Engine
 
-#: Whatever cuts a search for a stuck state short is no finding.
+#: The errors that may end a plan of recovery without a verdict. None of them shows a stuck state.
 FAILURES: Final = (Unproved, ModelFault, *TOO_LARGE)
 #: The module that makes the stored entries, with all that it imports.
 _MAKER: Final = "tidegauge.checker._decide.methods.recovery"
@@ -53,7 +53,7 @@ def with_chosen_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
 
 @dataclass
 class RecoveryCheck(Group):
-    """Nothing is staged until a method runs. The methods raise `Unproved` and `TooWide`."""
+    """The check of `Recoverability`. It stages nothing until a method runs. Methods raise `Unproved` and `TooWide`."""
 
     spec: Spec
     options: Options
@@ -63,7 +63,7 @@ class RecoveryCheck(Group):
     workers_proof: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     with_losses: RecoveryCheck | None = field(default=None, init=False)
-    #: The verdict of one of those two, which covers this check too.
+    #: A proof by the second worker or by `with_losses`, which covers this check too.
     borrowed: InvariantOutcome | None = field(default=None, init=False)
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     beyond: Reached | None = field(default=None, init=False)

@@ -15,16 +15,16 @@ Condition: TypeAlias = Callable[[Any], object]
 
 @dataclass(frozen=True, eq=False)
 class Row:
-    """Runs a method if all conditions under `when` hold.
+    """One line of a plan. It runs its method if all conditions under `when` hold.
 
-    The method gets the group, and then those of the last three that the row has, in this order. It may raise
-    `LimitReached`, and returns nothing if it has no evidence to give."""
+    The method's arguments are the group, and then a spec from `at`, the `budget` and the `plan`, each if the row has
+    it. It may raise `LimitReached`, and returns nothing if it has no evidence to give."""
 
     name: str
     method: Callable[..., Iterable[Evidence] | None]
     _: KW_ONLY
     when: Sequence[Condition] = ()
-    #: The spec at other bounds. The method runs for each in turn, until there is a counterexample.
+    #: Gives specs at other bounds. The method runs for each in turn, until there is a counterexample.
     at: Callable[[Any], Iterable[Spec]] | None = None
     #: In states or units of work, and never in seconds, so that no result depends on the computer.
     budget: Callable[[Any], int | None] | None = None

@@ -1,6 +1,7 @@
-"""Whether actions can run. A proof says nothing of that, and a rule that disables an action makes it easier.
+"""Methods that find out whether actions can run.
 
-Searches see most actions run. Induction is asked to show that the others never do.
+A proof of the invariants does not show that, and a rule that disables an action even makes the proof easier. Searches
+see most actions run. Induction is asked to show that the others never do.
 """
 
 from __future__ import annotations
@@ -83,8 +84,8 @@ class ActionCoverage:
 def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     """Choose the actions in question, and try to see each run. The width search may take so many states.
 
-    They are those that run custom code, if anything may be proved, and those that the user declares never enabled, if
-    that is judged. The cheapest means come first: shipped runs, walks, and then searches."""
+    An action is in question if it runs custom code and an invariant may be proved, or if the user declares it never
+    enabled and the command verifies that. The cheapest means come first: shipped runs, walks, and then searches."""
     spec = check.spec
     assert spec is not None
     protocol = check.whole
@@ -102,6 +103,7 @@ def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         names += _unseen_custom_actions(check, spec)
 
     with_steps = {step.action for step in protocol.steps}.intersection(names)
+    # An action without any step is never enabled, which needs no search.
     yield Exhausted(check.scope, [coverage.disabled(name) for name in names if name not in with_steps])
     if with_steps - check.taken and may_prove_code:
         yield _walked(check, with_steps, min(states, _STEPS_OF_ALL_WALKS))

@@ -165,6 +165,7 @@ def _failure(check: BoundedCheck, cause: Dropped) -> str:
         return check.account.failure
     if cause.step is None:
         return f"Induction fails: {cause.name} is false initially."
+    # Some claims are named by a clause, such as "elect is never enabled".
     is_a_clause = cause.name[0].islower() and " " in cause.name
     claim = f"that {cause.name}" if is_a_clause else cause.name
     return _sentence(check, check.whole.steps[cause.step], claim)

@@ -44,12 +44,12 @@ def width_of(check: BoundedCheck) -> Width:
 
 
 def unless_in_vain(check: BoundedCheck, states: int, plan: Plan) -> Iterator[Evidence]:
-    """Run a plan that samples up to so many states, unless an earlier run has done so in vain."""
+    """Run a plan that samples up to so many states, unless the cache says that this has found nothing before."""
     return _with_negative_cache(check, states, check.evidence_of(plan))
 
 
 def width_unless_in_vain(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Sample up to so many states, unless an earlier run has done so in vain."""
+    """Sample up to so many states, unless the cache says that this has found nothing before."""
     return _with_negative_cache(check, states, width(check, states))
 
 
@@ -95,7 +95,8 @@ def sampled(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
         tell_so_far(check.clock.observer, f"{found} A shortest trace may take long; --method quick shows this one.")
     elif short and len(trace.steps) <= short.counts.explored.depth + 1:
-        yield from first_states(check, 10 * short.budget)  # the short search has just missed a shortest one
+        # The trace is at most one level deeper than the short search got, so a longer search may find a shortest one.
+        yield from first_states(check, 10 * short.budget)
 
 
 def _untried(check: BoundedCheck) -> Iterator[Mapping[str, int]]:

@@ -28,7 +28,7 @@ class Proof:
 
     check: BoundedCheck
     goals: Sequence[Predicate] = ()
-    #: It says what became of each claim. None if the attempt was not made, because the store had its result.
+    #: What became of each claim. None if the attempt was not made, because the store had its result.
     certificate: InductionCertificate | None = None
 
     def rounds(self, protocol: Protocol) -> Iterator[Inductive]:
@@ -65,9 +65,9 @@ class Proof:
             remember(self.check.cache, key, Receipt(self.certificate, self.goals))
 
     def failed(self) -> InductionCertificate | None:
-        """Return the certificate, and make it again if the store had only the result.
+        """Return the certificate of an attempt that has left goals open. None where induction does not apply.
 
-        None where induction does not apply."""
+        If the store had only the result, the attempt is made again."""
         from tidegauge.checker._core.prove.circuit import TooWide
 
         if self.certificate is None and self.goals:
@@ -109,7 +109,9 @@ def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Induct
 
 
 def expected_proof(check: BoundedCheck) -> Iterator[Inductive]:
-    """Prove the invariants with all written lemmas, or give up at the first failure, which no later method sees."""
+    """Prove the invariants with all written lemmas, or give up at the first failure.
+
+    The attempt is not shared, so later methods do not see that failure."""
     proof = Proof(check, check.provable)
     if _can_move(check.whole):
         yield from proof.stored_or(proof.at_once(), check.whole, "at once")
@@ -125,7 +127,7 @@ def certified(check: BoundedCheck) -> Iterator[Inductive]:
 
 
 def hasty_proof(check: BoundedCheck) -> Iterator[Inductive]:
-    """Do as `certified`, but give up at the first failure."""
+    """Prove the invariants without the store, but give up at the first failure."""
     proof = check.shared(Proof)
     proof.goals = check.protocol.invariants
     yield from proof.at_once()

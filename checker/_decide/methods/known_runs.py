@@ -53,7 +53,7 @@ def along(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator
 def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """Look for a counterexample along the runs that the spec's files list, and along the shipped ones.
 
-    The listed runs may be from other rules or bounds. So at last they are adapted, and may skip disabled steps."""
+    The listed runs may be from other rules or bounds. So the last try adapts them, and skips disabled steps."""
     goals = check.refutable
     own: list[Run] = []
     adapted: list[Run] = []
@@ -115,7 +115,7 @@ def stored_witnesses(check: BoundedCheck) -> list[Evidence]:
 
 
 def replayed_witnesses(check: BoundedCheck) -> list[Evidence]:
-    """Return the same. The runs are replayed only once, although a condition asks for them too."""
+    """Return `stored_witnesses`. The runs are replayed only once, although a condition asks for them too."""
     return check.shared(stored_witnesses)
 
 

@@ -27,9 +27,9 @@ class LastRun(NamedTuple):
     name: str
     is_stall: bool
     run: dict[str, object]
-    #: Empty if they were the spec's own.
+    #: The bounds of the run. Empty if they were the spec's own.
     bounds: dict[str, int]
-    #: Those of the spec's files at that time.
+    #: The texts of the spec's files at that time, which show whether one has been edited since.
     texts: list[str]
 
 

@@ -38,11 +38,12 @@ def early(check: Group, plan: Plan) -> Iterator[Evidence]:
 
 
 def listed_stall(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Replay the run to a stuck state that the spec lists."""
     return listed_runs(check.own)
 
 
 def last_stall(check: RecoveryCheck) -> Iterator[Evidence]:
-    """Decide anew whether the project's last stuck state is one."""
+    """Replay the run to the project's last stuck state, and decide anew whether that state is stuck."""
     return last_counterexample(check.own)
 
 
@@ -87,6 +88,7 @@ def proof_with_losses(check: RecoveryCheck, plan: Plan) -> None:
 
 
 def workers_proof(check: RecoveryCheck) -> None:
+    """Wait for the second worker, and take its proof, if it finds one."""
     assert check.workers_proof is not None
     check.borrowed = check.workers_proof()
 
@@ -105,7 +107,7 @@ def earlier_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.learn.lemmas import restored
 
     for earlier in _earlier(check):
-        # A run without the store would then stop at the refusal, and this one must give the same verdict.
+        # After a refusal, a check without the store learns no lemmas. So stored ones must not change the verdict.
         if check.is_over or (restored(check.roomy, earlier.lemmas).lemmas and check.refusal):
             continue
         with suppress(Unproved):
@@ -119,7 +121,7 @@ def require_coverage(check: RecoveryCheck) -> None:
 
 
 def new_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
-    """Search for one, starting from the earlier one. This may also find a stuck state that the samples missed."""
+    """Search for a sketch, starting from the latest one. This may also find a stuck state that the samples missed."""
     from tidegauge.checker._heuristics.recovery.sketch import Sketch
 
     has_qualifying = check.engine.has_qualifying
@@ -133,8 +135,9 @@ def new_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
 
 
 def _earlier(check: RecoveryCheck) -> list[Sketch]:
-    """The original's comes first. The last version's may use steps that are no longer needed, which the verdict would
-    name."""
+    """Return the sketch of a machine's original, and then that of the project's last version, where they exist.
+
+    The last version's comes second because it may use steps that are no longer needed, which the verdict would name."""
     from tidegauge.checker._heuristics.recovery.sketch import Sketch
 
     edits = traits_of(check.spec.protocol_source).edits()

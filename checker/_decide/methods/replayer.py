@@ -131,7 +131,8 @@ def recast(run: Run, replicas: int) -> Iterator[Run]:
     """Yield each way to adapt a run to another number of replicas.
 
     A stays A. The run's other replicas are *roles*, and each replica but A plays one of them. A step is taken once for
-    each player of its role, so a role without a player loses its steps."""
+    each player of its role, so a role without a player loses its steps. For example, if B and C both play the role B,
+    then `elect_preferred(replica=B)` is taken for B, and again for C."""
     others = ascii_uppercase[1:replicas]
     roles = sorted({name for text in run for name in _REPLICA.findall(text)} - {"A"})
     for chosen in combinations_with_replacement(roles or [""], len(others)):

@@ -26,7 +26,8 @@ from tidegauge.model.errors import ModelError, ModelFault, UsageError
 def smaller_search(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
     """Run the plan at ever larger bounds below the spec's, as long as its search is complete.
 
-    Only a counterexample that carries over is evidence. What is ruled out is a note, and never a verdict."""
+    Only a counterexample that replays at the spec's bounds is evidence. What is ruled out is a note, and never a
+    verdict."""
     assert check.spec is not None
     edits = check.edits
     assert edits is not None

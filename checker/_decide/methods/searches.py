@@ -32,12 +32,12 @@ if TYPE_CHECKING:
 
 #: The kind of the cache entries that have the number of states of a complete search.
 SIZES: Final = "sizes"
-#: Ends of a search that do not matter if it has found all its targets.
+#: Reasons for a search to stop that do not matter if it has found all its targets.
 HARMLESS: Final = (Stopped.ANSWERED, Stopped.FAIL_FAST, Stopped.MAX_STATES, Stopped.DEPTH, Stopped.MEMORY_LIMIT)
 
 
 def forecast(check: BoundedCheck) -> float:
-    """Return the most states that the levels of the last search lead one to expect."""
+    """Estimate the model's states from the level sizes of the last search. Return the high end of the estimate."""
     from tidegauge.checker._core.explore.core.forecast import expected_states
 
     levels = check.counted[0].levels
@@ -174,6 +174,7 @@ def _searched(check: BoundedCheck, protocol: Protocol, options: Options) -> tupl
                 counts = counts.with_reason(reason)
         with clock.phase("replaying", to_the_end=True):
             counts = replace(counts, fault=search.fault())
+            # The last level may be unfinished.
             levels = search.exploration.level_sizes[:-1]
             return Counted(check.scope, (), counts, levels, is_final=True), [*found, *_evidence(search, scope)]
 

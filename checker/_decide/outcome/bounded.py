@@ -28,7 +28,7 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     """Return the verdicts of a check whose plan has run, with its counts, witnesses and idle actions.
 
     Raises a model error that a search has met, unless there is a counterexample too."""
-    thresholds = _thresholds(check)  # first, since it may reach a limit
+    thresholds = _thresholds(check)  # first, since it may set `check.limit`
     outcome = _extent(check)
     traces: dict[str, Trace | None] = {}
     has_sought_witnesses = not check.limit and (check.searched or not check.refuted)
@@ -46,7 +46,7 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     )
     if check.needs_shortest:
         outcome = _with_only_shortest(outcome)
-    if not outcome.explored.complete:  # a complete search knows better
+    if not outcome.explored.complete:  # a complete search has listed the idle actions itself
         coverage = check.shared(ActionCoverage)
         outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
     outcome = with_exercise(outcome, check.protocol, check.with_coverage_goals)
@@ -69,6 +69,7 @@ def _account(check: BoundedCheck) -> Account:
 
 def _with_only_shortest(outcome: Outcome) -> Outcome:
     """Make each violation inconclusive whose counterexample may not be a shortest one."""
+    # A trace that `quick` has found was sampled or replayed, and a shorter one may exist.
     long = [each.name for each in outcome.invariants if each.method == QUICK]
     if not long:
         return outcome

@@ -100,6 +100,7 @@ def machine_outcome(check: MachineCheck) -> Outcome:
 
 
 def _unaudited(check: MachineCheck) -> str:
+    """Say so if an action has a constant that is too large for the audit. Otherwise empty."""
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
     if check.limit or check.constant is None:  # after a limit, nothing more is staged
@@ -110,6 +111,7 @@ def _unaudited(check: MachineCheck) -> str:
 
 
 def _one_cluster(check: MachineCheck) -> str:
+    """Say why the proof is for one cluster only."""
     if check.edits.in_any_cluster() is None and check.is_in_a_cluster:
         return f"{ONE_CLUSTER}, as it always is for this machine."
     return check.one_cluster
@@ -150,6 +152,7 @@ def _widened(check: MachineCheck, first: Outcome) -> Outcome:
 
 
 def _why_not_wider(check: MachineCheck) -> str:
+    """Say why there is no proof at bounds above the numbers of the edit."""
     if line := check.opaque_line:
         return f"No bounds are known to be enough, since {line.portable.removesuffix(':0')} may hide a number."
     if check.wider:

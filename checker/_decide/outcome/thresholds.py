@@ -16,17 +16,17 @@ from tidegauge.model.language._margins import ACTIONS, Site, margin
 from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.domains import INT, Option
 
-#: The most by which a bound is raised for the sake of a division.
+#: The most by which a bound is raised so that a quotient changes. `offset // 3` needs a rise of 3.
 _LONGEST_STEP: Final = 4
-#: A site, with the name of the property that has it, or else `ACTIONS`.
+#: A comparison, as its owner and its place in the code. The owner is the name of a property, or else `ACTIONS`.
 _Comparison: TypeAlias = tuple[str, Site]
 
 
 def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, Exercise]:
     """Return, for each property, the first threshold that the bounds keep out of reach. `among` selects the bounds.
 
-    A comparison's *margin* is how far it is from its other result. A threshold such as 4,000 records cannot be staged,
-    so it is enough that a larger bound makes the margin smaller."""
+    A comparison's *margin* is how far it is from its other result. `offset > 4000` is always false in short logs, and
+    logs of that length cannot be staged. So it counts as a threshold if a larger bound makes its margin smaller."""
     if not spec.code:
         return {}
     traits = traits_of(spec.protocol_source)
@@ -38,6 +38,7 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     bounds = [name for name in partners if name not in spec.unbounded and (is_kafka or used[name])]
     if among is not None:
         bounds = [name for name in bounds if name in among]
+    # A partner that is above its limit is lowered to it, since the excess is never used.
     lowered = {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
     sizes = used | lowered
     margins, step = _margins(spec, lowered) or _margins(spec, {}) or ({}, 1)

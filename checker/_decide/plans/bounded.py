@@ -27,8 +27,8 @@ from tidegauge.checker._decide.plans.shared_rows import (
     sampling,
 )
 
-#: Nothing is compiled for a breadth-first search before this. It is one row, so that its last row runs although the
-#: counterexample would end the plan.
+#: Samples a huge model before anything is compiled for a breadth-first search. Its rows are nested in one, so that the
+#: short search at the end still runs after a counterexample, to find a shortest one.
 HUGE_MODEL_FIRST: Final = Row(
     "huge model",
     deep.unless_in_vain,
@@ -63,7 +63,8 @@ _CHEAP_ANSWERS: Final[Plan] = [
 
 FAILED_STEP: Final = Row("failed step", causes.failed_step, when=[c.has_failed_proof])
 
-#: A machine's proof costs more to review, to guess at or to learn than most of its deep bugs do to find.
+#: Searches that come before any lemma is guessed or learned. For a machine they also come before the failed step is
+#: explained, since most of its deep bugs cost less to find than that.
 _BEFORE_ANY_LEMMA: Final[Plan] = [
     Block([FAILED_STEP], when=[unless(c.is_machine)]),
     Block(

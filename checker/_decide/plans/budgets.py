@@ -79,8 +79,10 @@ def for_refutation(check: BoundedCheck) -> int:
 
 
 def for_actions(check: BoundedCheck) -> int | None:
-    """A gate must decide the open actions, so it has no budget. That is unless the spec states `quick`, and declares
-    none of them never enabled."""
+    """The states of the search for unseen actions.
+
+    A gate must decide those actions, so only `--max-states` limits it. The exception is a spec that states `quick`, and
+    declares none of them never enabled."""
     assert check.spec is not None
     is_claimed = any(name in check.spec.never_enabled for name in check.shared(ActionCoverage).unseen)
     if check.command.judges_idle and (is_claimed or check.spec.method != QUICK):
@@ -89,8 +91,10 @@ def for_actions(check: BoundedCheck) -> int | None:
 
 
 def for_remainder(check: BoundedCheck) -> int | None:
-    """Only `quick` has a budget. A spec that states it is content with any trace, so even a gate does not fill the
-    memory to shorten one."""
+    """The states of the remaining search. None means no limit.
+
+    There is a limit under `quick`. A spec that states `quick` accepts any trace, so once sampling has found one, even a
+    gate does not fill the memory to shorten it."""
     is_content = check.spec is not None and check.spec.method == QUICK and not check.needs_shortest
     is_sampled = not check.undecided and any(check.verdict(each).method == QUICK for each in check.refuted)
     return LAST_SEARCH.amount if check.is_quick or (is_content and is_sampled) else None

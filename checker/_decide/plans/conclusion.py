@@ -16,7 +16,9 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
+#: The reasons to stop after which neither recovery nor a stuck state is looked for.
 _ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.FAULT)
+#: The reasons to stop that mean that a counterexample has ended a plan.
 _AT_FIRST_TRACE: Final = (Stopped.FIRST_FOUND, Stopped.FAIL_FAST, Stopped.REFUTED)
 
 
@@ -37,6 +39,7 @@ def has_stopped_early(check: Conclusion) -> bool:
 
 
 def lists_a_stall(check: Conclusion) -> bool:
+    """The spec lists a run that violates `Recoverability`, and no option chooses a method."""
     expected = check.spec.expect.get(RECOVERABILITY)
     return bool(expected and expected._run) and not check.options.method
 
@@ -47,7 +50,7 @@ def recovers(check: Conclusion) -> bool:
 
 
 def has_number_for_stalls(check: Conclusion) -> bool:
-    """A machine's edit has a number of 2 or more, and the spec leaves its bounds open."""
+    """A machine's edit has a number of 2 or more, which may need longer logs, and the spec leaves its bounds open."""
     return stalls.above_the_edit(check.spec) is not None
 
 
@@ -57,11 +60,12 @@ def has_unlisted_kinds(check: Conclusion) -> bool:
 
 
 def stalls_with_losses(check: Conclusion) -> bool:
+    """A stuck state was found when those kinds of message can be lost."""
     return lost_messages.lossy_check(check).is_refuted
 
 
 def tests_vacuity(check: Conclusion) -> bool:
-    """True of `check` and `gate`."""
+    """The command asks what a verdict may hide, as `check` and `gate` do."""
     return check.command.tests_vacuity
 
 
@@ -77,7 +81,7 @@ def has_good_verdict(check: Conclusion) -> bool:
 
 
 def limits_messages(check: Conclusion) -> bool:
-    """Some kind of message is `per_pair`."""
+    """Some kind of message has `per_pair`, a limit on how many can be in flight between two parties."""
     edits = traits_of(check.spec.protocol_source).edits()
     return bool(edits and edits.world().per_pair())
 
@@ -91,6 +95,7 @@ def would_pass(check: Conclusion) -> bool:
 
 
 def crash_reads_new_variable(check: Conclusion) -> bool:
+    """A variable that the edit has added may keep a broker from crashing."""
     edits = traits_of(check.spec.protocol_source).edits()
     return bool(edits and edits.world().without_crash())
 
@@ -101,11 +106,12 @@ def has_wider_verdict(check: Conclusion) -> bool:
 
 
 def looks_for_stalls(check: Conclusion) -> bool:
-    """`check --policy` does, although `Recoverability` is not selected."""
+    """The command looks for a stuck state even if `Recoverability` is not selected, as `check --policy` does."""
     return check.command.stalls is not None
 
 
 def lists_runs(check: Conclusion) -> bool:
+    """The spec lists a counterexample under `violated_by`."""
     return any(each._run for each in check.spec.expect.values())
 
 
@@ -116,7 +122,8 @@ TURN_OF_RECOVERY: Final[Plan] = [
             Row("listed stall", stalls.decide_recovery, when=[lists_a_stall], plan=LISTED_STALL),
             Row("recovery", stalls.decide_recovery, when=[unless(lists_a_stall)], plan=RECOVERY),
             Row("longer logs", stalls.in_longer_logs, when=[recovers, has_number_for_stalls], plan=STALL_SEARCH),
-            # Its plan has run in the row "with losses", unless a stored proof has ended `RECOVERY` before it.
+            # In these two rows, "losses" are lost messages: they ask whether the design recovers if any can be lost.
+            # The first usually only reports a result that the row "recovery" has found already.
             Row("after losses", lost_messages.at_first_bounds, when=[recovers, has_unlisted_kinds], plan=RECOVERY),
             Row(
                 "longer logs with losses",

@@ -42,7 +42,7 @@ def is_quick(check: BoundedCheck) -> bool:
 
 
 def looks_for_bugs(check: BoundedCheck) -> bool:
-    """Only `assess` does not, since it has searched already."""
+    """The check should look for counterexamples. Only that of `assess` need not, since it has searched already."""
     return check.is_quick or not check.command.has_searched
 
 
@@ -55,12 +55,12 @@ def has_no_depth_limit(check: BoundedCheck) -> bool:
 
 
 def allows_short_search(check: BoundedCheck) -> bool:
-    """`--max-states` asks for no less."""
+    """`--max-states` is not below the budget of the short search."""
     return check.options.max_states is None or check.options.max_states >= budgets.SHORT.amount
 
 
 def has_last_trace(check: BoundedCheck) -> bool:
-    """The project's last check found a loss, and a file has been edited since."""
+    """The project's last check violated an invariant, and a file has been edited since."""
     last = last_run(check.spec, check.options, check.command) if check.spec else None
     return last is not None and not last.is_stall
 
@@ -109,12 +109,12 @@ def expects_cheap_proof(check: BoundedCheck) -> bool:
 
 
 def stored_runs_reach_witnesses(check: BoundedCheck) -> bool:
-    """Then a proof needs no search beside it, and no compiler."""
+    """The shipped runs reach every witness. Then a proof needs no search beside it, and no compiler."""
     return known_runs.reach_witnesses(check)
 
 
 def is_worth_compiling(check: BoundedCheck) -> bool:
-    """True of a machine."""
+    """A proof would take long enough that it pays to compile and sample first, as for a machine."""
     return budgets.as_a_proof(check) >= WORTH_COMPILING
 
 
@@ -230,6 +230,7 @@ def needs_only_witnesses(check: BoundedCheck) -> bool:
 
 
 def stored_runs_reach_the_rest(check: BoundedCheck) -> bool:
+    """The shipped runs reach every witness that has no trace yet."""
     return len(check.shared(known_runs.stored_witnesses)) == len(check.unreached)
 
 

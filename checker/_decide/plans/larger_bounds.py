@@ -26,20 +26,24 @@ def is_written(check: AllSizesCheck) -> bool:
 
 
 def has_large_number(check: AllSizesCheck) -> bool:
-    """A number above 2 meets an offset or an epoch, or the code has no symbolic form, which could show that."""
+    """An action compares or combines an offset or an epoch with a number above 2, as in `offset > 5`.
+
+    Code without a symbolic form is taken to do so."""
     return check.largest_number > 2
 
 
 def fewest_are_untried(check: AllSizesCheck) -> bool:
+    """The growing bounds have not been tried with the fewest replicas."""
     return growth.replicas_of(with_fewest_replicas(check.spec)) not in check.grown
 
 
 def all_are_untried(check: AllSizesCheck) -> bool:
+    """The growing bounds have not been tried with the spec's own number of replicas."""
     return growth.replicas_of(check.spec) not in check.grown
 
 
 def has_last_trace(check: AllSizesCheck) -> bool:
-    """The project's last check found a loss, and a file has been edited since."""
+    """The project's last check violated an invariant, and a file has been edited since."""
     last = last_run(check.spec, check.options, check.command)
     return last is not None and not last.is_stall and bool(last.bounds)
 

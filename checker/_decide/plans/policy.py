@@ -40,6 +40,7 @@ def liveness_holds(check: AllSizesCheck) -> bool:
 
 
 def may_have_threshold(check: LivenessCheck) -> bool:
+    """An action has a number above 2, which small bounds may not reach."""
     return check.largest_number > 2
 
 
@@ -93,6 +94,7 @@ POLICY: Final[Plan] = [
 
 # These two look for a bug before a verdict within given bounds.
 
-#: If the user has limited no log.
+#: For bounds that leave the length of the logs open.
 LONGER_LOGS: Final[Plan] = [_FIRST_LOOK, GROWING_WITH_FEWEST]
+#: For any other given bounds.
 FEWER_REPLICAS: Final[Plan] = [Row("first look", elsewhere.search_with_fewest, at=given_bounds, plan=_FIRST_STATES)]

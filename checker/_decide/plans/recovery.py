@@ -22,7 +22,7 @@ def has_worker(check: RecoveryCheck) -> bool:
 
 
 def samples_qualify(check: RecoveryCheck) -> bool:
-    """Each clause applies to some sampled state, as an earlier sketch says of its own."""
+    """Each clause of `Recoverability` applies to some sampled state, which a proof from an earlier sketch assumes."""
     return check.engine.has_qualifying
 
 
@@ -43,13 +43,13 @@ _PROOF_OR_STALL: Final[Plan] = [
     Row("coverage", recovery.require_coverage),
     Row("new sketch", recovery.new_sketch),
 ]
-#: It ends at a proof or a stuck state.
+#: Decides `Recoverability`, and ends at a proof or a stuck state. "With losses" means that messages can be lost.
 RECOVERY: Final[Plan] = [
     Row("with losses", recovery.proof_with_losses, when=[has_unlisted_kinds], plan=_PROOF_OR_STALL),
     *_PROOF_OR_STALL,
 ]
 LISTED_STALL: Final[Plan] = [Row("listed runs", recovery.listed_stall)]
-#: It takes seconds, where learning lemmas may take minutes.
+#: Only looks for a stuck state. That takes seconds, where learning lemmas may take minutes.
 STALL_SEARCH: Final[Plan] = [Row("stuck states", recovery.whole_search, when=[is_not_searched])]
 
 EARLY_LAST_STALL: Final = Row(

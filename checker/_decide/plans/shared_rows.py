@@ -34,7 +34,9 @@ def learner(budget: Fixed) -> Row:
 
 
 def _search_for_a_bug(budget: Fixed) -> Plan:
-    """For bounds at which induction fails. The width search has no trace to a model error, so that needs another."""
+    """Return a plan that samples, for bounds at which induction fails.
+
+    Sampling gives no trace to a model error, so a breadth-first search follows if it meets one."""
     return [
         Row("sampling", deep.width_unless_in_vain, budget=budgets.capped(budget)),
         Row("search for the model error", searches.trial_search, when=[c.has_fault], budget=budgets.FAULT_SEARCH),

@@ -49,9 +49,9 @@ def certify_all_sizes(
 ) -> Certification:
     """Try to prove the spec's invariants for any number of records and epochs. Otherwise it is like `certify`.
 
-    The replicas and min.insync.replicas stay as they are, and so do crashes and losses that are 0 or `kept`.
-    `inherited` ones stay, for every invariant, only if the proof of any one fails without them. Raises `ModelError` for
-    an action or selected invariant that needs the value of a bound."""
+    The replicas and min.insync.replicas stay as they are, and so do the bounds `crashes` and `losses` if they are 0 or
+    `kept`. If they are `inherited`, they are lifted only if every invariant is inductive that way at the small bounds.
+    Raises `ModelError` for an action or selected invariant that needs the value of a bound."""
     want_no_audit(options)
     for name in SIZES:
         if name in kept and name not in spec.unbounded:
@@ -62,7 +62,8 @@ def certify_all_sizes(
     limits = tuple(name for name in COUNTS if name in inherited and name in widest and name not in spec.unbounded)
     lifted = tuple(name for name in widest if name not in limits)
     spec = spec.window()
-    found = replace(nothing_proved(spec, clock), any_size=lifted, inherited=limits)  # a limit returns the latest
+    # `found` is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
+    found = replace(nothing_proved(spec, clock), any_size=lifted, inherited=limits)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
         if limits and _is_inductive(spec, widest, options, clock):
@@ -81,7 +82,8 @@ def certify_all_sizes(
 
             holding = _proved_by(attempt, found.spec, scope)
             found = _for_all_sizes(small, holding, attempt.failures)
-            found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
+            steps_checked, all_steps = attempt.steps
+            found = replace(found, steps=all_steps, steps_checked=steps_checked)
         if not diagnose:
             return found
         check = for_proof(found.spec, options, clock)

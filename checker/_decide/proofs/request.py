@@ -20,7 +20,8 @@ def requested(
 ) -> tuple[Spec, Callable[..., Certification]]:
     """Return the spec with the bounds and invariants of its `[certify]` table, and the function that proves it.
 
-    The caller applies the user's `bounds` in between. They include the settings, since `--set` takes bounds too."""
+    The caller applies the user's `bounds` to that spec before it calls the function. `bounds` includes the settings,
+    since `--set` takes bounds too."""
     from tidegauge.checker._decide.proofs.claims import certify_within_bounds
 
     request = spec.proof

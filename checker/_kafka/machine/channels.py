@@ -23,11 +23,12 @@ _Slots = list[Sequence[ex.Expr]]
 
 
 def may_change_pair(place: Place, step: Step, parties: Collection[str]) -> ex.Expr:
-    """Give the states in which the step only sends as one of its parties, or consumes for one."""
+    """Return the condition that the step only sends as one of its parties, or consumes for one."""
     if _is_private(place, parties):
         return ex.TRUE
     after = _after(place, step)
     sent = _sent(place, step, parties)
+    # A list with a gap is unreachable, so the step may do anything to it.
     ways = [_has_gap(place)]
     for is_needed, left in _receipts(place, step, parties):
         ways.append(ex.conjunction((is_needed, _equal(after, _extended(left, sent)))))
@@ -35,7 +36,7 @@ def may_change_pair(place: Place, step: Step, parties: Collection[str]) -> ex.Ex
 
 
 def consumes(place: Place, step: Step, parties: Collection[str]) -> ex.Expr:
-    """Give the states in which the step makes the list shorter."""
+    """Return the condition that the step makes the list shorter."""
     if _is_private(place, parties):
         return ex.FALSE
     slots = zip(_before(place), _after(place, step), strict=True)
@@ -63,7 +64,7 @@ def _equal(one: _Slots, other: _Slots) -> ex.Expr:
 
 
 def _has_gap(place: Place) -> ex.Expr:
-    """Give the states with an empty slot before a message. No send or receipt leads to one."""
+    """Return the condition that an empty slot comes before a message. No send or receipt leads to such a state."""
     is_held = map(has_message, _before(place))
     return ex.disjunction(ex.conjunction((ex.negate(older), newer)) for older, newer in pairwise(is_held))
 
@@ -85,7 +86,9 @@ def _extended(slots: _Slots, sent: _Slots) -> _Slots:
 
 
 def _receipts(place: Place, step: Step, parties: Collection[str]) -> Iterator[tuple[ex.Expr, _Slots]]:
-    """For each set of messages that it may consume, give where its guard needs them all, and the list without them."""
+    """Yield a pair for each set of messages that the step may consume, including the empty set.
+
+    The pair has the condition that the guard needs all those messages, and the list without them."""
     is_receiver = place.is_end(RECEIVER, parties) is ex.TRUE
     read = {*ex.cells_read(step.enabled)} if is_receiver else set()
     empty = [*map(lowest, place.cells)]

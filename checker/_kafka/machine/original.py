@@ -1,4 +1,4 @@
-"""The unedited machine beside a copy. The two share the original's variables, but may number their cells otherwise."""
+"""Stages the unedited machine beside a copy. Both have the original's variables, but may number the cells otherwise."""
 
 from __future__ import annotations
 
@@ -52,7 +52,9 @@ def definition_of(base: Original) -> Any:
 
 
 def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> Any:
-    """Call the machine's function with these bounds, which may be unknown. The one with messages has no switch."""
+    """Call the machine's function with these bounds, which may be unknown.
+
+    The machine with messages has no parameter `on_fetch`."""
     switches = {} if base.has_messages else {"on_fetch": on_fetch}
     return definition_of(base)(policy=load_policy(POLICY), **switches, **bounds)
 

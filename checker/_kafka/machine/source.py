@@ -1,4 +1,4 @@
-"""The source of a spec with `protocol = "machine.py"`, which names a file and no function."""
+"""Loads and stages the machine of a spec with `protocol = "machine.py"`, which names a file and no function."""
 
 from __future__ import annotations
 

@@ -55,7 +55,7 @@ def with_kept_steps(run: Callable[[], Any], *identity: object) -> Protocol:
     cache = IN_USE.get()
     key = key_of(source_hash(), repr(identity)) if cache.directory else ""
     if kept := cache.load(_KIND, key):
-        bare = in_part(run, ())  # the rest has functions, which cannot be stored
+        bare = in_part(run, ())  # all but the steps is staged anew, since functions cannot be stored
         steps, possible = pickle.loads(kept)  # the cache is trusted
         actions = tuple(replace(each, possible=each.name in possible) for each in bare.actions)
         return replace(bare, actions=actions, steps=steps)

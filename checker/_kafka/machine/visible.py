@@ -73,7 +73,7 @@ def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
 
 
 def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
-    """Return the action for the symbolic form. It then updates `visible`, as the steps of `with_visible` do."""
+    """Wrap an action of the symbolic form, so that it also updates `visible`, as the steps of `with_visible` do."""
 
     @wraps(action.function)
     def step(state: Any, *arguments: Any, **rules: Any) -> None:

@@ -19,7 +19,7 @@ from tidegauge.model.language.protocol import Protocol
 
 #: The time of an audit grows with the cube of the bounds.
 LARGEST_CONSTANT: Final = 30
-#: As many as a machine can be staged with.
+#: The most replicas that a machine can be staged with.
 MOST_REPLICAS: Final = 8
 
 #: Gives the ordinary staging with some bounds changed, and all its bounds. It needs the steps of only some actions.
@@ -70,11 +70,10 @@ class Audit:
         finite.audit_claim(ours.name, ours.place, self._system.holds(ours), theirs.expr)
 
     def clusters(self, claims: Sequence[Predicate]) -> None:
-        """Audit the actions and these claims with one replica, and in a large cluster with the least and the most min
-        ISR.
+        """Audit the actions and these claims in the smallest cluster, and in a large one.
 
-        The large one has two replicas more than any number that the code compares with a number of replicas.
-        """
+        The large one is audited with the least and the most min ISR. It has two replicas more than any number that the
+        code compares with a number of replicas."""
         actions = [each for each in self._system.actions if each.name not in self.unreached]
         parts: list[Action | Predicate] = [*actions, *claims]
         if not parts:

@@ -15,8 +15,9 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
 from tidegauge.checker._core.prove.all_sizes.trees import HOLE
 from tidegauge.model.language._symbolic.terms import CROWD
 
-#: A true quantifier over one of these is first tried at the witnesses of its *twins*: the false quantifiers of the same
-#: sort and rank. Most often, it is part of a lemma before the step, and its twin is the same part after the step.
+#: The bounds whose quantifiers have *twins*. The twins of a true quantifier are the false ones over the same bound and
+#: of the same `Axioms.rank`, and it is first tried at their witnesses. Most often, it is part of a lemma before the
+#: step, and its twin is the same part after the step.
 _TWINNED: Final = ("epochs", CROWD)
 #: Instances at twins are added in advance for this many levels of quantifiers.
 _NESTING: Final = 3
@@ -25,7 +26,7 @@ _NESTING: Final = 3
 class CrowdRound(Round):
     """A `Round` that also tries twins, and compares the sizes of sets.
 
-    Only one that `is_deep` compares their complements. The moves that have been `made` are not wanted again.
+    With `is_deep`, it also compares their complements. The moves that have been `made` are not wanted again.
     """
 
     def __init__(self, *usual: Any, names: tuple[Formula, ...], made: Collection[Move], is_deep: bool) -> None:

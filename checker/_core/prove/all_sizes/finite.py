@@ -65,7 +65,9 @@ def _differs(what: str, place: SourceLocation | None) -> ModelError:
 
 
 class Circuits:
-    """Encodes formulas about the unknown state `before`, whose ordinary staging at these `sizes` has the `cells`."""
+    """Encodes formulas about the unknown state `before` as circuits.
+
+    `cells` are the cells of that state in ordinary staging, at the bounds `sizes`."""
 
     def __init__(self, before: Tree, cells: Sequence[Cell], sizes: Mapping[str, int]) -> None:
         self.sizes = sizes

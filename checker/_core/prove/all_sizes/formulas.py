@@ -18,6 +18,8 @@ from tidegauge.model.language.domains import BOOL, INT
 
 
 class Kind(enum.IntEnum):
+    """The operation at the root of a formula."""
+
     CONSTANT = enum.auto()
     BOUND = enum.auto()  # one of the model's bounds, which is unknown but has a least value
     VARIABLE = enum.auto()
@@ -37,6 +39,7 @@ class Kind(enum.IntEnum):
 
 
 CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST, COUNT = Kind
+#: The start of the path of each unknown that `name` makes.
 _NAME: Final = "a name"
 
 
@@ -80,6 +83,7 @@ class Formula:
 _nodes: WeakValueDictionary[object, Formula] = WeakValueDictionary()
 _results: dict[tuple[Formula, Formula, Formula], Formula] = {}  # of `put`
 _numbers = count(1)
+#: The free variables of a formula that has none.
 _CLOSED: Final[frozenset[Formula]] = frozenset()
 
 

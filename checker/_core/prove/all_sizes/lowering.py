@@ -368,6 +368,7 @@ class Lowering:
 def _product(one: Formula, other: Formula) -> Formula:
     """Return a product as a repeated sum, since the solver knows only linear arithmetic."""
     factor, rest = (one, other) if one.kind is f.CONSTANT else (other, one)
+    # The sum has as many terms as the factor says, so that must be small.
     if factor.kind is not f.CONSTANT or abs(factor.value) > 64:
         raise unsupported("a product, unless one factor is a small constant")
     summand = rest if factor.value > 0 else f.negative(rest)

@@ -17,6 +17,7 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import ALL, Formula
 from tidegauge.model.language._symbolic.terms import CROWD
 
+#: For each replica of a case, the number of its name. (0, 0, 1) says that only the first two are equal.
 Numbers = tuple[int, ...]
 
 

@@ -12,7 +12,7 @@ from tidegauge.model.language._symbolic import Action
 
 
 class Outline(NamedTuple):
-    """Digests of what a system says of its variables, and of each action."""
+    """Digests of what a system says of its variables, and of each action. Equal digests mean equal formulas."""
 
     types: list[str]
     actions: dict[str, str]

@@ -30,7 +30,7 @@ from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.model.language._symbolic import Predicate
 from tidegauge.model.language.domains import Scalarset
 
-#: It is the same for any number of workers, so that the result is too.
+#: The number of batches. It is the same for any number of workers, so that the result is too.
 _BATCHES: Final = 4
 
 

@@ -19,9 +19,9 @@ from tidegauge.checker._core.prove.all_sizes.instances import Instance, Move
 from tidegauge.checker._core.prove.all_sizes.stored import Digests
 from tidegauge.model.language.domains import INT
 
-#: The length of a name.
+#: The length of a formula's name, which is the start of its digest.
 _LETTERS: Final = 8
-#: In place of a step, for what the lemmas imply.
+#: The key that stands in place of a step, for the records of the proofs that the lemmas imply a goal.
 CONSEQUENCES: Final = "consequences"
 
 

@@ -20,7 +20,8 @@ from tidegauge.checker._core.prove.all_sizes.formulas import ALL, CELL, Formula
 from tidegauge.checker._core.prove.all_sizes.instances import Axioms, Instance, Move, Round, at_goal
 from tidegauge.model.language.domains import BOOL
 
-#: For one attempt at a goal: z3's resource units in each round, and instances in all. Neither depends on the machine.
+#: The limits of one attempt at a goal: z3's resource units in each round, and the instances of all rounds together.
+#: Unlike seconds, they are the same on every computer.
 UNITS: Final = 20_000_000
 INSTANCES: Final = 700
 _NO_TIMEOUT: Final = 2**32 - 1  # milliseconds
@@ -119,6 +120,7 @@ class Solver:
         self._context = context
         self._axioms = context.axioms
         self._z3 = z3.SimpleSolver(ctx=context.z3)
+        # The arguments are pairs of a name and a value. Solver 2 is z3's older one for arithmetic, based on simplex.
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         self._plain = f.both(*(each for each in f.conjuncts(given) if not each.height))

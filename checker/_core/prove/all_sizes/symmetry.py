@@ -1,6 +1,7 @@
 """Finds steps that differ only in the names of individuals, by comparing normal forms of their formulas.
 
-It needs no solver. A symmetry that it misses only costs time.
+An *individual* is a member of a scalarset, such as a replica. No solver is needed, and a symmetry that is missed only
+costs time.
 """
 
 from __future__ import annotations

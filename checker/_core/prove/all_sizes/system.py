@@ -25,7 +25,7 @@ from tidegauge.model.language._symbolic.staging import scalars_of
 from tidegauge.model.language._symbolic.terms import CROWD, QUORUM, Bound
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
 
-#: Any number at all. A set of numbers stays in its domain if it cannot hold this one outside it.
+#: An arbitrary number. To show that a set stays in its domain, show that this number is in the domain if in the set.
 _STRAY: Final = f.unknown(Cell(("any number",)))
 
 

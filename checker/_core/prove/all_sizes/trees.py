@@ -16,6 +16,7 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import Formula
 from tidegauge.model.language.domains import INT
 
+#: A `Formula`, or a dictionary of trees.
 Tree: TypeAlias = Any
 HOLE: Final = f.node(f.VARIABLE, INT, (), (0, "the innermost key"))
 LENGTH: Final = "#"

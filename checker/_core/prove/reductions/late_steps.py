@@ -27,7 +27,9 @@ from tidegauge.model.language.reductions import Declared
 
 @dataclass(frozen=True, slots=True)
 class _Renaming:
-    """A pass that commutes with every step, and the conjunction of the targets that notice it."""
+    """One pass of a renaming, which is proved to commute with every step.
+
+    `noticed_by` is the conjunction of the targets that can tell a state from its renamed copy."""
 
     step: Step
     noticed_by: ex.Expr

@@ -1,4 +1,4 @@
-"""The proof that normalisers reset only dead values.
+"""The proof that normalisers reset only dead values, which are those that nothing will read.
 
 Let N apply them all, and let s be any state that satisfies the lemmas. The same steps are enabled in s and in N(s), and
 N(step(s)) = N(step(N(s))). So the reduced search finds exactly the images of the reachable states, each at its least

@@ -70,6 +70,7 @@ def reduce_protocol(
     budgets = tuple(each for each in declared.budgets if ("refund", each.name) in used)
     if budgets and {each.bound for each in budgets} == set(unbounded):
         rewrites += [step for each in budgets for step in each.passes]
+        # A stored state needs two units of each bound, so that its successors still have one.
         window = _predicate(WINDOW, ex.conjunction(each.has(2) for each in budgets))
         protocol = replace(protocol, invariants=(*protocol.invariants, window))
     else:  # no bound is lifted, so no refund may be reported as used

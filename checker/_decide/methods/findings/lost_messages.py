@@ -41,19 +41,21 @@ def with_losses(check: RecoveryCheck) -> RecoveryCheck | None:
 
 
 def _unlisted(spec: Spec) -> list[str]:
+    """Return the kinds of message that always arrive, although the spec does not list them as reliable."""
     edits = traits_of(spec.protocol_source).edits()
     assert edits is not None
     return [name for name in edits.world().lossless() if name not in spec.document.data.get(RELIABLE, [])]
 
 
 def lossy_check(check: Conclusion) -> RecoveryCheck:
+    """Return the check that `with_losses` has made."""
     assert check.recovery is not None
     assert check.recovery.with_losses is not None
     return check.recovery.with_losses
 
 
 def at_first_bounds(check: Conclusion, plan: Plan) -> None:
-    """Note what the plan finds with losses, for a design that recovers without them."""
+    """Run the plan with lossy messages, and note what it finds. The design recovers if every message arrives."""
     names = listed(_unlisted(check.spec))
     try:
         _note_stall(check, lossy_check(check).settled(plan))
@@ -66,11 +68,12 @@ def at_first_bounds(check: Conclusion, plan: Plan) -> None:
 
 
 def in_longer_logs(check: Conclusion, plan: Plan) -> None:
+    """Run the plan with lossy messages and longer logs, and note a stall."""
     _note_stall(check, stall_above_the_edit(lossy_check(check).spec, check.options, check.clock, plan))
 
 
 def _note_stall(check: Conclusion, found: InvariantOutcome | None) -> None:
-    """A stall is an undeclared assumption, unless it turns out to need no loss."""
+    """Note a stall: as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
     if found is None or found.trace is None:
         return
     if violation := _without_losses(check, found.trace):

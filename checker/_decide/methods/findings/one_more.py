@@ -1,4 +1,4 @@
-"""Before a machine with `per_pair` passes: the search for a loss that needs one more message in flight."""
+"""The search for a violation that needs one more message in flight than a machine's `per_pair` allows."""
 
 from __future__ import annotations
 
@@ -19,14 +19,15 @@ _FAULTY: Final = "With one more message in flight than per_pair allows, the sear
 
 
 def search(check: Conclusion, plan: Plan) -> None:
-    """Run the plan with each limit raised by one. A counterexample replaces the verdicts on the invariants."""
+    """Run the plan with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
     edits = traits_of(check.spec.protocol_source).edits()
     assert edits is not None
     safety = tuple(name for name in check.spec.invariants if name not in check.spec.vocabulary().progress)
     spec = replace(check.spec, protocol_source=edits.with_one_more_per_pair(), invariants=safety, reachable=())
     options = replace(check.options, method=QUICK)
     more = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
-    more.scope = replace(more.scope, is_chosen=True)  # so that the verdict and its trace have the further bound
+    # With chosen bounds, the verdict and its trace name them, and so show the raised limit.
+    more.scope = replace(more.scope, is_chosen=True)
     if more.run_plan(plan).refuted:
         assert check.first is not None
         found = outcome_of(more, QUICK)

@@ -1,4 +1,4 @@
-"""The turn of `Recoverability`, after the other properties, and further searches for a stuck state."""
+"""Methods that decide `Recoverability` after the other properties, and further searches for a stuck state."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def decide_recovery(check: Conclusion, plan: Plan) -> None:
         check.on_recovery = check.recovery.settled(plan)
     except ModelFault as fault:
         check.fault = check.spec.rephrase(fault)
-        check.outcome().or_fault()
+        check.outcome().or_fault()  # raises the model error, unless there is a counterexample too
     except KeyboardInterrupt as interruption:
         stopped = reason_of(interruption)
         _leave_open(check, stopped.text, stopped)
@@ -86,7 +86,7 @@ def thresholds(check: Conclusion) -> None:
 
 
 def above_the_edit(spec: Spec) -> Spec | None:
-    """Give a machine with longer logs and more crashes, if its edit has a number that calls for them."""
+    """Return a machine's spec with longer logs and more crashes, if a number in its edit calls for them."""
     edits = traits_of(spec.protocol_source).edits()
     if not edits or spec.method != SIZELESS:
         return None
@@ -96,14 +96,15 @@ def above_the_edit(spec: Spec) -> Spec | None:
 
 
 def in_longer_logs(check: Conclusion, plan: Plan) -> None:
-    """Run the plan with longer logs and more crashes.
+    """Run the plan with longer logs and more crashes. A stuck state replaces the verdict on recovery.
 
-    A full log excuses the final write, which would hide a machine that stops writing at just that length. And a counter
-    may run out at the next crash."""
+    Recovery needs no write to a full log, so the first bounds hide a machine that stops writing at just their log size.
+    They also hide a counter that runs out at the next crash."""
     check.on_recovery = stall_above_the_edit(check.spec, check.options, check.clock, plan) or check.on_recovery
 
 
 def stall_above_the_edit(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
+    """Run the plan at the bounds of `above_the_edit`, and return its verdict if that has a stuck state."""
     with suppress(*FAILURES):
         if longer := above_the_edit(spec):
             found = RecoveryCheck(longer, options, clock).run_plan(plan).result()
@@ -122,7 +123,9 @@ def unasked(check: Conclusion, plan: Plan) -> None:
 
 
 def stall_in(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
-    """Run the plan on a spec that has not asked for it. Whatever cuts it short, a limit too, is no finding."""
+    """Run the plan for a spec that may not select `Recoverability`, and return its verdict if that is a stall.
+
+    An error or a limit gives None."""
     with suppress(*FAILURES):
         if RECOVERABILITY in spec.vocabulary()._on_request:
             check = RecoveryCheck(spec.window(), options, clock).run_plan(plan)

@@ -34,11 +34,12 @@ def unused_runs(check: Conclusion) -> None:
 
 
 def _takes(trace: Trace, run: tuple[str, ...]) -> bool:
+    """Whether the trace has exactly the steps of the run."""
     return run_of(trace) == tuple(in_order(trace.protocol, text) for text in run)
 
 
 def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:
-    """Empty if they are a counterexample, or if a limit keeps that unknown."""
+    """Say why the listed steps are no counterexample. Empty if they are one, or if a limit keeps that unknown."""
     try:
         with optional_work(), clock.phase("replaying"):
             protocol = spec.window().protocol()
@@ -50,6 +51,7 @@ def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:
 
 
 def _obstacle(spec: Spec, found: InvariantOutcome, options: Options) -> str:
+    """Say why the check did not use listed steps that have no flaw."""
     if options.method or needing_search(options):
         return "an option chose the method"
     if found.name == RECOVERABILITY:

@@ -59,9 +59,10 @@ def blocked_crash(check: Conclusion, plan: Plan) -> None:
 
 
 def wider_scopes(check: Conclusion) -> list[tuple[dict[str, int], set[str]]]:
-    """Give the scopes of the invariants that hold, if they are not that of the report.
+    """Return the scopes in which invariants hold, other than the scope that the report shows.
 
-    Each has its fixed bounds, and the names of the others. `assumptions.py` has compared the other clusters."""
+    Each is a pair: the bounds that have a number, and the names of those that are lifted. The cluster's bounds never
+    count as lifted, since `sizes/assumptions.py` has compared the other clusters."""
     outcome = check.outcome()
     shown = outcome._spec or check.spec
     holding = (each for each in outcome.invariants if each.verdict is Verdict.HOLDS and not each.is_about_runs)
@@ -75,7 +76,7 @@ def wider_scopes(check: Conclusion) -> list[tuple[dict[str, int], set[str]]]:
 
 
 def at_larger_bounds(check: Conclusion) -> None:
-    """Warn of what the edit assumes only in those scopes.
+    """Warn of what the edit assumes in `wider_scopes`, but not at the bounds that the report shows.
 
     That fails no gate, since a project that passes must not start to fail when a proof reaches further."""
     shown = check.outcome()._spec or check.spec

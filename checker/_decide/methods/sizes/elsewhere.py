@@ -38,7 +38,7 @@ def search_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan, method: str
 
 
 def sample_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """The same under `quick`. Bounds that turn out to be too large are passed over."""
+    """Run `search_with_fewest` under the method `quick`. Bounds that turn out to be too large are passed over."""
     with suppress(*TOO_LARGE):
         yield from search_with_fewest(check, spec, plan, QUICK)
 
@@ -53,7 +53,7 @@ def at_small_bounds(check: AllSizesCheck, states: int, plan: Plan, tests_vacuity
 
 
 def again_at_small_bounds(check: AllSizesCheck, states: int, plan: Plan) -> Iterator[Evidence]:
-    """The same without the witnesses and actions, which the first check there has looked for."""
+    """Run `at_small_bounds` without the witnesses and actions, which the first check there has looked for."""
     return at_small_bounds(check, states, plan, tests_vacuity=False)
 
 
@@ -65,7 +65,9 @@ def at_first_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
 
 
 def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run a part of the machine's plan early. The first bounds go on after a model error that only others have."""
+    """Run a part of the machine's plan early, from within the plan of its first bounds.
+
+    A model error that only larger bounds have does not end the plan of the first ones."""
     assert check.machine is not None
     try:
         yield from check.machine.meanwhile(plan)
@@ -75,7 +77,7 @@ def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
 
 
 def wider_proof(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan as the proof whose bounds the verdict states."""
+    """Run the plan as a proof at the bounds of this spec. If it succeeds, the verdict states those bounds."""
     if spec.all_bounds() == check.spec.all_bounds():
         check.wider = check.own
         return
@@ -91,7 +93,7 @@ def idle_actions_of(check: MachineCheck) -> set[str]:
 
 
 def later_actions(check: MachineCheck, spec: Spec, plan: Plan) -> None:
-    """Note which of those actions the plan sees run at these bounds."""
+    """Note which of the actions that were not seen at the first bounds the plan sees run at these bounds."""
     with suppress(*TOO_LARGE):
         later = check.bounded(spec).run_plan(plan)
         check.run_later = idle_actions_of(check) & later.taken

@@ -53,7 +53,7 @@ def not_inductive(check: AllSizesCheck, searched: Callable[[Spec], Spec]) -> Ite
     A step may fail from a state that only larger bounds reach, so the bounds go on rising. `searched` sets the number
     of replicas with which induction is tried."""
     check.grown.add(replicas_of(searched(check.spec)))
-    # Some are equal if the spec fixes its crashes.
+    # Bounds that differ only in a number that the spec fixes, such as its crashes, are tried once.
     distinct = {tuple(bounds[name] for name in check.lifted): bounds for bounds in check.table.growing()}
     specs = [check.searched_at(bounds) for bounds in distinct.values()]
     actions = [check.failed_action]

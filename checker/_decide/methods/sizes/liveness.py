@@ -27,7 +27,7 @@ from tidegauge.model.errors import ModelFault
 
 
 def in_own_group(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan for the spec's temporal properties."""
+    """Run the plan in the group of the spec's temporal properties."""
     check.live.largest_number = check.largest_number
     yield from check.live.meanwhile(plan)
 

@@ -22,7 +22,7 @@ def announce(check: AllSizesCheck) -> None:
 def provisional_verdict(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
     """Decide `Recoverability` before its turn, and show what is known. Only a stuck state ends the check."""
     assert check.recovery is not None
-    with suppress(*FAILURES):  # which its own turn reports
+    with suppress(*FAILURES):  # the row "recovery" reports them later
         check.recovery.settled(plan)
     yield from check.recovery.early(())
     if found := check.recovery.proof:

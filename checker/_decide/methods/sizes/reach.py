@@ -1,4 +1,4 @@
-"""Which actions of a copy an edit cannot have reached, at any bounds. This code is trusted.
+"""Finds the actions of a copy that its edit leaves unchanged at any bounds. This code is trusted.
 
 The tests audit the frozen originals. An action needs no audit of its own if it has the original's symbolic form and
 largest numbers, the variables have the original's types, and its ordinary staging equals the original's.
@@ -30,7 +30,8 @@ def unreached(spec: Spec, system: System, fixed: Collection[str]) -> set[str]:
     theirs = _of_the_original(spec, system, fixed, edits.sketch.name)
     if not {*theirs.types} <= {*ours.types}:
         return set()
-    start = system.actions[0].name  # every audit compares the initial states
+    # The first action makes the initial states. It need not be in `alike`, since every audit compares those.
+    start = system.actions[0].name
     return {name for name in (start, *alike) if name in ours.actions and ours.actions[name] == theirs.actions.get(name)}
 
 
