@@ -50,18 +50,18 @@ def _compare(reduced: Search, full: Search, group: Group) -> None:
     stored = set(_packed_states(reduced))
     orbit_of = orbit_under(reduced.protocol, group)
     pack = reduced.packing.pack
-    size = 0
-    least = set()
+    total = 0
+    least_of_orbits = set()
     for state in stored:
         orbit = orbit_of(reduced.packing.unpack(state))
-        size += len(orbit)
-        least.add(pack(min(orbit)))
+        total += len(orbit)
+        least_of_orbits.add(pack(min(orbit)))
     if sum(state in stored for state in _packed_states(full)) != len(stored):
         raise InternalError("under symmetry the search stores a state that cannot be reached")
-    if len(least) != len(stored):
+    if len(least_of_orbits) != len(stored):
         raise InternalError("under symmetry the search stores two states of one orbit")
-    if size != full.exploration.distinct:
-        raise InternalError(f"the orbits found have {size:,} states, and there are {full.exploration.distinct:,}")
+    if total != full.exploration.distinct:
+        raise InternalError(f"the orbits found have {total:,} states, and there are {full.exploration.distinct:,}")
     if set(map(reduced.packed_representative, _packed_states(full))) != stored:
         raise InternalError("there is a state whose orbit was not found under symmetry")
     if _depths(reduced.exploration) != _depths(full.exploration):

@@ -47,7 +47,7 @@ SHARE_OF_PROOF: Final = 0.5
 
 
 ANYWHERE: Final = Predicate("", Formula(Shape.ATOM, FALSE), None, "")
-"""For a trace that is about nothing but its last state."""
+"""A placeholder predicate, for a trace that only has to lead to a given state."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,10 +74,10 @@ class Search:
         The evaluator replays it. Raises `InternalError` if it does not agree with the search.
         """
         predicates = (*self.protocol.invariants, *self.protocol.witnesses)
-        seen = self.exploration.first[predicates.index(predicate)]
-        if seen is None:
+        hit = self.exploration.first[predicates.index(predicate)]
+        if hit is None:
             return None
-        return confirmed(self.trace_to_state(predicate, seen.index))
+        return confirmed(self.trace_to_state(predicate, hit.index))
 
     def trace_to_state(self, predicate: Predicate, index: int) -> Trace:
         """A shortest trace to a stored state, in the replicas' own names."""
@@ -107,6 +107,7 @@ def confirmed(trace: Trace) -> Trace:
     Raises `InternalError` otherwise.
     """
     trace = completed(trace)
+    # The predicate must be false at the end if it is an invariant, and true if it is a witness.
     if trace.is_counterexample is trace.is_of_witness:
         met = "reached" if trace.is_of_witness else "violated"
         raise InternalError(f"the search says that {trace.predicate.name} is {met}, and the evaluator does not agree")

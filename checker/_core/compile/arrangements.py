@@ -43,8 +43,10 @@ class Arrangements:
         self.offset = self._array(1)
 
     def emit(self, ties: Values, out: ir.Value) -> None:
-        """Emit code that writes the smallest order to `out`. `ties` has a bit for each swap: whether its keys are
-        equal."""
+        """Emit code that writes the smallest order to `out`.
+
+        `ties` has a bit for each swap: whether its members' keys are equal.
+        """
         build = self.build
         tied, arrange, unchanged, end = self._blocks("tied", "arrange", "unchanged", "end")
         build.cbranch(reduce(build.or_, ties), tied, unchanged)
@@ -76,6 +78,7 @@ class Arrangements:
                 tie = next(remaining)
                 number += 1
                 run = self.build.select(tie, self.build.add(run, word(1)), word(0))
+                # Without a tie `count` stays the same, so the next digit overwrites these entries.
                 self._put(self.first, count, self.build.sub(word(number), run))
                 self._put(self.radix, count, self.build.add(run, word(1)))
                 self._put(self.value, count, word(0))
@@ -143,16 +146,17 @@ class Arrangements:
         old = self._get(self.value, place)
         new = self._next()
         self._put(self.value, place, new)
+        # Knuth's step P5. The left one of the two neighbours is at radix + offset - larger in its run, counted from 1.
         larger = build.select(build.icmp_unsigned(">", old, new), old, new)
-        moved = build.sub(build.add(self._get(self.radix, place), self._get(self.offset, word(0))), larger)
-        swap = build.sub(build.add(self._get(self.first, place), moved), word(1))
+        left_place = build.sub(build.add(self._get(self.radix, place), self._get(self.offset, word(0))), larger)
+        swap = build.sub(build.add(self._get(self.first, place), left_place), word(1))
         compare, impossible = self._blocks("compare", "impossible")
         chosen = build.switch(swap, impossible)
-        for number, each in enumerate(self.swaps):
+        for number, neighbours in enumerate(self.swaps):
             (block,) = self._blocks(f"swap{number}")
             chosen.add_case(word(number), block)
             build.position_at_end(block)
-            store_words(build, self.current, self.writer.swapped(self._read(self.current), each))
+            store_words(build, self.current, self.writer.swapped(self._read(self.current), neighbours))
             build.branch(compare)
         build.position_at_end(impossible)
         build.unreachable()

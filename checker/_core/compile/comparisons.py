@@ -34,8 +34,10 @@ class Bits:
 
 @dataclass(frozen=True, slots=True)
 class Copies:
-    """The test that word `word` agrees, under `mask`, with word `source` shifted left by `distance` (right if
-    negative)."""
+    """The test that word `word` agrees, under `mask`, with word `source` shifted left by `distance`.
+
+    A negative distance shifts right.
+    """
 
     word: int
     source: int
@@ -124,6 +126,7 @@ def _opposite(test: Test, expr: Expr) -> Test:
 
 
 def _equal(expr: Expr, packing: Packing) -> Test:
+    """The test for a cell that equals a constant or a cell with the same coding. For any other equation, `expr`."""
     left, right = expr.args
     position = packing.positions[left.value]
     low = packing.protocol.cells[left.value].domain.low

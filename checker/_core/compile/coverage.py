@@ -59,14 +59,14 @@ def compile_coverage(
     """Compile the counting function and the group's swaps. The code is not optimised for few `stored` states."""
     start = time.perf_counter()
     swaps = [sorting.swaps for sorting in Orbits(packing, group).sortings]
-    names = [[f"swap_{part}_{number}" for number in range(len(each))] for part, each in enumerate(swaps)]
+    names = [[f"swap_{part}_{number}" for number in range(len(own))] for part, own in enumerate(swaps)]
     flat = list(chain(*names))
     text = _source(packing, guards, dict(zip(flat, chain(*swaps), strict=True)))
     # The code sees every permutation of each stored state.
-    images = None if stored is None else stored * prod(factorial(len(each) + 1) for each in swaps)
+    images = None if stored is None else stored * prod(factorial(len(own) + 1) for own in swaps)
     content = object_for_scan(cache, CACHE_KIND, (text, code_hash(__name__)), text, images)
     loaded = load_object(content, [NAME, *flat])
-    addresses = tuple(tuple(loaded.addresses[name] for name in each) for each in names)
+    addresses = tuple(tuple(loaded.addresses[name] for name in own) for own in names)
     return NativeCoverage(packing.words, loaded.addresses[NAME], addresses, time.perf_counter() - start, loaded)
 
 
@@ -95,8 +95,8 @@ def _emit_count(module: ir.Module, packing: Packing, guards: Sequence[ActionGuar
 
     def body(builder: ir.IRBuilder, index: ir.Value) -> None:
         words = words_of_many(builder, state_at(builder, states, index, packing.words), packing.words)
-        roots = [expr for each in guards for step in each.steps for expr in step.values()]
-        roots += [expr for each in guards for step in each.chosen for exprs in step.values() for expr in exprs]
+        roots = [expr for action in guards for step in action.steps for expr in step.values()]
+        roots += [expr for action in guards for step in action.chosen for exprs in step.values() for expr in exprs]
         emitter = Emitter(builder, packing, number_type(roots), words)
         _Count(builder, emitter, _lanes_in_use(builder, index, count), counters).emit(guards)
 
@@ -106,9 +106,9 @@ def _emit_count(module: ir.Module, packing: Packing, guards: Sequence[ActionGuar
 def _lanes_in_use(builder: ir.IRBuilder, index: ir.Value, count: ir.Value) -> ir.Value:
     """A bit for each of the eight states from `index` on that is below `count`."""
     left = builder.sub(count, index)
-    some = builder.sub(builder.shl(word(1), left), word(1))
+    low_bits = builder.sub(builder.shl(word(1), left), word(1))
     all_of_them = builder.icmp_unsigned(">=", left, word(LANES))
-    return builder.trunc(builder.select(all_of_them, word((1 << LANES) - 1), some), _EIGHT)
+    return builder.trunc(builder.select(all_of_them, word((1 << LANES) - 1), low_bits), _EIGHT)
 
 
 class _Count:
@@ -126,6 +126,7 @@ class _Count:
             self._action(each)
 
     def _action(self, guards: ActionGuards) -> None:
+        """Emit the counts of one action, in the order in which `coverage_of` reads them."""
         build = self.builder
         enabled: list[ir.Value] = []
         false: list[list[ir.Value]] = [[] for _ in guards.conjuncts]

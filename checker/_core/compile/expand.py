@@ -110,6 +110,7 @@ class _Expand:
         value = self.emitter.value(update.value)
         kind = self.emitter.number
         code = self.builder.sub(value, ir.Constant(kind, domain.low))
+        # As an unsigned number, a value below the domain is too large as well.
         outside = self.builder.icmp_unsigned(">", code, ir.Constant(kind, domain.high - domain.low))
         self.faults[self.builder.block] = word(-(step.number + 1))
         inside = self.builder.append_basic_block()
@@ -120,20 +121,20 @@ class _Expand:
         """The words after the updates. Optimised code switches on an index that many of them test (cases.py)."""
         if not self.to_optimise:
             return self.writer._words_changed(words, updates, choices=1)
-        found = split(updates)
-        if found is None:
+        by_index = split(updates)
+        if by_index is None:
             return self.writer.words_changed(words, updates)
-        words = self._updated(words, found.common)
-        index = self.emitter.value(found.index)
-        blocks = {number: self.builder.append_basic_block() for number in found.cases}
-        switch = self.builder.switch(index, blocks[found.index.high])
+        words = self._updated(words, by_index.common)
+        index = self.emitter.value(by_index.index)
+        blocks = {number: self.builder.append_basic_block() for number in by_index.cases}
+        switch = self.builder.switch(index, blocks[by_index.index.high])
         after = self.builder.append_basic_block()
         ends = {}
         for number, block in blocks.items():
             switch.add_case(constant(index.type, number), block)
             self.builder.position_at_end(block)
             with self.emitter.branch():
-                ends[block] = self.writer.words_changed(words, found.cases[number])
+                ends[block] = self.writer.words_changed(words, by_index.cases[number])
             self.builder.branch(after)
         self.builder.position_at_end(after)
         return [joined(self.builder, {block: each[at] for block, each in ends.items()}) for at in range(len(words))]

@@ -112,8 +112,8 @@ class _Planner:
 
     def _branch(self, shared: Expr, leaves: Sequence[Leaf]) -> Branch:
         """A branch that tests the shared conjunct, and any cheap ones that all these steps have too."""
-        common = [each for each in leaves[0].conditions if all(each in leaf.conditions for leaf in leaves)]
-        tested = tuple(each for each in common if each is shared or cost(each) <= CHEAP)
+        common = [test for test in leaves[0].conditions if all(test in leaf.conditions for leaf in leaves)]
+        tested = tuple(test for test in common if test is shared or cost(test) <= CHEAP)
         return Branch(tested, self.arranged([_without(leaf, tested) for leaf in leaves]))
 
 

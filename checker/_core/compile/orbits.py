@@ -200,7 +200,8 @@ class _Mover:
             if len(self._places(cell)) == 1:
                 (image,) = self._single_changes(cell)
                 way = self._way(cell.number, image)
-                turns[next((turn for turn, known in enumerate(ways) if way in known), 0)][cell.number] = image
+                shared_turn = next((turn for turn, known in enumerate(ways) if way in known), 0)
+                turns[shared_turn][cell.number] = image
         return [exchange for turn in turns for exchange in self._exchanges(turn)]
 
     def _exchanges(self, images: Mapping[int, Path]) -> list[Exchange]:
@@ -302,21 +303,22 @@ class _Keys:
     # Cells that are one of a kind for each member
 
     def _gathered(self, member: int) -> list[tuple[int, Gathered]]:
-        """The gathered parts of a member's key, each with its word in the key. Bits go where the first member has
-        them."""
+        """The gathered parts of a member's key, each with its word in the key.
+
+        Bits go where the first member has them.
+        """
         masks: dict[tuple[int, Source, int], int] = defaultdict(int)
-        for pattern, (model, *_) in self.patterns[self.members[0]].items():
+        for pattern, (of_first, *_) in self.patterns[self.members[0]].items():
             if _is_single(pattern):
                 (cell,) = self.patterns[member][pattern]
-                for source, here, there in self._bits_of(cell, pattern, member, self._position(model)):
+                for source, here, there in self._bits_of(cell, pattern, member, self._position(of_first)):
                     masks[there.word, source, there.shift - here.shift] |= there.mask
         return [(word, Gathered(source, distance, mask)) for (word, source, distance), mask in masks.items()]
 
     def _bits_of(
         self, cell: Cell, pattern: Pattern, member: int, first: Position
     ) -> Iterator[tuple[Source, Position, Position]]:
-        """Yield the bits that a cell adds to a member's key: their source, their position there, and that in the
-        key."""
+        """Yield the bits that a cell adds to a member's key: their source, their position there and in the key."""
         here = self._position(cell)
         named = named_by(cell.domain)
         own = _is_own(pattern)
@@ -325,6 +327,7 @@ class _Keys:
             if own:
                 yield here.word, here, first
             return
+        # Permutations change this cell's value, so the key has only whether it names the member, or none.
         if named == self.scalarset:
             yield Naming(named, member, here.word), lowest, Position(first.word, first.shift, 1)
         if own and isinstance(cell.domain, Option):
@@ -345,14 +348,13 @@ class _Keys:
         return found
 
     def _counts(self, cells: Sequence[Cell], pattern: Pattern, member: int) -> Iterator[dict[Source, int]]:
-        """Yield what to count over the cells of one pattern: how many name the member, or else each bit of their
-        codes."""
+        """Yield what to count over a pattern's cells: how many name the member, or else each bit of their codes."""
         named = named_by(cells[0].domain)
         if named == self.scalarset:
-            yield _masks((Naming(named, member, p.word), 1 << p.shift) for p in map(self._position, cells))
+            yield _masks((Naming(named, member, at.word), 1 << at.shift) for at in map(self._position, cells))
         elif _is_own(pattern) and not (named and self._is_moved(named)):
             for bit in range(cells[0].domain.bits):
-                yield _masks((p.word, 1 << (p.shift + bit)) for p in map(self._position, cells))
+                yield _masks((at.word, 1 << (at.shift + bit)) for at in map(self._position, cells))
 
 
 def _is_single(pattern: Pattern) -> bool:
@@ -373,6 +375,7 @@ def _masks(bits: Iterable[tuple[Source, int]]) -> dict[Source, int]:
 
 
 def _counter_bits(sources: Iterable[tuple[Source, int]]) -> int:
+    """The bits that a counter needs if every bit under these masks is set."""
     return sum(mask.bit_count() for _, mask in sources).bit_length()
 
 

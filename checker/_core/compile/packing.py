@@ -114,7 +114,7 @@ def _span(position: Position) -> str:
 def _fewest_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
     """Distribute the cells over words. Groups are cut into the fewest pieces that give the fewest words."""
     groups = _groups(cells)
-    least = -(-_bits(cells) // WORD_BITS)
+    least = -(-_bits(cells) // WORD_BITS)  # rounded up; no packing has fewer words
     best: list[list[Chunk]] | None = None
     for pieces in range(1, max(map(len, groups), default=0) + 1):
         chunks = [piece for group in groups for piece in _cut(group, pieces)]
@@ -165,7 +165,7 @@ def named_by(domain: Scalar) -> str | None:
 
 def _cut(group: Chunk, pieces: int) -> Iterator[Chunk]:
     """The group in this many consecutive pieces of about the same number of cells."""
-    size = -(-len(group) // pieces)
+    size = -(-len(group) // pieces)  # rounded up
     for start in range(0, len(group), size):
         yield group[start : start + size]
 

@@ -27,8 +27,7 @@ class SwapWriter:
         self.builder = builder
 
     def sort(self, words: Sequence[ir.Value], sorting: Sorting, keys: list[ir.Value]) -> list[ir.Value]:
-        """Emit an unrolled bubble sort of the members. Sorts `keys` in place, and returns the words of the sorted
-        state.
+        """Emit an unrolled bubble sort of the members, and return the sorted state. `keys` is sorted in place.
 
         In scalar code each swap is behind a branch. A search expands sorted states, and a step changes only one or two
         members, so the branches are predicted well. Masked swaps would always wait for one another, but vector code has
@@ -94,6 +93,7 @@ class SwapWriter:
         build = self.builder
         neither = reduce(build.and_, (differing(build, value, fields, member) for member in (swap.one, swap.other)))
         either = build.xor(neither, constant(value.type, fields.lowest))
+        # Flipping the bits in which the two codes differ turns each into the other.
         change = (swap.one - fields.low) ^ (swap.other - fields.low)
         flips = (move(build, either, bit) for bit in range(fields.bits) if (change >> bit) & 1)
         return reduce(build.xor, flips, value)

@@ -32,6 +32,7 @@ LONG_BLOCK: Final = 30_000
 
 _BEGIN_OF_BLOCK: Final = re.compile(r"^\S+:$", re.MULTILINE)
 
+# The lines of IR that `simplified` drops: the name of the module and its target.
 _OF_MACHINE: Final = ("; ModuleID", "source_filename", "target ")
 
 
@@ -80,7 +81,7 @@ def compile_object(source: str, speed_level: int | None = None) -> bytes:
 
 
 def _may_take_long(source: str, speed_level: int | None) -> bool:
-    factor = 10 if speed_level == 0 else 1
+    factor = 10 if speed_level == 0 else 1  # unoptimised code compiles about ten times as fast
     return len(source) > LONG_SOURCE * factor or max(map(len, _BEGIN_OF_BLOCK.split(source))) > LONG_BLOCK * factor
 
 

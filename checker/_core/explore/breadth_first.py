@@ -45,7 +45,7 @@ WORTH_SENDING: Final = 2**20
 """The number of states from which a cluster pays off."""
 
 SLICE_SECONDS: Final = 0.1
-FIRST_SLICE: Final = 1024
+FIRST_SLICE: Final = 1024  # states
 PROGRESS_SECONDS: Final = 0.1
 MEMORY_OF_A_SLICE: Final = 16 * 2**20
 """An estimate of the bytes that one slice adds to the resident memory."""
@@ -162,6 +162,7 @@ def explore(
         raise ValueError(f"max_states must be at least 1, not {most_states}")
     if not 0 <= predicates <= 64 or stop_mask >> predicates:
         raise ValueError(f"stop_mask {stop_mask:#x} does not fit {predicates} predicates, of which there may be 64")
+    # Creates the store that takes over once the search has `worth_it` states.
     larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None = None
     if cluster is not None:
         from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore
@@ -247,7 +248,11 @@ class _Watch:
 
 
 class _Search:
-    """A running search."""
+    """A running search.
+
+    It begins with `store`. At the end of the first level with `worth_it` states in all, `larger` creates the store that
+    takes over: one for threads, files or a cluster.
+    """
 
     def __init__(
         self,
@@ -291,6 +296,7 @@ class _Search:
         return self._exploration(stopped)
 
     def _admit(self, initial_states: Sequence[Sequence[int]]) -> Yielded:
+        """Compile the search loop, start the clock, and store the initial states."""
         assert isinstance(self._store, VisitedStore), "every search begins with one"
         self._store.compile()
         self._observer.start()
@@ -307,10 +313,10 @@ class _Search:
 
     def _found(self) -> Stopped | None:
         """The reason to stop after this level, if the predicates that were met so far give one."""
-        seen = self._store.seen
-        if seen & self._stop_mask:
+        met = self._store.seen
+        if met & self._stop_mask:
             return Stopped.FAIL_FAST
-        if self._enough and not self._enough & ~seen:
+        if self._enough and not self._enough & ~met:
             return Stopped.ANSWERED
         return None
 
@@ -390,6 +396,7 @@ class _Search:
         yielded = self._store.advance(min(end, first + self._slice))
         self._set_pace(self._store.cursor - first, time.perf_counter() - started)
         match yielded:
+            # Past the depth limit the store is closed, so either only shows that the search could go on.
             case Yielded.FULL | Yielded.FAULT if self._taken_before is not None:
                 return Stopped.DEPTH
             case Yielded.CROWDED:
@@ -408,9 +415,9 @@ class _Search:
         """
         if self._optimiser is not None:
             started = time.perf_counter()
-            new = len(self._store) - self._counted
-            self._counted += new
-            self._optimiser.count(new)
+            new_states = len(self._store) - self._counted
+            self._counted += new_states
+            self._optimiser.count(new_states)
             self._compiling += time.perf_counter() - started
 
     def _set_pace(self, expanded: int, seconds: float) -> None:
@@ -420,6 +427,7 @@ class _Search:
             self._slice = max(1, min(2 * self._slice, fitting))
 
     def _grow(self) -> Stopped | None:
+        """Grow the hash table. Returns the limit or interruption that prevents it, if any."""
         if stopped := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
             return stopped
         try:
@@ -433,9 +441,9 @@ class _Search:
     def _exploration(self, stopped: Stopped | None) -> Exploration:
         store = self._store
         taken = None if stopped is None else self._taken_before
-        starts = pairwise([*self._levels, len(store)])
+        level_bounds = pairwise([*self._levels, len(store)])
         return Exploration(
-            level_sizes=tuple(after - start for start, after in starts if after > start),
+            level_sizes=tuple(end - start for start, end in level_bounds if end > start),
             steps_taken=store.steps_taken if taken is None else taken,
             first=tuple(self._first_hit(store.first(predicate)) for predicate in range(store.predicates)),
             stopped=stopped,

@@ -91,18 +91,18 @@ def search(protocol: Protocol, group: Group | None = None, enough: int | None = 
         found.levels.append(level)
         if enough is not None and found.distinct > enough:
             return found
-        level = [new for state in level for new in _expanded(found, state)]
+        level = [successor for state in level for successor in _expanded(found, state)]
     found.complete = True
     return found
 
 
 def _expanded(found: Found, state: State) -> list[State]:
     """Take every enabled step, and return the successors that are new."""
-    new = []
+    new_states = []
     for step, after in successors(found.protocol, state):
         found.steps_taken[step.number] += 1
-        new += _kept(found, after, (state, step))
-    return new
+        new_states += _kept(found, after, (state, step))
+    return new_states
 
 
 def _kept(found: Found, reached: State, origin: tuple[State, Step] | None) -> list[State]:

@@ -71,8 +71,7 @@ class Part:
         return neglected
 
     def _goals(self, neglected: list[int]) -> Marks:
-        """The nodes at which one of these steps can be treated fairly: it can be taken, or is weakly fair and
-        disabled."""
+        """The nodes at which one of these steps is treated fairly: it can be taken, or is weakly fair and disabled."""
         goals = np.zeros(len(self.nodes), np.bool_)
         goals[self.inner.sources[np.isin(self.awaited, neglected)]] = True
         for step in neglected:

@@ -47,9 +47,9 @@ def fair_parts(region: Region, allowed: Marks) -> Nodes | None:
 def _in_candidate_component(labels: Nodes, alive: Marks, missed: Marks) -> Marks:
     """For each node, whether its component has at least two nodes, and a node at which the goal is false."""
     sizes = np.bincount(labels[alive], minlength=len(labels))
-    found = np.zeros(len(labels), np.bool_)
-    found[labels[alive & missed]] = True
-    return (sizes[labels] > 1) & found[labels]
+    misses_goal = np.zeros(len(labels), np.bool_)
+    misses_goal[labels[alive & missed]] = True
+    return (sizes[labels] > 1) & misses_goal[labels]
 
 
 def _unfair_nodes(region: Region, labels: Nodes, alive: Marks) -> Nodes:
@@ -66,7 +66,8 @@ def _unfair_nodes(region: Region, labels: Nodes, alive: Marks) -> Nodes:
     # Steps that share a fairness condition share a key, and their node must count only once.
     counted_edges = _first_of_each(nodes, keys) if region.any_will_do else None
     is_everywhere = _counted(keys, counted_edges) == sizes[parts[nodes]]
-    found: Nodes = nodes[(_counted(keys, is_taken) == 0) & (region.is_strong[steps] | is_everywhere)]
+    is_never_taken = _counted(keys, is_taken) == 0
+    found: Nodes = nodes[is_never_taken & (region.is_strong[steps] | is_everywhere)]
     return found
 
 

@@ -36,8 +36,8 @@ def progress_outcomes(
     Raises `InternalError` if the evaluator rejects a counterexample.
     """
     scope = Scope.of(search.protocol)
-    found, reason = Findings(search, options.kept())._evidence(scope, clock)
-    return [judged(scope, each, found) for each in search.protocol.progress], reason
+    evidence, reason = Findings(search, options.kept())._evidence(scope, clock)
+    return [judged(scope, liveness, evidence) for liveness in search.protocol.progress], reason
 
 
 @dataclass(frozen=True)

@@ -39,9 +39,9 @@ class Graph:
         """The graph with only some of its edges."""
         if wanted.all():
             return self
-        before = np.zeros(len(wanted) + 1, np.int64)
-        np.cumsum(wanted, out=before[1:])
-        return Graph(before[self.starts], self.targets[wanted])
+        kept_before = np.zeros(len(wanted) + 1, np.int64)
+        np.cumsum(wanted, out=kept_before[1:])
+        return Graph(kept_before[self.starts], self.targets[wanted])
 
     def reversed(self) -> Graph:
         """The same edges, reversed."""
@@ -54,6 +54,7 @@ class Graph:
         """The indices of all edges that start from these nodes, in the order of the nodes."""
         counts = self.starts[nodes + 1] - self.starts[nodes]
         ends = np.cumsum(counts)
+        # A node's edges begin at `ends - counts` in the result, and at `starts` in the graph.
         shifts = np.repeat(self.starts[nodes] - (ends - counts), counts)
         indices: NDArray[np.int64] = np.arange(len(shifts), dtype=np.int64) + shifts
         return indices

@@ -57,7 +57,7 @@ def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
         return _cycling_run(graph, region, stems)
     initial, stem = _stem(graph, region, stems, _nearest(stems, stops))
     stop = Lasso(initial, stem, loop=len(stem), size=1)
-    if len(stem) > SHORTEST_ROUND:
+    if len(stem) > SHORTEST_ROUND:  # otherwise no run with a cycle is shorter
         cycle = _cycling_run(graph, region, stems)
         if cycle and len(cycle.steps) < len(stem):
             return cycle
@@ -95,10 +95,10 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
     starts_by_depth = {int(depth): starts[depths[starts] == depth] for depth in np.unique(depths[starts])}
     level: Nodes = starts[:0]
     while starts_by_depth or len(level):
-        fresh = starts_by_depth.pop(distance, starts[:0])
-        fresh = fresh[distances[fresh] == OUTSIDE]
-        distances[fresh] = distance
-        leaving = region.whole.edges_from(np.concatenate((level, fresh)))
+        joining = starts_by_depth.pop(distance, starts[:0])
+        joining = joining[distances[joining] == OUTSIDE]
+        distances[joining] = distance
+        leaving = region.whole.edges_from(np.concatenate((level, joining)))
         leaving = leaving[region.inside[leaving]]
         leaving = leaving[distances[region.whole.targets[leaving]] == OUTSIDE]
         level, first = np.unique(region.whole.targets[leaving], return_index=True)

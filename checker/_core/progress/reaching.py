@@ -23,9 +23,9 @@ def lost_states(graph: StoredGraph, goal: Marks) -> Some:
     """The states from which no path leads to one that meets the goal."""
     good = goal.copy()
     _mark_ancestors(graph, good)
-    is_known = _mark_predecessors(graph, good)
-    left = _unmarked(good)
-    return left if is_known else left[_without_path(graph, left, good)]
+    is_complete = _mark_predecessors(graph, good)
+    unmarked = _unmarked(good)
+    return unmarked if is_complete else unmarked[_without_path(graph, unmarked, good)]
 
 
 def trap_size(graph: StoredGraph, lost: Some, state: int) -> int:
@@ -50,6 +50,7 @@ def _mark_predecessors(graph: StoredGraph, good: Marks) -> bool:
 def _mark_ancestors(graph: StoredGraph, good: Marks) -> None:
     """Mark every state on the search's own path to a good state as good."""
     parents = graph.store.parents
+    # Deepest level first, so that marks travel all the way up. The first level has no parents.
     for start, end in reversed(list(pairwise(graph.levels))[1:]):
         good[parents[start:end][good[start:end]]] = True
 

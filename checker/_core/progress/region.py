@@ -109,6 +109,7 @@ class Region:
     @cached_property
     def resting(self) -> Marks:
         """The nodes in which no step is awaited, so that the system may stop there."""
+        # Count the edges that forbid a stop. A node has none if the count is the same at both ends of its row.
         before = np.zeros(len(self.awaited) + 1, np.int32)
         np.cumsum((self.awaited != OUTSIDE) | self.goes_on, out=before[1:])
         counts = before[self.whole.starts]

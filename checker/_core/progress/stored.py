@@ -62,7 +62,8 @@ class StoredGraph:
         native = compile_truths(self.packing, conditions, self.cache, len(self))
         count = len(self)
         states = self.store.states
-        bits = np.zeros((len(conditions), -(-count // LANES)), np.uint8)
+        row_bytes = -(-count // LANES)  # a bit for each state, rounded up
+        bits = np.zeros((len(conditions), row_bytes), np.uint8)
         whole = count // LANES * LANES
         # The machine code reads `LANES` states at a time, so the remainder is padded and passed separately.
         for first, batch in ((0, states[:whole]), (whole, _padded(states[whole:]))):

@@ -24,5 +24,6 @@ def proof_advice(spec: Spec, invariants: Sequence[str]) -> str:
     traits = traits_of(spec.protocol_source)
     if not invariants or not traits.is_shipped or traits.has_initial():
         return ""
-    first = "write the query as an invariant and " if any(each.name in invariants for each in spec.queries) else ""
+    has_query = any(query.name in invariants for query in spec.queries)
+    first = "write the query as an invariant and " if has_query else ""
     return f"For a proof, {first}try `tidegauge certify --all-sizes`."

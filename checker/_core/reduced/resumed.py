@@ -1,5 +1,7 @@
-"""Gives a resumed search the reductions that it began with, whatever this release would choose, and proves them
-again."""
+"""Gives a resumed search the reductions that it began with, and proves them again.
+
+This release might choose others.
+"""
 
 from __future__ import annotations
 

@@ -36,10 +36,10 @@ class ReducedSearch(Search):
         if predicate.name in self.settled:
             return self.settled[predicate.name]
         names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
-        seen = self.exploration.first[names.index(predicate.name)]
-        if seen is None:
+        hit = self.exploration.first[names.index(predicate.name)]
+        if hit is None:
             return None
-        return self._trace_at(predicate, seen.index)
+        return self._trace_at(predicate, hit.index)
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
         return confirmed(self.trace_to_state(predicate, index))
@@ -78,12 +78,13 @@ def best_search(
     if not may_reduce(protocol, options):
         return unreduced()
     # A checkpoint that was begun without reductions must be resumed without them.
-    if was_begun_as(protocol, options.resume) if options.resume else stays_small:
+    needs_no_reductions = was_begun_as(protocol, options.resume) if options.resume else stays_small
+    if needs_no_reductions:
         return unreduced()
     states_folder(options)  # refuses conflicting options before any work
     # A resumed search must arrive at the reductions it began with, whatever its limits are now.
-    begun = replace(options, depth=None, fail_fast=False) if options.resume else options
-    found = probe(protocol, symmetry, begun, clock)
+    probe_options = replace(options, depth=None, fail_fast=False) if options.resume else options
+    found = probe(protocol, symmetry, probe_options, clock)
     if isinstance(found, Search):
         if not (options.checkpoint or options.resume or cluster):
             return found
@@ -93,7 +94,7 @@ def best_search(
         # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
         del found  # frees its memory
         return unreduced()
-    if _ends_in_this_level(protocol, found.settled, begun):
+    if _ends_in_this_level(protocol, found.settled, probe_options):
         return unreduced()
     try:
         with clock.phase(PROVING):

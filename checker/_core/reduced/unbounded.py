@@ -2,6 +2,8 @@
 
 It runs in a *window*, which is the protocol at finite bounds. A reduction renames the epochs in each state, so that
 those no longer in use can be used again. If the window never fills, the search has covered every number.
+
+`Reduced.budgets` has the proved *refunds*: the rewrites that give back the unused units of a bound.
 """
 
 from __future__ import annotations
@@ -147,8 +149,8 @@ def _is_proved_beyond_window(
 
 def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
     """Warn that the obstacle keeps this search from being complete, and return the obstacle."""
-    lack = "end in `holds`" if spec.invariants else "show that a state is unreachable"
-    message = f"{spec.name}: this search can find a trace but cannot {lack}: {obstacle.text}."
+    impossible = "end in `holds`" if spec.invariants else "show that a state is unreachable"
+    message = f"{spec.name}: this search can find a trace but cannot {impossible}: {obstacle.text}."
     warn_cannot_hold(clock.observer, f"{message} {proof_advice(spec, spec.invariants)}".rstrip())
     return obstacle
 

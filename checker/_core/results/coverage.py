@@ -200,6 +200,7 @@ class Coverage:
 
 def counters_of(guards: Sequence[ActionGuards]) -> int:
     """How many numbers `coverage_of` needs."""
+    # A pair for each action, conjunct and choice.
     return sum(2 + 2 * len(each.conjuncts) + 2 * len(each.choices) for each in guards)
 
 

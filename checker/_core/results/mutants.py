@@ -72,7 +72,8 @@ class Mutant:
         """The name of the function that contains the line, or an empty string if the file cannot be read."""
         lines = source_text(self.place.file).split("\n")[: self.place.line]
         depth = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
-        heads = (_HEAD.match(each) for each in reversed(lines[:-1]))
+        heads = (_HEAD.match(line) for line in reversed(lines[:-1]))
+        # The nearest `def` above the line that is indented less.
         return next((head["name"] for head in heads if head and len(head["indent"]) < depth), "")
 
 

@@ -62,8 +62,8 @@ def step_named(protocol: Protocol, text: str) -> Step:
 
     action = text.partition("(")[0].strip()
     of_action = [name for name, step in steps.items() if step.action == action]
-    if default := re.search(rf"\w+_{OVERTAKES}=0\b", text):
-        instead = f"Leave out {default[0]}"
+    if default_argument := re.search(rf"\w+_{OVERTAKES}=0\b", text):
+        instead = f"Leave out {default_argument[0]}"
     elif action in protocol.action_named and not of_action:
         instead = f"No state allows any step of {action}"
     else:

@@ -52,9 +52,9 @@ def _is_trap(protocol: Protocol, liveness: LivenessProperty, state: State) -> bo
         state = waiting.pop()
         if evaluate(liveness.expr, state):
             return False
-        new = [after for _, after in successors(protocol, state) if after not in known]
-        known.update(dict.fromkeys(new))
-        waiting += new
+        unvisited = [after for _, after in successors(protocol, state) if after not in known]
+        known.update(dict.fromkeys(unvisited))
+        waiting += unvisited
     return not any(evaluate(liveness.expr, state) for state in waiting)
 
 
@@ -114,5 +114,5 @@ def left_undone(
 
 def _named(protocol: Protocol, steps: Sequence[Step]) -> str:
     """List the steps by action. An action's only step is shown with its parameters."""
-    found = {step.action: [each for each in steps if each.action == step.action] for step in steps}
-    return listed([step_text(protocol, each[0]) if len(each) == 1 else name for name, each in found.items()])
+    by_action = {step.action: [each for each in steps if each.action == step.action] for step in steps}
+    return listed([step_text(protocol, each[0]) if len(each) == 1 else name for name, each in by_action.items()])

@@ -1,5 +1,7 @@
-"""Evaluates a predicate at the end of a run: a state invariant on its last state, and a step invariant on its last
-step."""
+"""Evaluates a predicate at the end of a run.
+
+A state invariant is evaluated on the last state, and a step invariant on the last step.
+"""
 
 from __future__ import annotations
 

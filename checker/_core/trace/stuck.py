@@ -19,6 +19,7 @@ from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.expr import TRUE, Expr, Op, cells_read
 from tidegauge.model.language.protocol import Protocol, State, Step
 
+#: The most states that are examined to confirm that one is stuck. With more, the trace is undecided.
 MOST_STATES: Final = 30_000
 
 
@@ -33,7 +34,7 @@ def conjuncts(condition: Expr) -> tuple[Expr, ...]:
 
 def _remembering(expr: Expr) -> Callable[[State], int]:
     """A function that evaluates the expression in a state, once for each combination of the cells that it reads."""
-    read = itemgetter(*cells_read(expr) or (0,))
+    read = itemgetter(*cells_read(expr) or (0,))  # `itemgetter` needs at least one index
     known = dict[object, int]()
 
     def value(state: State) -> int:
@@ -85,6 +86,7 @@ class Runs:
         self, starts: Iterable[State], known: Collection[State] = (), waived: Container[Expr] = ()
     ) -> Iterator[tuple[State, int]]:
         """Yield each reachable state that is not `known`, with its height. Higher states are expanded first."""
+        # A heap, ordered by falling height and then by the order in which states were found.
         queue = sorted((-self.height(each), 0, each) for each in starts if each not in known)
         seen = {*known, *(each for *_, each in queue)}
         while queue:
@@ -92,9 +94,9 @@ class Runs:
             negated_height, _, state = heappop(queue)
             yield state, -negated_height
             for step in self.enabled(state, waived):
-                if (new := self.after(step, state)) not in seen:
-                    seen.add(new)
-                    heappush(queue, (-self.height(new), len(seen), new))
+                if (successor := self.after(step, state)) not in seen:
+                    seen.add(successor)
+                    heappush(queue, (-self.height(successor), len(seen), successor))
 
     def trap(self, start: State, known: Collection[State] = ()) -> dict[State, int] | None:
         """The heights of all states that benign runs reach from `start`, or None if one of them has recovered.

@@ -103,8 +103,8 @@ class Trace:
                 return never_text(stall)
             return self._course
         undone = left_undone(self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :])
-        stays = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
-        return " ".join((self._course, *undone)) + (futile_text(stays) if self.loop == len(self.steps) else "")
+        final_stall = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
+        return " ".join((self._course, *undone)) + (futile_text(final_stall) if self.loop == len(self.steps) else "")
 
     @property
     def _course(self) -> str:
@@ -210,9 +210,8 @@ def unpermuted(protocol: Protocol, path: Sequence[State], representative: Callab
         raise InternalError("the search started from a state that is not initial")
     steps = []
     for stored in path[1:]:
-        found = next(
-            ((step, after) for step, after in successors(protocol, state) if representative(after) == stored), None
-        )
+        matching = ((step, after) for step, after in successors(protocol, state) if representative(after) == stored)
+        found = next(matching, None)
         if found is None:
             raise InternalError("the search took a step that the evaluator does not know")
         steps.append(found[0])

@@ -56,9 +56,9 @@ _SCENARIO = "scenario"
 LOOP = "loop"  # of a lasso only
 _OF_KAFKA = ("variant", "features")  # or else `protocol`
 SUFFIX = ".json"
-MOST_NAMED = 8
+MOST_NAMED = 8  # shipped counterexamples that an error message lists
 MOST_OF_QUERY = 24  # characters of it that a file's name has
-LARGEST_FILE = 64 * 2**20
+LARGEST_FILE = 64 * 2**20  # bytes
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,8 +224,9 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
     except TidegaugeError as error:
         if known != NOTHING_KNOWN and isinstance(error, ModelError):
             raise  # it knows its own line
-        other = UndecidedTraceError if isinstance(error, ModelFault) else TraceError
-        kind = type(error) if isinstance(error, TraceError) else other
+        # A model error leaves open whether the trace still applies.
+        fallback_kind = UndecidedTraceError if isinstance(error, ModelFault) else TraceError
+        kind = type(error) if isinstance(error, TraceError) else fallback_kind
         raise kind(error.what, where=SourceLocation(str(path), 0), why=error.why, instead=error.instead) from error
 
 

@@ -53,6 +53,7 @@ def extended(builder: Builder, code: Any, signed: bool, kind: ir.Type = WORD) ->
 
 
 def common_sign(left: Value, right: Value) -> bool:
+    """Whether both operands are signed. Raises `TypeError` if only one is."""
     if left.signed != right.signed:
         raise TypeError("signed and unsigned operands; convert one with np.int64 or np.uint64")
     return left.signed

@@ -74,6 +74,7 @@ def _define(module: ir.Module, function: Any, examples: tuple[object, ...]) -> N
 def _each(change: Callable[..., Any], item: Any, *alike: Any) -> Any:
     """Apply `change` to each value in nested tuples, with the matching values of the tuples in `alike`."""
     if isinstance(item, tuple):
+        # `_make` keeps the type of a named tuple.
         return getattr(item, "_make", tuple)([_each(change, *row) for row in zip(item, *alike, strict=True)])
     item = literal(item)
     if not isinstance(item, Value | None):
@@ -181,6 +182,7 @@ class _Frame:
         self.jump(after)
 
     def statement(self, node: ast.stmt, loop: Sequence[ir.Block]) -> None:
+        """Emit one statement. `loop` has the targets of `continue` and `break`."""
         match node:
             case ast.Pass():
                 pass
@@ -220,7 +222,7 @@ class _Frame:
                 self.enter(after)
             case ast.For(_, ast.Call(ast.Name() as callee, bounds, []), _, []) if self.evaluate(callee) is range:
                 self.count(node, *[self.evaluate(each) for each in bounds])
-            case ast.For(target, ast.Tuple([_, *_] as items), body, []):  # is unrolled
+            case ast.For(target, ast.Tuple([_, *_] as items), body, []):  # a loop over a tuple is unrolled
                 ends = self.blocks(len(items))
                 for item, end in zip(self.evaluate(node.iter), ends, strict=True):
                     if not self.builder.block.is_terminated:
@@ -239,6 +241,7 @@ class _Frame:
         if getattr(stride, "constant", 0) <= 0:
             raise TypeError("the step of a range must be a positive constant")
         inside, end, after = self.blocks(3)
+        # The counter is a temporary, which is named by the loop's block.
         self.store(inside, start)
         self.jump(inside, after, on=compare(self.builder, "<", start, stop))
         self.enter(inside)
@@ -346,6 +349,7 @@ class _Frame:
         raise TypeError(f"kernels do not support `{ast.unparse(node)}`")
 
     def call(self, callee: Any, arguments: list[Any]) -> Any:
+        """Emit a call of an intrinsic, a `part`, the constructor of a named tuple, or a builtin."""
         if isinstance(callee, _Intrinsic):
             code = callee.emit(self.builder, *_each(lambda value: value.code, tuple(arguments)))
             return None if code is None else extended(self.builder, code, callee.signed)

@@ -37,6 +37,7 @@ PIECES: Final = 64
 """Pieces for each member in the first shared level. They grow and shrink unevenly; this many even that out."""
 
 LOOK_UP_SECONDS: Final = 0.05
+"""How long `advance` waits for a round, before it lets the search check its limits."""
 MOST_LOSSES: Final = 20
 """The most members lost in a row, without a mark between them: more is not a coincidence."""
 
@@ -111,16 +112,16 @@ class Whole:
         """The member that has a state of a shared level, and that member's own number for it."""
         starts = self.starts[-len(self.shared) :]
         level = bisect_right(starts, number) - 1
-        left = number - starts[level]
-        passed = [0] * len(self.kept)
+        offset = number - starts[level]
+        earlier_states = [0] * len(self.kept)
         for pieces in self.shared[:level]:
             for member, count in pieces:
-                passed[member] += count
+                earlier_states[member] += count
         for member, count in self.shared[level]:
-            if left < count:
-                return member, passed[member] + left
-            left -= count
-            passed[member] += count
+            if offset < count:
+                return member, earlier_states[member] + offset
+            offset -= count
+            earlier_states[member] += count
         raise IndexError(number)
 
 
@@ -202,6 +203,7 @@ class ClusterStore:
                 return
 
     def _gone_back(self) -> Whole:
+        """Do one attempt of `_gather`, and return how far the search then is."""
         marks = self._all("marks")
         # A member may have files from an earlier start: the note in a mark distinguishes it from those of the others.
         common = set(marks[0]).intersection(*marks)
@@ -210,7 +212,7 @@ class ClusterStore:
             return Whole.read(self._all("go_back", number)[0])
         start = self._trunk_end
         kept = self._all("begin", self._trunk.states, start.cursor, start.shared[0])
-        return replace(start, kept=tuple(count for each in kept for count in each))
+        return replace(start, kept=tuple(count for of_member in kept for count in of_member))
 
     def _all(self, part: str, *given: object) -> list[Any]:
         """Call a method on all members, and wait for their results."""
@@ -219,6 +221,7 @@ class ClusterStore:
         return results
 
     def _lost(self, error: MemberLostError) -> None:
+        """Have lost members replaced. Raises `MissingError` after too many losses in a row."""
         self._losses += 1
         if self._losses > MOST_LOSSES:
             what = f"the cluster has lost members {MOST_LOSSES} times without making progress"
@@ -251,24 +254,25 @@ class ClusterStore:
         if self._turned is not None:  # the members have long since turned to this level, but may have failed
             self._cluster.barrier(self._turned)
             self._turned = None
-        this = self._pending[0]
-        arranged = self._cluster.barrier(this.results, LOOK_UP_SECONDS)
+        oldest = self._pending[0]
+        arranged = self._cluster.barrier(oldest.results, LOOK_UP_SECONDS)
         if arranged is None:
             return Yielded.DONE
-        after, new = self._after(this.pieces, arranged)
+        after, new_by_piece = self._after(oldest.pieces, arranged)
         if after.states > self.capacity:
-            self._at = self._shown = self._cut(after, this, new)
+            self._at = self._shown = self._cut(after, oldest, new_by_piece)
             return Yielded.FULL
         self._at = after
         self._pending.popleft()
         if after.cursor >= self._shown.cursor:  # after a loss it may take a while to be there again
             self._shown = after
-        generated = sum(int(each.steps_taken.sum()) for each in arranged)
-        self._fan_out = 1 + 1.1 * generated / max(1, _size(this.pieces))
-        self.resident = sum(each.resident for each in arranged)
-        self.sent += sum(each.sent for each in arranged)
+        generated = sum(int(report.steps_taken.sum()) for report in arranged)
+        # This round predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.
+        self._fan_out = 1 + 1.1 * generated / max(1, _size(oldest.pieces))
+        self.resident = sum(report.resident for report in arranged)
+        self.sent += sum(report.sent for report in arranged)
         self.rounds += 1
-        faulty = next((each.faulty for each in arranged if each.faulty), None)
+        faulty = next((report.faulty for report in arranged if report.faulty), None)
         if faulty is None:
             return Yielded.DONE
         _, _, self.faulty_step = faulty
@@ -295,6 +299,7 @@ class ClusterStore:
         while self._left and len(self._pending) < ROUNDS:
             states = max(1, int(ROUND * self._cluster.threads / self._fan_out))
             pieces = _taken(self._left, self._cluster.members, states)
+            # Outboxes get room for half as many successors again, since their number is only estimated.
             parcels = self._cluster.exchange("expand", self._number, pieces, ROUND * 3 // 2)
             self._pending.append(_Round(self._number, pieces, parcels))
             self._number += 1
@@ -303,41 +308,43 @@ class ClusterStore:
             self._follow_up(behind=0)
 
     def _follow_up(self, behind: int) -> None:
-        """Order the insertion of all pending rounds but the last `behind`, and the arranging of all but twice as
-        many."""
+        """Have the members insert and arrange the pending rounds that are far enough along.
+
+        The last `behind` rounds are not inserted yet, and twice as many are not arranged yet.
+        """
         unseen = sum(1 << predicate for predicate, number in enumerate(self._at.first) if number < 0)
-        for this in list(self._pending)[: len(self._pending) - behind]:
-            if this.answers is None:
-                this.answers = self._cluster.exchange("insert", this.number, unseen, parcels=this.parcels)
-        for this in list(self._pending)[: len(self._pending) - 2 * behind]:
-            if this.results is None:
-                this.results = self._cluster.ask("arrange", this.number, parcels=this.answers)
+        for pending in list(self._pending)[: len(self._pending) - behind]:
+            if pending.answers is None:
+                pending.answers = self._cluster.exchange("insert", pending.number, unseen, parcels=pending.parcels)
+        for pending in list(self._pending)[: len(self._pending) - 2 * behind]:
+            if pending.results is None:
+                pending.results = self._cluster.ask("arrange", pending.number, parcels=pending.answers)
 
     def _after(self, pieces: Pieces, arranged: Sequence[Arranged]) -> tuple[Whole, list[int]]:
         """The progress after a round, and the number of new states from each of its pieces."""
         at = self._at
-        new = [arranged[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
-        numbers = list(accumulate(new, initial=at.states))
+        new_by_piece = [arranged[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
+        piece_starts = list(accumulate(new_by_piece, initial=at.states))
         first = list(at.first)
-        for predicate, piece, place in (found for each in arranged for found in each.met):
+        for predicate, piece, place in (found for report in arranged for found in report.met):
             if at.first[predicate] < 0:
-                number = numbers[piece] + place
+                number = piece_starts[piece] + place
                 first[predicate] = number if first[predicate] < 0 else min(first[predicate], number)
-        done = _size(pieces)
-        for piece, place, _ in (each.faulty for each in arranged if each.faulty):
-            done = _size(pieces[:piece]) + place
-        found = tuple((member, count) for (member, _), count in zip(pieces, new, strict=True) if count)
-        steps = sum((each.steps_taken for each in arranged), np.array(at.steps_taken, np.int64))
+        expanded = _size(pieces)
+        for piece, place, _ in (report.faulty for report in arranged if report.faulty):
+            expanded = _size(pieces[:piece]) + place
+        found = tuple((member, count) for (member, _), count in zip(pieces, new_by_piece, strict=True) if count)
+        steps = sum((report.steps_taken for report in arranged), np.array(at.steps_taken, np.int64))
         after = replace(
             at,
             shared=(*at.shared[:-1], (*at.shared[-1], *found)),
-            cursor=at.cursor + done,
-            states=numbers[-1],
-            kept=tuple(count for each in arranged for count in each.kept),
+            cursor=at.cursor + expanded,
+            states=piece_starts[-1],
+            kept=tuple(count for report in arranged for count in report.kept),
             steps_taken=tuple(steps.tolist()),
             first=tuple(first),
         )
-        return after, new
+        return after, new_by_piece
 
     def _cut(self, after: Whole, this: _Round, new: Sequence[int]) -> Whole:
         """Cut back a round that passed the limit on states, to exactly what one core would have found."""
@@ -430,7 +437,10 @@ def _size(pieces: Pieces) -> int:
 
 
 def _dealt(states: int, members: int) -> Pieces:
-    """Deal this many states to the members in pieces, there and back, as one end of a level may grow faster."""
+    """Deal this many states to the members in pieces.
+
+    The order of members alternates between up and down, since one end of a level may grow faster.
+    """
     turn = [*range(members), *reversed(range(members))]
     pieces = members * PIECES
     bounds = pairwise(states * number // pieces for number in range(pieces + 1))

@@ -10,6 +10,8 @@ So a state is in two places: permanently in the shard that its hash names, and u
 generated it. It need not be sent again to be expanded, and a member knows the path to each of its states from the
 coordinator's trunk. In this file, states have the member's own numbers.
 
+`messages.py` defines lanes and parts, and the messages.
+
 Up to `ROUNDS` rounds are in progress at a time, so that there is something to expand while parcels travel.
 """
 
@@ -52,7 +54,7 @@ SHARED: Final = 2**16 - 1
 """Stored in place of a step for a state from the trunk. Its parent is then its own number in the trunk."""
 
 _SPARE: Final = ROUNDS  # the place of the worker that is used outside rounds
-_SPARE_ROOM: Final = 2**16
+_SPARE_ROOM: Final = 2**16  # successors that its outbox holds
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,11 +73,13 @@ def _taken(worker: Worker) -> NDArray[np.int64]:
 
 
 class Member:
-    """Owns shards, files and threads. Its methods are called one at a time, and may raise `OSError` or
-    `MemoryError`."""
+    """One member, with its shards, files and threads.
+
+    Its methods are called one at a time, and may raise `OSError` or `MemoryError`.
+    """
 
     def __init__(self, number: int, task: Task, storage: Checkpoint, cache: Cache) -> None:
-        """Member `number` of those that have the task, from 0."""
+        """Create member `number`, counted from 0."""
         self._number = number
         self._task = task
         self._cache = cache
@@ -149,6 +153,7 @@ class Member:
         self._workers: dict[tuple[int, int], Worker] = {}
 
     def _level(self, start: int) -> Column:
+        """Open the column for the level that begins with this state."""
         return self._storage.column(f"frontier-{start}", WORD, self._native.words)
 
     @property
@@ -204,7 +209,7 @@ class Member:
         self._warm = [self._warm[1], self._at.kept]
 
     def _cool(self) -> None:
-        """Origins are not read again, and states from more than one level ago hardly ever are."""
+        """Release the memory of parents and steps, and of states from before the last level. They are rarely read."""
         at = self._at
         self._parents.cool(0, at.states)
         self._steps.cool(0, at.states)
@@ -228,11 +233,11 @@ class Member:
         shares = [between(own, *ends) for ends in pairwise(bounds)]
         lanes = list(self._map(partial(self._expanded, place, most), range(threads), shares))
         workers = [self._workers[place, thread] for thread in range(threads)]
-        this = MemberRound(workers, lanes)
-        self._rounds[place] = this
+        current = MemberRound(workers, lanes)
+        self._rounds[place] = current
         self._cursor = end
         members = range(self._task.members)
-        return tuple(None if member == self._number else self._parcels(this, member) for member in members)
+        return tuple(None if member == self._number else self._parcels(current, member) for member in members)
 
     def _own(self, pieces: Pieces) -> Iterator[tuple[int, range]]:
         """Yield this member's pieces, each as its number in the round and its rows of the frontier."""
@@ -245,19 +250,19 @@ class Member:
     def _expanded(self, place: int, most: int, thread: int, pieces: Sequence[tuple[int, range]]) -> list[Expanded]:
         """Expand one thread's pieces, up to a faulty step. If its outbox overflows, start again with a larger one."""
         worker = self._worker(place, thread, most)
-        made = []
+        parts = []
         worker.expand(self._functions, 0, range(0), 0)  # only empties the outbox
         for piece, rows in pieces:
             before = _taken(worker)
             stop = worker.expand_more(self._functions, self._frontier.address, rows, self._at.start + rows.start)
             ends = np.array(worker.filled, np.uint64)
-            made.append(Expanded(piece, range(rows.start, stop), ends, _taken(worker) - before))
+            parts.append(Expanded(piece, range(rows.start, stop), ends, _taken(worker) - before))
             if worker.faulty_step is not None:
                 break
             if stop < rows.stop:
                 del self._workers[place, thread]
                 return self._expanded(place, 2 * most, thread, pieces)
-        return made
+        return parts
 
     def _parcels(self, this: MemberRound, member: int) -> tuple[Parcel, ...]:
         """What all threads have for the shards of a member."""
@@ -281,26 +286,27 @@ class Member:
         They are stored in the order in which a single thread would have generated them, and tested against the
         predicates in the mask `unseen`.
         """
-        this = self._rounds[number % ROUNDS]
+        current = self._rounds[number % ROUNDS]
         threads = self._task.threads
         lanes: list[Parcel] = []
-        for each in parcels:
-            lanes += self._parcels(this, self._number) if each is None else each  # its own were not sent
-        this.before = self._kept
-        this.parts, last = in_order(lanes)
+        for sent in parcels:
+            lanes += self._parcels(current, self._number) if sent is None else sent  # its own were not sent
+        current.before = self._kept
+        current.parts, faulty_part = in_order(lanes)
         if self._is_over:  # nothing counts after a faulty step
-            this.parts.clear()
-        self._is_over |= last is not None
-        inserted = self._map(partial(self._inserted, lanes, this.parts, unseen), range(threads))
+            current.parts.clear()
+        self._is_over |= faulty_part is not None
+        inserted = self._map(partial(self._inserted, lanes, current.parts, unseen), range(threads))
         news_by_shard, new_by_shard, met_by_shard = zip(*inserted, strict=True)
-        this.new = list(new_by_shard)
+        current.new = list(new_by_shard)
         met = tuple(chain(*met_by_shard))
         new = [[0] * len(lane.pieces) for lane in lanes]
-        for part, *counts in zip(this.parts, *this.new, strict=True):
+        for part, *counts in zip(current.parts, *current.new, strict=True):
             new[part.lane][part.place] = sum(counts)
         answers = [Answer(tuple(news[lane] for news in news_by_shard), tuple(new[lane])) for lane in range(len(lanes))]
         return tuple(
-            Answers(tuple(answers[first : first + threads]), met, last) for first in range(0, len(lanes), threads)
+            Answers(tuple(answers[first : first + threads]), met, faulty_part)
+            for first in range(0, len(lanes), threads)
         )
 
     def _inserted(
@@ -345,34 +351,35 @@ class Member:
 
     def arrange(self, number: int, *answers: Answers) -> Arranged:
         """Append this member's new states to the next level, and report the result of the round."""
-        this = self._rounds[number % ROUNDS]
+        current = self._rounds[number % ROUNDS]
         at = self._at
-        last = answers[0].last
-        new = [
-            [sum(each) for each in zip(*(answer.to_lanes[thread].new for answer in answers), strict=True)]
+        faulty_part = answers[0].last
+        new_by_lane = [
+            [sum(by_member) for by_member in zip(*(answer.to_lanes[thread].new for answer in answers), strict=True)]
             for thread in range(self._task.threads)
         ]
-        bounds = list(accumulate(map(sum, new), initial=at.states))
+        bounds = list(accumulate(map(sum, new_by_lane), initial=at.states))
         self._next.make_room(bounds[-1] - at.end)
         self._parents.make_room(bounds[-1])
         self._steps.make_room(bounds[-1])
+        # Kernels index rows by a state's number, so they get the address that state 0 would have.
         address = self._next.address - at.end * self._next.row_bytes
-        rows = Rows(address, self._parents.address, self._steps.address, 2**32 - 1)
-        list(self._map(partial(self._arranged, this, answers, rows, bounds), range(self._task.threads)))
+        rows = Rows(address, self._parents.address, self._steps.address, 2**32 - 1)  # no limit on rows
+        list(self._map(partial(self._arranged, current, answers, rows, bounds), range(self._task.threads)))
         self._at = replace(at, states=bounds[-1])
         self._cool()
         counts: dict[int, int] = {}
-        for lane, each in zip(this.lanes, new, strict=True):
-            for part, count in zip(lane, each, strict=True):
+        for lane, of_parts in zip(current.lanes, new_by_lane, strict=True):
+            for part, count in zip(lane, of_parts, strict=True):
                 counts[part.piece] = counts.get(part.piece, 0) + count
-        this.firsts = dict(zip(counts, accumulate(counts.values(), initial=at.states), strict=False))
+        current.firsts = dict(zip(counts, accumulate(counts.values(), initial=at.states), strict=False))
         return Arranged(
             new=counts,
-            steps_taken=self._counted(this, last),
-            met=tuple(self._found(this, counts, (found for answer in answers for found in answer.met))),
-            faulty=self._faulty(this, last),
-            kept=tuple(before + sum(each) for before, each in zip(this.before, this.new, strict=True)),
-            sent=self._sent(this, answers),
+            steps_taken=self._counted(current, faulty_part),
+            met=tuple(self._found(current, counts, (found for answer in answers for found in answer.met))),
+            faulty=self._faulty(current, faulty_part),
+            kept=tuple(before + sum(of_parts) for before, of_parts in zip(current.before, current.new, strict=True)),
+            sent=self._sent(current, answers),
             resident=resident_memory(),
         )
 
@@ -380,11 +387,11 @@ class Member:
         """Bytes of states that went from here to other members, and of their responses."""
         filled = [worker.filled for worker in this.workers]
         mine = self._mine
-        local = sum(sum(each[mine.start : mine.stop]) for each in filled)
+        local = sum(sum(buckets[mine.start : mine.stop]) for buckets in filled)
         states = sum(map(sum, filled)) - local
         others = (answer for member, answer in enumerate(answers) if member != self._number)
-        news = sum(places.nbytes for answer in others for lane in answer.to_lanes for places in lane.news)
-        return states * 8 * self._native.words + news
+        response_bytes = sum(places.nbytes for answer in others for lane in answer.to_lanes for places in lane.news)
+        return states * 8 * self._native.words + response_bytes
 
     def _arranged(
         self, this: MemberRound, answers: Sequence[Answers], rows: Rows, bounds: Sequence[int], thread: int
@@ -408,8 +415,7 @@ class Member:
     def _found(
         self, this: MemberRound, new: dict[int, int], met: Iterable[tuple[int, tuple[int, ...]]]
     ) -> Iterator[tuple[int, int, int]]:
-        """Yield this member's own states that met a predicate: the predicate, the piece, and which of its new
-        states."""
+        """Yield the predicate, the piece and the index among its new states, for each own state that met one."""
         for predicate, words in met:
             for piece, count in new.items():
                 first = this.firsts[piece] - self._at.end
@@ -432,17 +438,18 @@ class Member:
 
     def cut(self, number: int, piece: int, count: int) -> Cut:
         """Count the part of a round that remains if only `count` new states of this piece fit."""
-        this = self._rounds[number % ROUNDS]
+        current = self._rounds[number % ROUNDS]
         steps = np.zeros(self._native.steps, np.int64)
-        for part in (part for lane in this.lanes for part in lane if part.piece < piece):
+        for part in (part for lane in current.lanes for part in lane if part.piece < piece):
             steps += part.steps
         kept = np.zeros(self._task.members * self._task.threads, np.int64)
-        whole = [place for place, part in enumerate(this.parts) if part.piece < piece]
+        uncut_parts = [place for place, part in enumerate(current.parts) if part.piece < piece]
         kept[self._mine.start : self._mine.stop] = [
-            before + sum(new[place] for place in whole) for before, new in zip(this.before, this.new, strict=True)
+            before + sum(new_by_part[place] for place in uncut_parts)
+            for before, new_by_part in zip(current.before, current.new, strict=True)
         ]
-        if piece in this.firsts:
-            self._cut_piece(this.first_row(piece), this.firsts[piece], count, steps, kept)
+        if piece in current.firsts:
+            self._cut_piece(current.first_row(piece), current.firsts[piece], count, steps, kept)
         return Cut(steps, kept)
 
     def _cut_piece(self, row: int, first: int, count: int, steps: NDArray[np.int64], kept: NDArray[np.int64]) -> None:

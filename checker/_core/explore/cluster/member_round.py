@@ -1,4 +1,7 @@
-"""What a member of a cluster remembers about a round while it is in progress; see `member.py`."""
+"""What a member of a cluster remembers about a round while it is in progress; see `member.py`.
+
+A *lane* is a thread of a member, and a *part* is its share of a piece of the level.
+"""
 
 from __future__ import annotations
 

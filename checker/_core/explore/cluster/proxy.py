@@ -28,6 +28,7 @@ from tidegauge.checker._core.explore.cluster.coordinator import Cluster, Parcels
 from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
 from tidegauge.model.errors import MissingError
 
+# The requests that get no response.
 UNANSWERED: Final = ("recruit", "exchange", "ask")
 LOOK_UP_SECONDS: Final = 1.0
 SECONDS_TO_LEAVE: Final = 20.0
@@ -131,10 +132,10 @@ def starts_cluster(where: str) -> bool:
 
 @contextmanager
 def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
-    """Run a cluster for the duration of a `with` block. `engine` is a module with a function `serve(connection,
-    where)`.
+    """Run a cluster for the duration of a `with` block.
 
-    The engine's process has a session of its own, because a Ctrl-C for this process must not reach Ray.
+    `engine` is a module with a function `serve(connection, where)`. Its process has a session of its own, because a
+    Ctrl-C for this process must not reach Ray.
     """
     ours, theirs = Pipe()
     folder = tempfile.mkdtemp(prefix="tidegauge-")  # for its temporary files; it may die before it removes them
@@ -182,26 +183,26 @@ def begin() -> None:
 
 def answer(connection: Connection, engine: Engine) -> None:
     """Serve a coordinator's requests until it is gone (`EOFError`)."""
-    kept: dict[int, Parcels] = {}
+    references: dict[int, Parcels] = {}
     failed: Exception | None = None
     while True:
-        number, what, *given = connection.recv()
+        number, request, *given = connection.recv()
         value = None
         try:
-            match what:
+            match request:
                 case "exchange" | "ask":
                     part, rest, parcels = given
-                    kept[number] = getattr(engine, what)(part, *rest, parcels=kept.pop(parcels, None))
+                    references[number] = getattr(engine, request)(part, *rest, parcels=references.pop(parcels, None))
                 case "barrier":
                     results, seconds = given
-                    value = engine.barrier(kept[results], seconds)
+                    value = engine.barrier(references[results], seconds)
                     if value is not None:
-                        del kept[results]
+                        del references[results]
                 case _:
-                    kept.clear()
-                    getattr(engine, what)(*given)
+                    references.clear()
+                    getattr(engine, request)(*given)
         except Exception as error:  # noqa: BLE001  # it is passed to the waiting caller, now or next time
             failed = failed or error
-        if what not in UNANSWERED:
+        if request not in UNANSWERED:
             connection.send(Reply(value, failed))
             failed = None

@@ -95,6 +95,7 @@ class RayCluster:
 
     def join(self) -> None:
         """See `Engine`. An actor that dies while joining is lost, which the next request to it reveals."""
+        # `ray.wait` returns the calls that are finished, and then those that are not.
         if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
             what = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
             raise MissingError(what, instead="Check it with `ray status`")
@@ -159,6 +160,7 @@ class RayCluster:
             self.join()
 
     def _is_there(self, answer: Any) -> bool:
+        """Whether a member has responded to a request, even if with an error of its own."""
         try:
             ray.get(answer, timeout=0)
         except RayTaskError as error:
@@ -202,27 +204,31 @@ def _connected(where: str) -> Iterator[RayCluster]:
 
 
 def _connect(where: str, own: int) -> None:
-    ours: dict[str, Any] = {}
+    """Connect to Ray, or start it here. `own` is the number of members to start, or 0 if none was given."""
+    local_settings: dict[str, Any] = {}
     if starts_cluster(where):
         if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
             what = f"Ray {ray.__version__} would start a cluster without authentication"
             raise MissingError(what, instead="Upgrade it: pip install 'ray[client]>=2.59'")
-        ours = {"num_cpus": own or None, "object_store_memory": STORE_BYTES, "include_dashboard": False}
-        ours["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
+        local_settings = {"num_cpus": own or None, "object_store_memory": STORE_BYTES, "include_dashboard": False}
+        local_settings["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
         os.environ["RAY_AUTH_TOKEN"] = secrets.token_hex(32)  # else Ray makes one, and leaves it in the user's home
         os.environ.setdefault("RAY_worker_niceness", "0")  # else whatever else runs here comes first
         os.environ.update(private_home(Path(tempfile.mkdtemp())))
     try:
         _require_listener(where)
-        ray.init(address="local" if ours else where, **ours)
+        ray.init(address="local" if local_settings else where, **local_settings)
     except (ConnectionError, OSError, RuntimeError, ValueError, RayError) as error:
-        what = "Ray cannot be started here" if ours else f"the Ray cluster {where} cannot be used"
+        what = "Ray cannot be started here" if local_settings else f"the Ray cluster {where} cannot be used"
         raise MissingError(f"{what}: {_first_line(error)}") from error
 
 
 def private_home(folder: Path) -> dict[str, str]:
-    """The environment for local nodes that contact nothing else. Even with usage statistics off, Ray 2.61 queries the
-    cloud providers' metadata addresses unless it finds this file in its home directory."""
+    """Return the environment for local nodes that contact nothing else.
+
+    Even with usage statistics off, Ray 2.61 queries the cloud providers' metadata addresses unless it finds the file
+    that this writes in its home directory.
+    """
     (folder / "ray_bootstrap_config.yaml").write_text("{}\n", encoding="utf-8")
     cache = user_cache().directory or folder
     return {

@@ -1,5 +1,7 @@
 """The data that the store and the kernels exchange: arrays by address, registers, and reasons to stop.
 
+A *register* is one word of a small array, in which a kernel keeps a count or a position between calls.
+
 A number in brackets is the size of an array's items, in bits. Where none is given, it is 64.
 """
 
@@ -40,7 +42,7 @@ BEFORE: Final = 4  # how many steps came before it
 WALK_REGISTERS: Final = 5
 
 # Indices of `Round.registers`.
-LOCK: Final = 0
+LOCK: Final = 0  # 1 while a thread holds the lock
 EXPANDING: Final = 1  # the next piece to expand
 ARRANGING: Final = 2  # the next piece to arrange
 PIECES: Final = 3  # the number of pieces
@@ -77,8 +79,10 @@ class Functions(NamedTuple):
 
 
 class Rows(NamedTuple):
-    """The stored states. Each has its `words`, its parent's row (32) and its step (16). `most` is the number of
-    rows."""
+    """The stored states. Each has its `words`, its parent's row (32) and its step (16).
+
+    `most` is the number of rows.
+    """
 
     words: Any
     parents: Any
@@ -113,7 +117,7 @@ class Batch(NamedTuple):
     rows      the row to compare it with
     tagged    1 if that row has its tag, or else 0
     fresh     the candidates that are not in that row
-    recent    the cache of recent states, which outlasts the batch; see `_seen_recently`
+    recent    the cache of recent states, which outlasts the batch; see `seen_recently`
     longest   the most successors
     """
 
@@ -138,7 +142,9 @@ class Outbox(NamedTuple):
     origins     for each successor in order: its parent (the low 32 bits), its step (16 bits) and its shard (16 bits)
     news        the shards' response, `room + 1` items (32) a bucket: its new states by index, ascending, then NO_PARENT
     new_count   how many those are
-    read        two counters for each bucket
+    read        for each bucket, how many of its states `arrange` has read, and how many of those were new
+    registers   as in `Counters`: the states in all buckets, the next row to expand, and the faulty step plus one
+    shards      the number of buckets
     most        the number of successors at which the worker stops
     """
 
@@ -237,8 +243,10 @@ class Choice(NamedTuple):
 
 
 class Ways(NamedTuple):
-    """Edges in compressed rows, whose `sources` (32) and `targets` (32) are states, and which states are `marked`
-    (8)."""
+    """The input of `mark_sources`: edges in compressed rows, and which states are `marked` (8).
+
+    `sources` (32) and `targets` (32) are states.
+    """
 
     sources: Any
     starts: Any

@@ -76,7 +76,8 @@ class Cover:
     def _add_to(self, counters: _States, states: _States) -> None:
         """Run the compiled counter on these states, padded to whole vectors."""
         length = len(states)
-        padded = np.zeros((-(-length // LANES) * LANES, self._native.words), np.uint64)
+        vectors = -(-length // LANES)  # rounded up
+        padded = np.zeros((vectors * LANES, self._native.words), np.uint64)
         padded[:length] = states
         self._count(padded.ctypes.data, length, counters.ctypes.data)
 

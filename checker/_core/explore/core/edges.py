@@ -49,6 +49,7 @@ def chosen(
     """
     met = np.full(len(nodes), arrays.NO_PARENT, np.uint32)
     own_starts = np.empty(len(starts), np.int64)
+    # One spare entry, since the kernel writes a parallel edge before it discards it.
     own_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
     choice = arrays.Choice(starts, targets, wanted, nodes, met, own_starts, own_targets)
     return own_starts, own_targets[: loop.choose_edges(addresses(choice), len(nodes))]
@@ -73,10 +74,10 @@ def edges_of(
     each = store.native.max_successors if each is None else each
     functions, table, rows = store.parts
     sources = np.ascontiguousarray(sources, np.uint32)
-    most = min(sum(store.steps_taken), len(sources) * each)
+    most_edges = min(sum(store.steps_taken), len(sources) * each)
     counts = np.zeros(len(sources), np.uint32)
-    targets = np.empty(most, np.uint32)
-    steps = np.empty(most, np.uint16)
+    targets = np.empty(most_edges, np.uint32)
+    steps = np.empty(most_edges, np.uint16)
     longest = BATCH + store.native.max_successors
     loop = link_loop(len(functions.width), cache)
     batch = empty_batch(len(functions.width), longest)

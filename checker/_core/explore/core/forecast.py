@@ -40,6 +40,7 @@ def expected_states(levels: Sequence[int]) -> tuple[int, int] | None:
     growing = levels[-1] > levels[-2]
     if share > EARLY or (growing and share < SLOW):
         return None
+    # The coefficients are empirical: they are the fit that is described at the top of this file.
     least = known * exp(9 * share**2)
     most = known * exp(2 * share + 18 * share**2)
     return round(least), round(most)

@@ -96,22 +96,23 @@ class Ground:
         started = time.perf_counter()
         counted = 0
         done = 0
-        size = max(1, FIRST_ROUND // max(1, self.depth))
+        round_size = max(1, FIRST_ROUND // max(1, self.depth))
         stopped = None
         try:
             with ThreadPoolExecutor(len(walkers)) as pool:  # which waits for all of them, whatever happens
                 while done < walks and stopped is None:
                     counted = self._count_work(walkers, counted)
                     began = time.perf_counter()
-                    last = min(walks, done + size)
+                    last = min(walks, done + round_size)
                     bounds = [done + (last - done) * place // len(walkers) for place in range(len(walkers) + 1)]
-                    before = [walker.track for walker in walkers]
+                    tracks_before = [walker.track for walker in walkers]
                     ends = list(pool.map(_Walker.go, walkers, bounds, bounds[1:]))
+                    # The register `AT_FAULT` is not zero if the walker stopped at a model error.
                     faulty = [end for end, walker in zip(ends, walkers, strict=True) if walker.register(AT_FAULT)]
                     if faulty:
-                        return _up_to_fault(walkers, before, done, faulty[0], time.perf_counter() - started)
+                        return _up_to_fault(walkers, tracks_before, done, faulty[0], time.perf_counter() - started)
                     done = last
-                    size = _paced(size, time.perf_counter() - began)
+                    round_size = _paced(round_size, time.perf_counter() - began)
                     progress(done)
                     if any(walker.met & stop_mask for walker in walkers):
                         stopped = Stopped.FAIL_FAST
@@ -140,7 +141,8 @@ def _up_to_fault(walkers: Sequence[_Walker], before: Sequence[Track], done: int,
     for walker, track in zip(walkers, before, strict=True):
         walker.track = track
     walkers[0].go(done, faulty + 1)
-    fault = Way(faulty, walkers[0].register(BEFORE))
+    steps_before_fault = walkers[0].register(BEFORE)
+    fault = Way(faulty, steps_before_fault)
     return replace(_together(walkers, seconds, Stopped.FAULT), fault=fault)
 
 
@@ -199,20 +201,20 @@ class _Walker:
         return sum(1 << predicate for predicate, steps in enumerate(self.track.shortest.tolist()) if steps != NOT_MET)
 
     def register(self, place: int) -> int:
-        """One of `Track.registers`."""
+        """The value of one of `Track.registers`, which `arrays.py` lists."""
         return int(self.track.registers[place])
 
 
 def _together(walkers: Sequence[_Walker], seconds: float, stopped: Stopped | None) -> Walked:
     """The combined results of all walkers. Among paths of equal length, that of the first walk counts."""
-    found = [zip(each.track.shortest.tolist(), each.track.found.tolist(), strict=True) for each in walkers]
+    found = [zip(walker.track.shortest.tolist(), walker.track.found.tolist(), strict=True) for walker in walkers]
     shortest = (min(ways) for ways in zip(*found, strict=True))
-    taken = sum((each.track.taken for each in walkers[1:]), walkers[0].track.taken)
+    taken = sum((walker.track.taken for walker in walkers[1:]), walkers[0].track.taken)
     return Walked(
-        walks=sum(each.register(GONE) for each in walkers),
+        walks=sum(walker.register(GONE) for walker in walkers),
         steps_taken=tuple(taken.tolist()),
         met=tuple(None if steps == NOT_MET else Way(walk, steps) for steps, walk in shortest),
-        ended=sum(each.register(ENDED) for each in walkers),
+        ended=sum(walker.register(ENDED) for walker in walkers),
         seconds=seconds,
         stopped=stopped,
     )

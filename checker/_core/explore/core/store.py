@@ -15,8 +15,10 @@ if TYPE_CHECKING:
 
 @runtime_checkable
 class Store(Protocol):
-    """Distinct states, numbered in the order in which a single thread would find them. That order makes counts and
-    counterexamples the same for every implementation."""
+    """Distinct states, numbered in the order in which a single thread would find them.
+
+    That order makes counts and counterexamples the same for every implementation.
+    """
 
     # Searching
 

@@ -155,7 +155,8 @@ class Slots:
         """
         end = min(first + SWEEP, len(old))
         lines = first // SLOTS_OF_A_LINE, end // SLOTS_OF_A_LINE
-        postponed: list[int] = old[first : first + move(ctypes.addressof(old), *lines, addresses(self.table))]
+        not_moved = move(ctypes.addressof(old), *lines, addresses(self.table))  # it gathers them at `first`
+        postponed: list[int] = old[first : first + not_moved]
         size = ctypes.sizeof(WORD)
         give_back(area, first * size, (end - first) * size)
         return postponed
@@ -198,11 +199,11 @@ class VisitedStore:
     def admit(self, states: Sequence[Sequence[int]]) -> Yielded:
         """Store the initial states, or their representatives, once each. Returns FULL if no row is left, else DONE."""
         for first in range(0, len(states), self._batch_size):
-            some = states[first : first + self._batch_size]
-            self._batch.words[: len(some) * self._words] = [word for state in some for word in state]
-            self._batch.steps[: len(some)] = [self._initial] * len(some)
-            self._batch.parents[: len(some)] = [arrays.NO_PARENT] * len(some)
-            while (yielded := self._advance(len(some), 0)) is Yielded.CROWDED:
+            chunk = states[first : first + self._batch_size]
+            self._batch.words[: len(chunk) * self._words] = [word for state in chunk for word in state]
+            self._batch.steps[: len(chunk)] = [self._initial] * len(chunk)
+            self._batch.parents[: len(chunk)] = [arrays.NO_PARENT] * len(chunk)
+            while (yielded := self._advance(len(chunk), 0)) is Yielded.CROWDED:
                 for _ in self.grow():
                     pass
             if yielded is Yielded.FULL:
@@ -330,6 +331,7 @@ class VisitedStore:
 
 
 def addresses_of(functions: NativeFunctions) -> Functions:
+    """The functions in the form that kernels take."""
     return Functions(
         functions.expand,
         functions.violated,
@@ -346,14 +348,16 @@ def slots_for(states: int) -> int:
     A table has at least two lines, since with one a hash would be shifted by all its 64 bits.
     """
     slots = max(FIRST_SLOTS, 2 * SLOTS_OF_A_LINE)
-    while states > slots // 4 * 3:
+    while states > slots // 4 * 3:  # a table is at most three quarters full
         slots *= 2
     return slots
 
 
 def empty_batch(words: int, length: int) -> Batch:
+    """A batch with room for `length` successors of `words` words each."""
     batch = Batch(
         steps=_zeros(STEP, length),
+        # `canonical_many` works on whole vectors, and may write past the last state.
         words=_zeros(WORD, (length + VECTOR_LANES) * words),
         parents=_zeros(INDEX, length),
         places=_zeros(WORD, length),
@@ -379,6 +383,7 @@ def forget_recent(batch: Batch) -> None:
 
 
 def empty_tally(steps: int, predicates: int) -> Counters:
+    """Counters for a search that has stored nothing and met no predicate."""
     registers = reserved(WORD, arrays.REGISTERS)  # a page of its own, to avoid false sharing between threads
     registers[arrays.UNSEEN] = (1 << predicates) - 1
     # One more step than there are: the one that "leads" to the initial states.
@@ -386,6 +391,7 @@ def empty_tally(steps: int, predicates: int) -> Counters:
 
 
 def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
+    """An empty hash table, and the memory that it is in. `slots` is a power of two."""
     area = reserve(slots * 8)
     lines = slots // SLOTS_OF_A_LINE
     table = Table(
@@ -399,7 +405,8 @@ def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
 
 def _reserve_rows(words: int, most: int) -> Rows:
     """Reserve rows for `most` states, or for as many as this host has memory for."""
-    rows = max(1, min(most, memory_of_machine() // (8 * words + 6)))
+    row_bytes = 8 * words + 6  # a parent takes 4 bytes, and a step 2
+    rows = max(1, min(most, memory_of_machine() // row_bytes))
     while rows:
         try:
             return Rows(

@@ -72,19 +72,20 @@ class Checkpoint(Storage):
         self._path = folder
         self._columns: dict[str, Column] = {}
         self._due = 0.0
-        # Files copied from a checkpoint of another search then fail their checksums.
+        # Checksums depend on what is searched, so that files copied from another search's checkpoint fail them.
         searched = {name: identity.get(name, "") for name in ("model", "symmetry", "part")}
-        self._seed = int(_digest_of(searched)[:8], 16)
-        whole = folder.parent if "part" in identity else folder
+        self._seed = int(_digest_of(searched)[:8], 16)  # 32 bits, to start each CRC-32
+        # A cluster's member has a subfolder of the one that the user named.
+        named_folder = folder.parent if "part" in identity else folder
         try:
             if resume:
                 _require_same(folder, identity)
             else:
-                _require_unused(folder, whole)
+                _require_unused(folder, named_folder)
             self._file = os.open(folder / _MARKS, os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600)
             fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             if not resume:
-                _require_unused(folder, whole)  # another process may have been faster
+                _require_unused(folder, named_folder)  # another process may have been faster
                 stored = {**identity, "checksum": _digest_of(identity)}
                 write_text(folder / _IDENTITY, json.dumps(stored, indent=2) + "\n")
                 _sync(folder / _IDENTITY)
@@ -200,20 +201,20 @@ def _require_unused(folder: Path, whole: Path) -> None:
 def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
     """Raise `UsageError` unless the folder has an intact checkpoint of this search."""
     try:
-        present = json.loads((folder / _IDENTITY).read_bytes())
-        is_format_1 = present["version"] == _FORMAT_1
+        stored = json.loads((folder / _IDENTITY).read_bytes())
+        is_format_1 = stored["version"] == _FORMAT_1
         if is_format_1 and identity["version"] == FORMAT:
-            present |= {"version": FORMAT, "packing": identity.get("packing")}
+            stored |= {"version": FORMAT, "packing": identity.get("packing")}
     except FileNotFoundError as error:
         what = f"{folder} has no checkpoint to resume: the file {_IDENTITY} is missing"
         raise UsageError(what, instead="Start one with --checkpoint") from error
     except (ValueError, KeyError, TypeError, RecursionError) as error:
         raise _damaged(folder, f"{_IDENTITY} cannot be parsed") from error
-    if present.pop("checksum", None) not in (None, _digest_of(present)):
+    if stored.pop("checksum", None) not in (None, _digest_of(stored)):
         raise _damaged(folder, f"{_IDENTITY} does not match its checksum")
     for name, (other, instead) in _OTHERS.items():
-        if present.get(name) != identity.get(name):
-            reason = _model_differs(folder, present, identity, is_format_1) if name == "model" else None
+        if stored.get(name) != identity.get(name):
+            reason = _model_differs(folder, stored, identity, is_format_1) if name == "model" else None
             instead = f"{instead}, or start again in a new directory"
             raise reason or UsageError(f"{folder} has a search {other}", instead=instead)
 

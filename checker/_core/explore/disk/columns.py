@@ -123,6 +123,7 @@ class Column:
 
         Sequential columns also leave the page cache, which makes room there for those that are read at random.
         """
+        # Only whole pages can be released, so the start is rounded up and the end down.
         start = -(-first * self.row_bytes // mmap.PAGESIZE)
         stop = end * self.row_bytes // mmap.PAGESIZE
         if self._file is not None and start < stop:

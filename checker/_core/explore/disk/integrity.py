@@ -59,6 +59,7 @@ def _frontier_is_in_shards(folder: Path, mark: Mark) -> bool:
 
     frontier = np.sort(rows(f"frontier-{mark.start}", mark.end - mark.start))
     shards = [rows(f"states-{number}", kept) for number, kept in enumerate(mark.kept) if kept]
+    # A shard's rows are in the order of their levels, so bisection finds where those of the frontier begin.
     tails = np.concatenate([shard[bisect_left(shard, True, key=is_in_frontier) :] for shard in shards])
     tails.sort()
     return bool(np.array_equal(frontier, tails))

@@ -48,12 +48,12 @@ class Mark:
     @property
     def sizes(self) -> dict[str, int]:
         """The files that this mark needs, and how many bytes of each."""
-        state = 8 * self.words
+        state_bytes = 8 * self.words
         return {
             "parents": 4 * self.states,
             "steps": 2 * self.states,
-            **{f"states-{number}": state * kept for number, kept in enumerate(self.kept)},
-            f"frontier-{self.start}": state * (self.end - self.start),
+            **{f"states-{number}": state_bytes * kept for number, kept in enumerate(self.kept)},
+            f"frontier-{self.start}": state_bytes * (self.end - self.start),
         }
 
     @classmethod

@@ -60,48 +60,50 @@ def find_edges(
 
     At most `each` steps of a source are considered. A batch has `most` successors.
     """
-    width, done = functions.width, np.int64(0)
+    width, written = functions.width, np.int64(0)
     size_of_state = len(width) * _EIGHT
     while first < end:
         size = 0
         while first < end and size < most:
             state = rows.words + np.int64(read_32(links.sources, np.uint64(first))) * size_of_state
             successors = batch.words + size * size_of_state
-            more = min(call_expand(functions.expand, state, successors, batch.steps + size * 2), each)
-            for i in range(more):
+            taken = min(call_expand(functions.expand, state, successors, batch.steps + size * 2), each)
+            for i in range(taken):
                 write_32(batch.parents, np.uint64(size + i), first)
-            size += more
+            size += taken
             first += 1
         canonicalise(functions, batch, size)
         prefetch_rows(table, rows, as_candidates(batch, batch.words, size, width), size, width, AHEAD)
         for i in range(size):
-            candidate, place = np.uint64(i), np.uint64(done)
+            candidate, place = np.uint64(i), np.uint64(written)
             parent = np.uint64(read_32(batch.parents, candidate))
             target = _row_of(table, rows, batch, candidate, width)
             write_32(links.targets, place, target)
             write_16(links.steps, place, read_16(batch.steps, candidate))
-            new = np.int64(target != np.uint64(read_32(links.sources, parent)))
-            write_32(links.counts, parent, np.int64(read_32(links.counts, parent)) + new)
-            done += new
-    return done
+            # A self-loop is not counted, so the next edge overwrites it. That needs no branch.
+            is_kept = np.int64(target != np.uint64(read_32(links.sources, parent)))
+            write_32(links.counts, parent, np.int64(read_32(links.counts, parent)) + is_kept)
+            written += is_kept
+    return written
 
 
 @kernel
 def choose_edges(choice: Any, nodes: Any) -> Any:
     """Copy the wanted edges among the wanted nodes, only the first of any parallel ones, and return their number."""
-    done = np.int64(0)
+    written = np.int64(0)
     for node in range(nodes):
         place = np.uint64(node)
-        write(choice.chosen_starts, place, np.uint64(done))
+        write(choice.chosen_starts, place, np.uint64(written))
         if _read_8(choice.nodes, place) != 0:
             for edge in range(np.int64(read(choice.starts, place)), np.int64(read(choice.starts, place + ONE))):
                 target = read_32(choice.targets, np.uint64(edge))
                 if _read_8(choice.wanted, np.uint64(edge)) != 0 and _read_8(choice.nodes, np.uint64(target)) != 0:
-                    write_32(choice.chosen_targets, np.uint64(done), target)
-                    done += np.int64(read_32(choice.met, np.uint64(target)) != place)
+                    write_32(choice.chosen_targets, np.uint64(written), target)
+                    # `met` has the last node with an edge to each target. A parallel edge is not counted.
+                    written += np.int64(read_32(choice.met, np.uint64(target)) != place)
                     write_32(choice.met, np.uint64(target), np.uint32(node))
-    write(choice.chosen_starts, np.uint64(nodes), np.uint64(done))
-    return done
+    write(choice.chosen_starts, np.uint64(nodes), np.uint64(written))
+    return written
 
 
 @kernel

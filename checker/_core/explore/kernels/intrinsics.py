@@ -79,6 +79,7 @@ def _prefetching(to_write: int) -> Any:
         kind = ir.FunctionType(ir.VoidType(), [byte, number, number, number])
         ask = builder.module.declare_intrinsic("llvm.prefetch", [byte], kind)
         address = builder.bitcast(_pointer(builder, words, index, _WORD), byte)
+        # LLVM's last two arguments: keep it in all levels of cache (3), and it is data, not code (1).
         builder.call(ask, [address, number(to_write), number(3), number(1)])
 
     return prefetch
@@ -97,9 +98,10 @@ def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
     first = builder.insert_element(vector(ir.Undefined), hashed, number(0))
     hashes = builder.shuffle_vector(first, vector(ir.Undefined), ir.VectorType(number, 8)([0] * 8))
     empty = builder.icmp_unsigned("==", loaded, vector([0] * 8))
-    equal = builder.icmp_unsigned("<", builder.xor(loaded, hashes), vector([2**32] * 8))
-    tagged = builder.and_(equal, builder.not_(empty))
-    bits = [builder.zext(builder.bitcast(each, ir.IntType(8)), _WORD) for each in (tagged, empty)]
+    # The tag is the upper half, so two tags are equal if the XOR has bits only in the lower half.
+    same_tag = builder.icmp_unsigned("<", builder.xor(loaded, hashes), vector([2**32] * 8))
+    tagged = builder.and_(same_tag, builder.not_(empty))
+    bits = [builder.zext(builder.bitcast(flags, ir.IntType(8)), _WORD) for flags in (tagged, empty)]
     return builder.or_(bits[0], builder.shl(bits[1], _WORD(8)))
 
 
@@ -123,8 +125,8 @@ def lock(builder: Any, word: Any) -> None:
     taken = builder.load_atomic(pointer, "monotonic", 8)
     builder.cbranch(builder.icmp_unsigned("==", taken, _WORD(0)), free, again)
     builder.position_at_end(free)
-    found = builder.cmpxchg(pointer, _WORD(0), _WORD(1), "acquire", "monotonic")
-    builder.cbranch(builder.extract_value(found, 1), held, again)
+    exchanged = builder.cmpxchg(pointer, _WORD(0), _WORD(1), "acquire", "monotonic")
+    builder.cbranch(builder.extract_value(exchanged, 1), held, again)
     builder.position_at_end(held)
 
 

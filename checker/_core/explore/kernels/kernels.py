@@ -2,6 +2,8 @@
 
 The kernels know nothing of levels, limits or memory. They fill arrays that `visited.py` owns, and return when the
 caller has to act. `arrays.py` describes their arguments `functions`, `table`, `rows`, `batch` and `tally`.
+The tally's registers have the number of stored states (`COUNT`), the next row to expand (`CURSOR`), the mask of the
+predicates not yet met (`UNSEEN`) and the step that left a domain (`FAULTY`).
 
 *The table.* A state's hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
 
@@ -66,14 +68,14 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
 # Typed, because an operation on an unsigned and a plain integer has a signed result.
 EMPTY: Final = np.uint64(0)
 ONE: Final = np.uint64(1)
-HALF: Final = np.uint64(32)
-INDEX: Final = np.uint64(2**32 - 1)
+HALF: Final = np.uint64(32)  # the bits in half a word
+INDEX: Final = np.uint64(2**32 - 1)  # the mask of the lower half
 _SLOTS: Final = np.uint64(8)  # in a line, and so also the bits in each half of the result of `compare`
 _TOGETHER: Final = np.uint64(8)  # rows checked by `violated_by_any`
 _BYTE: Final = np.uint64(2**8 - 1)
-_LAST_SLOT: Final = np.uint64(2**7)
-_RECENT: Final = np.uint64(64 - RECENT_BITS)
-NONE: Final = np.int64(0)
+_LAST_SLOT: Final = np.uint64(2**7)  # its bit in the result of `compare`
+_RECENT: Final = np.uint64(64 - RECENT_BITS)  # the shift from a hash to its entry among the recent states
+NONE: Final = np.int64(0)  # in place of `AHEAD`, if the home lines are already prefetched
 AHEAD: Final = np.int64(32)  # states ahead of the one that is looked up or entered, whose home line is prefetched
 SOON: Final = np.uint64(24)  # words ahead in buckets and the frontier: another thread may have had that memory last
 # Odd numbers without a pattern: the fractions of the golden ratio, of the square root of 3 and of the square root of 5.
@@ -85,7 +87,7 @@ _LAST: Final = np.uint64(0x3C6EF372FE94F82B)
 @part
 def _after(table: Any, line: Any) -> Any:
     """The line into which a full one overflows."""
-    return line + ONE & table.last
+    return (line + ONE) & table.last
 
 
 # States, each `width` words from a start on
@@ -160,17 +162,17 @@ def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
 
     Each is canonicalised and hashed, and its home line is prefetched. A recent one is overwritten by the next.
     """
-    width, words, last = functions.width, np.uint64(len(functions.width)), EMPTY
+    width, words, candidates = functions.width, np.uint64(len(functions.width)), EMPTY
     canonicalise(functions, batch, count)
     for i in range(count):
-        target = last * words
+        target = candidates * words
         copy_state(batch.words, np.uint64(i) * words, batch.words, target, width)
         hashed = hash_of(batch.words, target, width)
-        write(batch.hashes, last, hashed)
-        write(batch.places, last, i)
+        write(batch.hashes, candidates, hashed)
+        write(batch.places, candidates, i)
         ask_for_home(table, hashed)
-        last += ONE - np.uint64(seen_recently(batch, hashed, target, width))
-    return np.int64(last)
+        candidates += ONE - np.uint64(seen_recently(batch, hashed, target, width))
+    return np.int64(candidates)
 
 
 @part
@@ -180,19 +182,20 @@ def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: A
     Without `expand`, each state is its own successor. Returns the new count, the next state to expand, and the faulty
     step in that state or -1.
     """
-    width, more = functions.width, 1
+    width, generated = functions.width, 1
     while first < end and count < most:
+        # These are addresses: a word has 8 bytes, and the number of a step 2.
         state, place = states + first * len(width) * 8, batch.words + count * len(width) * 8
         prefetch(state, SOON)
         if functions.expand == 0:
             copy_state(state, EMPTY, place, EMPTY, width)
         else:
-            more = call_expand(functions.expand, state, place, batch.steps + count * 2)
-        if more < 0:
-            return count, first, -more - 1
-        for i in range(more):
+            generated = call_expand(functions.expand, state, place, batch.steps + count * 2)
+        if generated < 0:
+            return count, first, -generated - 1
+        for i in range(generated):
             write_32(batch.parents, count + i, first)
-        count += more
+        count += generated
         first += 1
     return count, first, -1
 
@@ -210,12 +213,13 @@ def as_candidates(batch: Any, words: Any, count: Any, width: Any) -> Any:
 
 @part
 def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any) -> None:
-    """Find the lines where the lookups continue, and prefetch the states that they point to. If the home lines have not
-    been prefetched yet, this does so, `ahead` candidates in advance.
+    """Find the lines where the lookups continue, and prefetch the states that they point to.
 
-    Such a line is the home line, or the next one if that is full and lacks the candidate's tag. It stays right while
-    the batch is stored: slots are filled once and never emptied. A candidate whose tag is not in its home line is given
-    row 0, so as to need no branch.
+    Unless `ahead` is 0, this also prefetches the home lines, that many candidates in advance.
+
+    A lookup continues in the home line, or in the next one if that is full and lacks the candidate's tag. This stays
+    right while the batch is stored: slots are filled once and never emptied. A candidate whose tag is not in its home
+    line is given row 0, so as to need no branch.
     """
     for i in range(min(ahead, size)):
         ask_for_home(table, read(batch.hashes, i))
@@ -227,9 +231,11 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
         found = compare(table.slots, line, hashed)
         tags = found & _BYTE
         tagged = np.uint64(tags != EMPTY)
+        # The first slot with the tag, or the last slot if there is none.
         slot = read(table.slots, line * _SLOTS + lowest(tags | _LAST_SLOT))
+        # A slot has its row plus one. `EMPTY - tagged` is all ones if the tag was found, and otherwise zero.
         row = (slot & INDEX & (EMPTY - tagged)) - tagged
-        line = line + np.uint64(found == EMPTY) & table.last
+        line = (line + np.uint64(found == EMPTY)) & table.last  # neither the tag nor an empty slot: the next line
         prefetch(table.slots, line * _SLOTS)  # to read it now would wait for memory
         write(batch.lines, i, line)
         write(batch.rows, i, row)
@@ -262,8 +268,8 @@ def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) ->
             row = (read(table.slots, place) & INDEX) - ONE
             if are_equal(rows.words, row * words, batch.words, candidate * words, width):
                 return place
-            tagged &= tagged - ONE
-        if found >> _SLOTS != EMPTY:
+            tagged &= tagged - ONE  # clears the lowest bit
+        if (found >> _SLOTS) != EMPTY:  # the line has an empty slot
             return line * _SLOTS + lowest(found >> _SLOTS)
         line = _after(table, line)
 
@@ -312,14 +318,14 @@ def judge_states(functions: Any, rows: Any, first: Any, end: Any, tally: Any) ->
         return
     while first < end:
         together = functions.violated_by_any != 0 and end - first >= _TOGETHER
-        if together and call_violated(functions.violated_by_any, rows.words, first * words) & unseen == EMPTY:
+        if together and (call_violated(functions.violated_by_any, rows.words, first * words) & unseen) == EMPTY:
             first += _TOGETHER
             continue
         found = call_violated(functions.violated, rows.words, first * words) & unseen
         unseen ^= found
         while found != EMPTY:
             write(tally.first, lowest(found), first)
-            found &= found - ONE
+            found &= found - ONE  # clears the lowest bit
         first += ONE
     write(tally.registers, UNSEEN, unseen)
 
@@ -360,9 +366,9 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
     while given > 0 or cursor < end:
         if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
             return CROWDED
-        place, cursor, faulty = fill(functions, rows.words, batch, given, cursor, end, most)
-        size = _generate(functions, table, batch, place)
-        if not _settle(functions, table, rows, batch, size, place, tally):
+        successors, cursor, faulty = fill(functions, rows.words, batch, given, cursor, end, most)
+        candidates = _generate(functions, table, batch, successors)
+        if not _settle(functions, table, rows, batch, candidates, successors, tally):
             return FULL
         write(tally.registers, CURSOR, cursor)
         if faulty >= 0:
@@ -378,13 +384,14 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
 @part
 def _taken(slots: Any, line: Any) -> Any:
     """How many slots of a line are taken; they are filled in order."""
-    return lowest(compare(slots, line, EMPTY) >> _SLOTS | (_BYTE + ONE))
+    empty_slots = compare(slots, line, EMPTY) >> _SLOTS
+    return lowest(empty_slots | (_BYTE + ONE))  # the added bit gives 8 for a full line
 
 
 @part
 def _taken_in_pair(table: Any, line: Any) -> Any:
     """How many slots are taken in a line and in the next one, in a byte each."""
-    return _taken(table.slots, line) | _taken(table.slots, line + ONE) << _SLOTS
+    return _taken(table.slots, line) | (_taken(table.slots, line + ONE) << _SLOTS)
 
 
 @part
@@ -413,24 +420,24 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
     Only the new lines of this range are written, so that threads can share the work. Slots that belong elsewhere are
     gathered at the start of the old lines, and their number is returned.
     """
-    left, start, lines = EMPTY, np.uint64(first), np.uint64(end - first)
+    not_moved, start, lines = EMPTY, np.uint64(first), np.uint64(end - first)
     for i in range(first, end):
         line = np.uint64(i)
         home = line + line
         taken = _taken_in_pair(table, home)
         for j in range(np.int64(_taken(old, line))):
             slot = read(old, line * _SLOTS + np.uint64(j))
-            side = (slot >> table.shift) - home
-            used = taken >> side * _SLOTS & _BYTE
+            side = (slot >> table.shift) - home  # 0 or 1, unless the slot had overflowed
+            used = (taken >> (side * _SLOTS)) & _BYTE
             if side > ONE or used == _SLOTS:
                 if not enter_state(table, slot, start + start, lines + lines):
-                    write(old, start * _SLOTS + left, slot)
-                    left += ONE
+                    write(old, start * _SLOTS + not_moved, slot)
+                    not_moved += ONE
                 taken = _taken_in_pair(table, home)
             else:
                 write(table.slots, (home + side) * _SLOTS + used, slot)
-                taken += ONE << side * _SLOTS
-    return left
+                taken += ONE << (side * _SLOTS)
+    return not_moved
 
 
 def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:

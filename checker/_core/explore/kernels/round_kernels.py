@@ -6,6 +6,13 @@
 
 A thread finds its task under a lock, by reading a few numbers. So no thread waits for all the others, as it would at a
 barrier, and a piece's successors are still in the processor's cache when they are inserted and arranged.
+
+Those numbers are in `shared`, an `arrays.Round`. Its registers have the number of pieces (`PIECES`), the next to expand
+and to arrange (`EXPANDING`, `ARRANGING`), the row for the next new state (`ROW`), and how many threads are busy with
+any task (`AT_WORK`) and with expanding (`EXPANDERS`).
+
+Piece p uses the outbox in *slot* `p % shared.slots`. The slot's *stage* is 2p while it is reserved for that piece, and
+2p + 1 once the piece is expanded.
 """
 
 from __future__ import annotations
@@ -109,9 +116,9 @@ def _to_insert(shared: Any, shards: Any, start: Any) -> Any:
     for i in range(shards):
         shard = (start + np.uint64(i)) % shards
         piece = read(shared.next, shard)
-        there = piece < read(shared.registers, arrays.PIECES)
-        there = there and read(shared.stages, piece % shared.slots) == piece + piece + ONE
-        if there and read(shared.busy, shard) == EMPTY:
+        is_ready = piece < read(shared.registers, arrays.PIECES)
+        is_ready = is_ready and read(shared.stages, piece % shared.slots) == piece + piece + ONE
+        if is_ready and read(shared.busy, shard) == EMPTY:
             write(shared.busy, shard, ONE)
             return _INSERT, piece, shard
     return _NOTHING, EMPTY, EMPTY
@@ -130,6 +137,7 @@ def _to_expand(shared: Any, shards: Any, room: Any) -> Any:
     fullest, expanders = EMPTY, read(shared.registers, arrays.EXPANDERS)
     for shard in range(shards):
         fullest = max(fullest, read(shared.posted, np.uint64(shard)))
+    # At worst, each piece that is being expanded, and this one, adds a whole bucket to the fullest shard.
     if fullest + (expanders + ONE) * _outbox(shared.outboxes).room <= np.uint64(room):
         write(shared.registers, arrays.EXPANDING, piece + ONE)
         write(shared.registers, arrays.EXPANDERS, expanders + ONE)
@@ -157,6 +165,7 @@ def _choose(shared: Any, shards: Any, room: Any, start: Any) -> Any:
 def _expand(
     functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, most: Any, piece: Any, given: Any
 ) -> None:
+    """Expand a piece into the outbox that is described at `given`, and offer its buckets to the shards."""
     outbox, steps = _outbox(given), _number(given, _OF_SLOT - 1)
     _clear(outbox.filled, outbox.shards)
     _clear(outbox.new_count, outbox.shards)
@@ -173,6 +182,7 @@ def _expand(
         filled = read(outbox.filled, shard)
         _add(shared.posted, shard, filled)
         write(buckets + np.int64(i) * _OF_BUCKET * _BYTES, _END_OF_BUCKET, filled)
+    # A faulty step or a full outbox stopped the piece early, so it is the last one of the round.
     if _number(outbox.registers, arrays.CURSOR) != end:
         write(shared.registers, arrays.PIECES, min(read(shared.registers, arrays.PIECES), piece + ONE))
     write(shared.registers, arrays.EXPANDERS, read(shared.registers, arrays.EXPANDERS) - ONE)
@@ -181,9 +191,10 @@ def _expand(
 
 @part
 def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shard: Any, shards: Any) -> None:
+    """Insert a piece's bucket into its shard."""
     bucket = shared.buckets + np.int64(piece % shared.slots * shards + shard) * _OF_BUCKET * _BYTES
-    given = shared.shards + np.int64(shard) * _OF_SHARD * _BYTES
-    table, rows, tally = _table(given), _rows(given + _TABLE * _BYTES), _counters(given + _ROWS * _BYTES)
+    of_shard = shared.shards + np.int64(shard) * _OF_SHARD * _BYTES
+    table, rows, tally = _table(of_shard), _rows(of_shard + _TABLE * _BYTES), _counters(of_shard + _ROWS * _BYTES)
     insert(functions, table, rows, batch, bucket, 1, most, tally)
     lock(shared.registers)
     write(shared.next, shard, piece + ONE)
@@ -192,6 +203,7 @@ def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shar
 
 @part
 def _arrange(functions: Any, pieces: Any, shared: Any, rows: Any, taken: Any, piece: Any, row: Any, given: Any) -> None:
+    """Write a piece's new states from `row` on, count its steps in `taken`, and free its outbox."""
     outbox, steps, end = _outbox(given), _number(given, _OF_SLOT - 1), row
     for shard in range(outbox.shards):
         end += read(outbox.new_count, np.uint64(shard))
@@ -202,6 +214,7 @@ def _arrange(functions: Any, pieces: Any, shared: Any, rows: Any, taken: Any, pi
     for i in range(pieces.steps):
         _add(taken, np.uint64(i), read(steps, np.uint64(i)))
     lock(shared.registers)
+    # Reserve the slot for the next piece that uses it.
     write(shared.stages, piece % shared.slots, (piece + shared.slots) * np.uint64(2))
 
 
@@ -219,7 +232,7 @@ def share(
         if done == pieces.at_a_time:
             return arrays.MORE
         lock(shared.registers)
-        task, piece, place = _choose(shared, shards, pieces.room, start)
+        task, piece, shard_or_row = _choose(shared, shards, pieces.room, start)
         if task != _NOTHING:
             _add(shared.registers, arrays.AT_WORK, ONE)
         idle = read(shared.registers, arrays.AT_WORK) == EMPTY
@@ -232,13 +245,13 @@ def share(
             continue
         tries = 0
         done += 1
-        given = shared.outboxes + np.int64(piece % shared.slots) * _OF_SLOT * _BYTES
+        of_slot = shared.outboxes + np.int64(piece % shared.slots) * _OF_SLOT * _BYTES
         if task == _EXPAND:
-            _expand(functions, frontier, pieces, shared, batch, most, piece, given)
+            _expand(functions, frontier, pieces, shared, batch, most, piece, of_slot)
         elif task == _INSERT:
-            _insert(functions, shared, batch, most, piece, place, shards)
+            _insert(functions, shared, batch, most, piece, shard_or_row, shards)
         else:
-            _arrange(functions, pieces, shared, rows, taken, piece, place, given)
+            _arrange(functions, pieces, shared, rows, taken, piece, shard_or_row, of_slot)
         write(shared.registers, arrays.AT_WORK, read(shared.registers, arrays.AT_WORK) - ONE)
         unlock(shared.registers)
     return arrays.WAIT

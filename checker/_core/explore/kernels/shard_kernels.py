@@ -45,11 +45,11 @@ from tidegauge.checker._core.explore.kernels.kernels import (
     seen_recently,
 )
 
-_LAST_OF_ALL: Final = np.uint32(NO_PARENT)
+_LAST_OF_ALL: Final = np.uint32(NO_PARENT)  # ends a response, and equals no index
 # Where an origin has the step and the shard, above the parent.
 _STEP: Final = np.uint64(32)
 _OWNER: Final = np.uint64(48)
-_SIXTEEN: Final = np.uint64(2**16 - 1)
+_SIXTEEN: Final = np.uint64(2**16 - 1)  # the mask of a step
 
 # Each bucket that `insert` is given has the fields of `Bucket`, and a slot for the number of new states.
 _FIRST: Final = np.uint64(1)
@@ -68,22 +68,24 @@ def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, coun
     Row 0 of the frontier is state number `before`. Returns the number of states in all buckets, and in the fullest.
     """
     width, words = functions.width, np.uint64(len(functions.width))
-    last = np.uint64(size)
+    total = np.uint64(size)
     for i in range(count):
         start = np.uint64(i) * words
         hashed = hash_of(batch.words, start, width)
-        owner = (hashed & INDEX) * outbox.shards >> HALF
+        # The lower half of the hash, scaled to the number of shards. The shard's table uses the upper half.
+        owner = ((hashed & INDEX) * outbox.shards) >> HALF
         place = read(outbox.filled, owner)
         target = (owner * outbox.room + place) * words
         copy_state(batch.words, start, outbox.words, target, width)
         prefetch_to_write(outbox.words, target + SOON)
         parent = np.uint64(before) + np.uint64(read_32(batch.parents, i))
-        write(outbox.origins, last, parent | np.uint64(read_16(batch.steps, i)) << _STEP | owner << _OWNER)
-        new = ONE - np.uint64(seen_recently(batch, hashed, start, width))
-        write(outbox.filled, owner, place + new)
-        fullest = max(fullest, place + new)
-        last += new
-    return np.int64(last), fullest
+        write(outbox.origins, total, parent | (np.uint64(read_16(batch.steps, i)) << _STEP) | (owner << _OWNER))
+        # A recent state is not counted, so the next one overwrites it. That needs no branch.
+        is_kept = ONE - np.uint64(seen_recently(batch, hashed, start, width))
+        write(outbox.filled, owner, place + is_kept)
+        fullest = max(fullest, place + is_kept)
+        total += is_kept
+    return np.int64(total), fullest
 
 
 @kernel
@@ -98,6 +100,7 @@ def expand(
     before, size, fullest, faulty = parent - first, np.int64(read(outbox.registers, COUNT)), EMPTY, -1
     for shard in range(outbox.shards):
         fullest = max(fullest, read(outbox.filled, shard))
+    # All of the next batch may go to one bucket, so the fullest must have room for it.
     while first < end and faulty < 0 and size < outbox.most and fullest + np.uint64(batch.longest) <= outbox.room:
         count, first, faulty = fill(functions, frontier, batch, 0, first, end, most)
         canonicalise(functions, batch, count)
@@ -140,9 +143,9 @@ def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, coun
         new_count = np.int64(read(bucket, _NEW_COUNT))
         before = read(new_count, EMPTY)
         news = np.int64(read(bucket, _NEWS) + _HALF_WORD * before)
-        new = _insert(functions, table, rows, batch, bucket, news, most, tally)
-        write(new_count, EMPTY, before + new)
-        write(bucket, _NEW, new)
+        added = _insert(functions, table, rows, batch, bucket, news, most, tally)
+        write(new_count, EMPTY, before + added)
+        write(bucket, _NEW, added)
     return 0
 
 
@@ -153,19 +156,21 @@ def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any
     To avoid a branch, a duplicate is written too, and then overwritten by the next state.
     """
     width, words = functions.width, np.uint64(len(functions.width))
-    answers, row, i = outbox.room + ONE, np.uint64(first), EMPTY
+    response_length, row, i = outbox.room + ONE, np.uint64(first), EMPTY
     while row < np.uint64(end):
         origin = read(outbox.origins, i)
         owner = origin >> _OWNER
+        # Each bucket has two counters: how many of its states were read, and how many of those were new.
         counters = owner + owner
-        place, taken = read(outbox.read, counters), read(outbox.read, counters + ONE)
+        place, new_so_far = read(outbox.read, counters), read(outbox.read, counters + ONE)
         copy_state(outbox.words, (owner * outbox.room + place) * words, rows.words, row * words, width)
         write_32(rows.parents, row, origin & INDEX)
-        write_16(rows.steps, row, origin >> _STEP & _SIXTEEN)
-        new = np.uint64(read_32(outbox.news, owner * answers + taken) == place)
+        write_16(rows.steps, row, (origin >> _STEP) & _SIXTEEN)
+        # The state is new if it is the next one that the shard's response lists.
+        is_new = np.uint64(read_32(outbox.news, owner * response_length + new_so_far) == place)
         write(outbox.read, counters, place + ONE)
-        write(outbox.read, counters + ONE, taken + new)
-        row += new
+        write(outbox.read, counters + ONE, new_so_far + is_new)
+        row += is_new
         i += ONE
     return 0
 
@@ -176,7 +181,7 @@ def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
     for i in range(end - first):
         origin, row = read(outbox.origins, np.uint64(read_32(outbox.news, i))), first + i
         write_32(rows.parents, row, origin & INDEX)
-        write_16(rows.steps, row, origin >> _STEP & _SIXTEEN)
+        write_16(rows.steps, row, (origin >> _STEP) & _SIXTEEN)
 
 
 @kernel
@@ -185,6 +190,8 @@ def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
     width, size = functions.width, np.uint64(len(functions.width))
     for i in range(first, end):
         row = np.uint64(i)
-        ask_for_home(table, hash_of(words, min(row + np.uint64(AHEAD), np.uint64(end) - ONE) * size, width))
-        enter_state(table, (hash_of(words, row * size, width) & ~INDEX) | (row + ONE), EMPTY, table.last + ONE)
+        later_row = min(row + np.uint64(AHEAD), np.uint64(end) - ONE)
+        ask_for_home(table, hash_of(words, later_row * size, width))
+        tag = hash_of(words, row * size, width) & ~INDEX
+        enter_state(table, tag | (row + ONE), EMPTY, table.last + ONE)
     return 0

@@ -44,9 +44,9 @@ _ALL_ONES: Final = np.uint64(2**64 - 1)
 def _rolled(dice: Any) -> Any:
     """The next pseudorandom number."""
     mixed = dice + _NEXT
-    mixed = (mixed ^ mixed >> _FIRST_SHIFT) * _FIRST
-    mixed = (mixed ^ mixed >> _SECOND_SHIFT) * _SECOND
-    return mixed ^ mixed >> _LAST_SHIFT
+    mixed = (mixed ^ (mixed >> _FIRST_SHIFT)) * _FIRST
+    mixed = (mixed ^ (mixed >> _SECOND_SHIFT)) * _SECOND
+    return mixed ^ (mixed >> _LAST_SHIFT)
 
 
 @part
@@ -54,14 +54,17 @@ def _chosen(walks: Any, track: Any, count: Any, dice: Any) -> Any:
     """The index of a random one of `count` successors.
 
     Each action draws the high half of a random number, and each step the low half. The lowest number wins.
+    `dice` is the state of the random number generator.
     """
-    best, place, winner = _ALL_ONES, EMPTY, _ALL_ONES
+    lowest_draw, place, winning_step = _ALL_ONES, EMPTY, _ALL_ONES
     for i in range(count):
         step = np.uint64(read_16(track.steps, i))
         action = np.uint64(read_16(walks.actions, step))
-        lot = _rolled(dice ^ (action + _TWO) * _ACTION) & ~INDEX | _rolled(dice ^ (step + ONE)) >> HALF
-        if lot < best or (lot == best and step < winner):
-            best, place, winner = lot, np.uint64(i), step
+        high_half = _rolled(dice ^ ((action + _TWO) * _ACTION)) & ~INDEX
+        low_half = _rolled(dice ^ (step + ONE)) >> HALF
+        draw = high_half | low_half
+        if draw < lowest_draw or (draw == lowest_draw and step < winning_step):
+            lowest_draw, place, winning_step = draw, np.uint64(i), step
     return place
 
 
@@ -75,7 +78,7 @@ def _judge(functions: Any, track: Any, walks: Any, number: Any, taken: Any) -> A
         if taken < read(track.shortest, predicate):
             write(track.shortest, predicate, taken)
             write(track.found, predicate, number)
-        left &= left - ONE
+        left &= left - ONE  # clears the lowest bit
     return met
 
 
@@ -84,12 +87,17 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
     """Run the walks from `first` up to `end`, and return the number of the next one.
 
     It stops early at a walk with a model error, and after a walk that meets a predicate in the mask `stop`.
+
+    The track's registers count the walks that were run (`GONE`), and those that ended with no step enabled (`ENDED`).
+    `START` is the initial state of the last walk. After a model error, `AT_FAULT` is the faulty step plus one, and
+    `BEFORE` the number of steps before it.
     """
     words, most = np.uint64(len(functions.width)), np.uint64(walks.most)
-    for each in range(first, end):
-        number, taken = np.uint64(each), EMPTY
+    for walk_number in range(first, end):
+        number, taken = np.uint64(walk_number), EMPTY
         dice = _rolled(_rolled(np.uint64(walks.seed)) ^ number)
-        start = (dice >> HALF) * np.uint64(walks.starts) >> HALF
+        # 32 random bits, scaled to the number of initial states.
+        start = ((dice >> HALF) * np.uint64(walks.starts)) >> HALF
         write(track.registers, START, start)
         copy_state(walks.initial, start * words, track.state, EMPTY, functions.width)
         met = _judge(functions, track, walks, number, taken)
@@ -98,7 +106,7 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
             if count < 0:
                 write(track.registers, AT_FAULT, np.uint64(-count))
                 write(track.registers, BEFORE, taken)
-                return each
+                return walk_number
             if count == 0:
                 write(track.registers, ENDED, read(track.registers, ENDED) + ONE)
                 break
@@ -111,8 +119,8 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
             taken += ONE
             met |= _judge(functions, track, walks, number, taken)
         write(track.registers, GONE, read(track.registers, GONE) + ONE)
-        if met & walks.stop != EMPTY:
-            return each + 1
+        if (met & walks.stop) != EMPTY:
+            return walk_number + 1
     return end
 
 

@@ -62,8 +62,8 @@ def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]
     if differences := subject.differences(then["subject"]):
         return UsageError(f"{folder} has a search of {then['spec']} with {listed(differences)}", instead=_SAME_OPTIONS)
     # The spec is the same. But without a digest of its code, that may be what has changed.
-    if found := [each for each in CORRECTIONS if each.name not in then["corrections"] and each.concerns(subject)]:
-        return _corrected(folder, found, is_certain=subject.code is not None)
+    if missed := [fix for fix in CORRECTIONS if fix.name not in then["corrections"] and fix.concerns(subject)]:
+        return _corrected(folder, missed, is_certain=subject.code is not None)
     if is_upgraded and subject.code is not None:
         return UsageError(f"{folder} has a search of this spec as another release modelled it", instead=same_release)
     return None
@@ -77,17 +77,17 @@ def inferred(
     `steps` is the number of steps that its marks record. Return None if it seems to be of another spec.
     """
     now = wanted["origin"]
-    later = (each for each in CORRECTIONS if _version(each.release) > _version(release))
-    found = [each for each in later if each.concerns(Subject(**now["subject"]))]
+    later = (fix for fix in CORRECTIONS if _version(fix.release) > _version(release))
+    missed = [fix for fix in later if fix.concerns(Subject(**now["subject"]))]
     # A difference that none of these corrections explains shows another spec.
     is_another = (
         stored.get("symmetry") != wanted["symmetry"]
-        or (stored.get("packing") != wanted["packing"] and not any(each.changes_layout for each in found))
-        or (steps not in (None, now["steps"]) and not any(each.changes_steps for each in found))
+        or (stored.get("packing") != wanted["packing"] and not any(fix.changes_layout for fix in missed))
+        or (steps not in (None, now["steps"]) and not any(fix.changes_steps for fix in missed))
     )
-    if is_another or not found:
+    if is_another or not missed:
         return None
-    return _corrected(folder, found, is_certain=False)
+    return _corrected(folder, missed, is_certain=False)
 
 
 def _corrected(folder: Path, corrections: Sequence[Correction], *, is_certain: bool) -> UsageError:

@@ -40,6 +40,7 @@ class Subject:
 
     def customises(self, *features: str) -> bool:
         """Whether one of the features has a custom rule; without arguments, whether any has."""
+        # A custom rule is given by the name of its Python file.
         return any(".py" in self.features.get(name, "") for name in features or self.features)
 
     def checks(self, *properties: str) -> bool:

@@ -1,4 +1,7 @@
-"""The threads that share a round of a search over shards. The loop of each is in `round_kernels.py`."""
+"""The threads that share a round of a search over shards. The loop of each is in `round_kernels.py`.
+
+`shards.py` defines rounds, pieces and outboxes, and `arrays.py` the registers that the threads share.
+"""
 
 from __future__ import annotations
 
@@ -91,49 +94,54 @@ class WorkerPool:
         `room_for` returns when it is told how many there may be.
         """
         threads = len(self._batches)
-        count = len(shards.each)
-        each = max(1, min(int(self._piece / self._fan_out), len(states) // (4 * threads)))
-        pieces = -(-len(states) // each)
+        shard_count = len(shards.each)
+        # Pieces are smaller if there would be fewer than four for each thread, so that the work is spread evenly.
+        piece_states = max(1, min(int(self._piece / self._fan_out), len(states) // (4 * threads)))
+        pieces = -(-len(states) // piece_states)  # rounded up
         if shards.take_turns:  # then each piece keeps its outbox until the last shard has had its turn
             pieces = min(pieces, len(self._outboxes))
         layout = Pieces(
             first=states.start,
             end=states.stop,
-            each=each,
+            each=piece_states,
             steps=self._steps,
             room=shards.room,
-            at_a_time=1 if shards.take_turns else 2**32,
+            at_a_time=1 if shards.take_turns else 2**32,  # 2**32 is no limit
         )
-        shared = self._round(count)
+        shared = self._round(shard_count)
         shared.registers[arrays.PIECES] = pieces
-        shared.registers[arrays.ROW] = first
-        new = [min(shards.room, len(states) * self._most_successors)] * count
+        shared.registers[arrays.ROW] = first  # the row for the next new state
+        # For each shard, the most new states that it can get.
+        most = [min(shards.room, len(states) * self._most_successors)] * shard_count
         for in_memory in shards.in_turn():
-            shared.busy[:] = [number not in in_memory for number in range(count)]
-            rows = (
-                room_for(sum(new)) if in_memory.stop == count else _NO_ROWS
-            )  # nothing is arranged before the last one
-            parts = _flat(shard.parts(new[i]) if i in in_memory else _NO_PARTS for i, shard in enumerate(shards.each))
-            held = shards, room_for
-            task = partial(self._share, held, functions, frontier, layout, shared._replace(shards=parts), rows)
+            # A shard whose table is not in memory counts as busy, so that no thread takes it.
+            shared.busy[:] = [number not in in_memory for number in range(shard_count)]
+            # Nothing is arranged until the last shards have their turn.
+            rows = room_for(sum(most)) if in_memory.stop == shard_count else _NO_ROWS
+            parts = _flat(shard.parts(most[i]) if i in in_memory else _NO_PARTS for i, shard in enumerate(shards.each))
+            owners = shards, room_for
+            task = partial(self._share, owners, functions, frontier, layout, shared._replace(shards=parts), rows)
             try:
                 list(self._map(task, range(threads)))
             except BaseException:
                 shared.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
                 raise
-            new = shared.posted[:]
-        return self._done(shared, states.start + (shared.registers[arrays.PIECES] - 1) * each)
+            most = shared.posted[:]  # the states that each shard's buckets really got
+        last_piece = states.start + (shared.registers[arrays.PIECES] - 1) * piece_states
+        return self._done(shared, last_piece)
 
     def _round(self, shards: int) -> Round:
         """The shared data for a new round, in which nothing is done and every outbox is free."""
         for taken in self._taken:
             ctypes.memset(taken, 0, ctypes.sizeof(taken))
+        # Stage 2p reserves an outbox for piece p. At first, outbox p is reserved for piece p.
+        first_stages = range(0, 2 * len(self._outboxes), 2)
         return Round(
             registers=(WORD * arrays.ROUND_REGISTERS)(),
             next=(WORD * shards)(),
             busy=(WORD * shards)(),
             posted=(WORD * shards)(),
-            stages=(WORD * len(self._outboxes))(*range(0, 2 * len(self._outboxes), 2)),
+            stages=(WORD * len(self._outboxes))(*first_stages),
             outboxes=self._given,
             buckets=self._buckets,
             shards=None,
@@ -161,16 +169,21 @@ class WorkerPool:
             functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start
         ):
             if stopped == arrays.WAIT:
-                time.sleep(0)
+                time.sleep(0)  # lets the system run another thread
 
     def _done(self, shared: Round, last_piece: int) -> Done:
         """Read the result of a round. `last_piece` is the first state of the last piece that counts."""
         assert shared.registers[arrays.ARRANGING] == shared.registers[arrays.PIECES], "every shard had its turn"
+        # The last piece's registers: its successors (`COUNT`), where it stopped (`CURSOR`), and its faulty step plus
+        # one (`FAULTY`).
         last = self._outboxes[(shared.registers[arrays.PIECES] - 1) % len(self._outboxes)].registers
+        # If the round ended early, threads may have expanded pieces beyond its end.
         if shared.registers[arrays.EXPANDING] > shared.registers[arrays.PIECES]:
             for batch in self._batches:  # states that were not inserted must not count as known
                 forget_recent(batch)
-        self._fan_out = 1.0 + 1.1 * last[arrays.COUNT] / max(1, last[arrays.CURSOR] - last_piece)
+        expanded = max(1, last[arrays.CURSOR] - last_piece)
+        # The last piece predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.
+        self._fan_out = 1.0 + 1.1 * last[arrays.COUNT] / expanded
         return Done(
             cursor=last[arrays.CURSOR],
             states=shared.registers[arrays.ROW],

@@ -38,8 +38,7 @@ if TYPE_CHECKING:  # see `arrays.addresses`
     from numpy.typing import NDArray
 
 ROUND: Final = 2**19
-"""Successors that a thread generates in a round, at most: about 40 ms of work. All tables must have capacity for
-them."""
+"""The most successors that a thread generates in a round: about 40 ms of work. All tables must have room for them."""
 
 LONGER: Final = 4
 """The largest factor by which rounds get longer, once a round is small compared with the stored states: at the end of
@@ -88,12 +87,12 @@ class ShardedStore:
         self.faulty_step = 0
         self._map: SideBySide = ThreadPoolExecutor(threads).map if threads > 1 else map
         if storage.folder:
-            count = SHARDS_IN_FILES
+            shard_count = SHARDS_IN_FILES
         elif threads == 2:
-            count = 1
+            shard_count = 1
         else:
-            count = threads * SHARDS_EACH
-        kept = storage.last.kept if storage.last else [0] * count
+            shard_count = threads * SHARDS_EACH
+        kept = storage.last.kept if storage.last else [0] * shard_count
         columns = [storage.column(f"states-{number}", WORD, functions.words, len(kept)) for number in range(len(kept))]
         shards = [
             Shard(functions, column, visited.predicates, cache, rows)
@@ -106,7 +105,8 @@ class ShardedStore:
         first_level_end = levels[1] if len(levels) > 1 else len(visited)
         self._initial = [visited.state(number) for number in range(first_level_end)]
         self._threads = threads
-        self._start_pool(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
+        pieces = max(4, min(PIECES, BUCKETS // len(kept)))  # each has a bucket for every shard
+        self._start_pool(ROUND, pieces)
         self._others: int | None = None  # the bytes in use, apart from tables, when memory first got short
         self._warm = [self._shards.kept] * 2  # how many states each shard had at the start of the last two levels
         at = storage.last or self._taken_over(visited, tuple(levels))
@@ -124,6 +124,7 @@ class ShardedStore:
 
     def _plan(self, successors: int) -> None:
         """Size the next rounds to generate this many successors."""
+        # A shard's even share, and a margin: a piece starts only if a whole bucket from each busy thread still fits.
         self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
 
     def _levels_at(self, at: Mark, words: int) -> Levels:
@@ -193,6 +194,7 @@ class ShardedStore:
             return Yielded.FULL
         self._at = after
         if self._others is None:
+            # Until memory gets short, rounds grow with the search: to an eighth of its states, within limits.
             shortest = self._threads * ROUND
             self._plan(min(LONGER * shortest, max(shortest, after.states // 8)))
         if done.faulty_step is None:
@@ -211,7 +213,7 @@ class ShardedStore:
         most = self._at.states + new
         self._parents.make_room(most)
         self._steps.make_room(most)
-        return Rows(self._levels.found(most), self._parents.address, self._steps.address, 2**32 - 1)
+        return Rows(self._levels.found(most), self._parents.address, self._steps.address, 2**32 - 1)  # no limit on rows
 
     def close(self) -> None:
         """From now on `advance` gives FULL as soon as it meets a new state."""
@@ -256,8 +258,8 @@ class ShardedStore:
         if self._others is None:
             del self._pool  # another one takes its memory
             self._others = resident_memory() - self._shards.table_bytes
-            share = (limit - self._others) // 4 // self._threads // outbox_bytes(self._native.words)
-            self._start_pool(max(ROUND // 4, share), SLOTS)
+            successors_per_thread = (limit - self._others) // 4 // self._threads // outbox_bytes(self._native.words)
+            self._start_pool(max(ROUND // 4, successors_per_thread), SLOTS)
         others = resident_memory() - self._shards.table_bytes
         return self._shards.make_do(limit - max(others, self._others + self._pool.bytes))
 
@@ -281,8 +283,8 @@ class ShardedStore:
         Nothing counts that was generated from the first state beyond the limit on.
         """
         at = self._at
-        last = self.capacity
-        parent, step = self._stored_origin(last)
+        first_beyond = self.capacity
+        parent, step = self._stored_origin(first_beyond)
         steps = at.steps_taken
         worker = Worker(self._native, 1, ROUND, self._cache)
         row = at.cursor
@@ -290,16 +292,16 @@ class ShardedStore:
             row = worker.expand(self._functions, self._levels.expanded, range(row, parent), row)
             steps = _summed(steps, worker.steps_taken)
         taken = [taken for taken, _ in successors(self._native, self._levels.state(parent))]
-        before = Counter(taken[: taken.index(step)])
+        earlier_steps = Counter(taken[: taken.index(step)])
         return replace(
             after,
-            states=last,
+            states=first_beyond,
             kept=tuple(
-                bisect_left(range(rows), last, lo=kept, key=partial(self._number, shard, states=after.states))
+                bisect_left(range(rows), first_beyond, lo=kept, key=partial(self._number, shard, states=after.states))
                 for shard, kept, rows in zip(self._shards.each, at.kept, after.kept, strict=True)
             ),
-            steps_taken=tuple(count + before[number] for number, count in enumerate(steps)),
-            first=tuple(-1 if number >= last else number for number in after.first),
+            steps_taken=tuple(count + earlier_steps[number] for number, count in enumerate(steps)),
+            first=tuple(-1 if number >= first_beyond else number for number in after.first),
         )
 
     def origin(self, number: int) -> tuple[int, int] | None:

@@ -128,8 +128,7 @@ class Shard:
         self._tally.registers[arrays.UNSEEN] = unseen
 
     def met(self, unseen: int) -> Iterator[tuple[int, int]]:
-        """Yield each predicate in the mask `unseen` that a state has met since, with the row of the first such
-        state."""
+        """Yield each predicate in the mask `unseen` that was met since `look_for`, with the first row that met it."""
         newly_met = unseen & ~int(self._tally.registers[arrays.UNSEEN])
         for predicate, row in enumerate(self._tally.first):
             if (newly_met >> predicate) & 1:
@@ -162,8 +161,10 @@ class Shard:
 
 
 class Shards:
-    """All shards. If memory is short, only some keep their tables. The others take turns, and rebuild them each
-    round."""
+    """All shards of a store.
+
+    If memory is short, only some keep their tables. The others take turns, and rebuild them in each round.
+    """
 
     def __init__(self, shards: Sequence[Shard], side_by_side: SideBySide, threads: int) -> None:
         self.each = shards
@@ -190,6 +191,7 @@ class Shards:
 
     def make_do(self, budget: int) -> bool:
         """Keep all tables together within this many bytes from now on. Returns False if that is impossible."""
+        # Each thread needs room for the table of one shard that takes its turn.
         self._budget = budget - self._threads * max(shard.bytes_for(self.room) for shard in self.each)
         for shard in self.each[self._staying :]:
             shard.close()
@@ -314,7 +316,7 @@ class Worker:
         start = shard * (self._outbox.room + 1)
         places = ctypeslib.as_array(self._outbox.news)
         places[start : start + len(news)] = news
-        places[start + len(news)] = arrays.NO_PARENT
+        places[start + len(news)] = arrays.NO_PARENT  # ends the list
 
     def arrange(self, functions: Functions, rows: Rows, first: int, end: int) -> None:
         """Write the new states to these rows, once all shards have answered."""
@@ -330,7 +332,7 @@ def bucket_of(outbox: Outbox, shard: int) -> Bucket:
         words=addressof(outbox.words) + shard * size,
         first=0,
         end=int(outbox.filled[shard]),
-        news=addressof(outbox.news) + shard * (room + 1) * 4,
+        news=addressof(outbox.news) + shard * (room + 1) * 4,  # 4 bytes an entry, and one entry to end the list
         new_count=addressof(outbox.new_count) + shard * 8,
     )
 
@@ -341,6 +343,7 @@ def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
     With many steps, hardly any bucket ever fills, so their memory is sparse. The counters are on pages of their own,
     since two threads that write to one cache line would wait for each other.
     """
+    # A bucket holds a quarter more than its even share, since hashes spread unevenly, and two batches.
     room = most * 5 // 4 // shards + 2 * longest
     return Outbox(
         words=reserved(WORD, shards * room * words, sparse=True),
@@ -358,4 +361,5 @@ def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
 
 def outbox_bytes(words: int) -> int:
     """The bytes that an outbox takes for each successor."""
+    # Its words and its entry in a response, both with the spare quarter of `empty_outbox`, and its origin.
     return (8 * words + 4) * 5 // 4 + 8

@@ -113,11 +113,11 @@ class Certification:
     @property
     def _warnings(self) -> list[str]:
         """Sentences on how the claim differs from what the user asked for."""
-        kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
+        stay_bounded = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
         left_out = []
         if RECOVERABILITY in self.spec.document.data.get(PROGRESS, ()):
             left_out.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
-        return [*left_out, *self._thresholds, *map(kept.format, self.inherited), *self._design.warnings]
+        return [*left_out, *self._thresholds, *map(stay_bounded.format, self.inherited), *self._design.warnings]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:
