@@ -1,5 +1,6 @@
 """Edits of the typed machines, as pairs of old and new text. A name that starts with `messages-` is for that one."""
 
+import re
 from pathlib import Path
 from textwrap import dedent
 
@@ -26,7 +27,8 @@ def project(name, edits=(), spec=None):
 
 def redesign(name):
     """The hunks of `tests/data/redesigns/NAME.diff`."""
-    hunks = (ROOT / f"tests/data/redesigns/{name}.diff").read_text(encoding="utf-8").split("@@\n")[1:]
+    text = (ROOT / f"tests/data/redesigns/{name}.diff").read_text(encoding="utf-8")
+    hunks = re.split(r"(?m)^@@.*\n", text)[1:]
     return tuple(
         "".join(line[1:] for line in each.splitlines(True) if line[0] != sign) for each in hunks for sign in "+-"
     )
