@@ -16,7 +16,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
-from tidegauge.checker.spec._internal.keys import DURABLE, RESTRICTS, START
+from tidegauge.checker.spec._internal.keys import DURABLE, MERGED_REQUEST, RESTRICTS, START
 from tidegauge.checker.spec._internal.meaning import assuming_text, assumption_of, caveats_of, declaring, own_line
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
@@ -54,9 +54,25 @@ class Findings:
         return [each for each in self.found if isinstance(each, Difference)]
 
     @property
+    def _by_cause(self) -> list[Difference]:
+        """The restrictions, with one for all parts of a merged request that the spec does not list one by one."""
+        found = []
+        parts: dict[str, list[Difference]] = {}
+        for each in _restrictions(self.differences):
+            if each.is_merged and each.name not in self.declared:
+                parts.setdefault(each.action, []).append(each)
+            else:
+                found.append(each)
+        for same in parts.values():
+            used = listed([*dict.fromkeys(each.variable for each in same)])
+            what = f"merge a request with its handling, and so use the other party's {used}"
+            found.append(same[0]._replace(variable=MERGED_REQUEST, what=what))
+        return found
+
+    @property
     def restricted(self) -> list[str]:
         """The names that `restricts` would have to list."""
-        return list(dict.fromkeys(each.name for each in _restrictions(self.differences)))
+        return list(dict.fromkeys(each.name for each in self._by_cause))
 
     @property
     def undeclared(self) -> list[str]:
@@ -74,16 +90,19 @@ class Findings:
     def restrictions(self, names: Collection[str]) -> dict[Difference, str]:
         """Return a sentence for each line that restricts some of these actions, by its first difference."""
         by_line: dict[Difference, list[Difference]] = {}
-        for each in _restrictions(self.differences):
+        for each in self._by_cause:
             if each.name in names:
                 by_line.setdefault(each._replace(action=""), []).append(each)
         return {same[0]: _sentence(same[0], listed([each.action for each in same])) for same in by_line.values()}
 
     @property
     def advice(self) -> str:
-        """How to declare the undeclared restrictions."""
-        names = [*self.declared, *self.undeclared]
-        return f"That can hide a loss. If you mean it, {declaring(RESTRICTS, names, self.line)}."
+        """How to avoid or declare the undeclared restrictions."""
+        declare = declaring(RESTRICTS, [*self.declared, *self.undeclared], self.line)
+        if any(each.is_remote and each.name not in self.declared for each in self._by_cause):
+            send = "No actor can use another's variables, so send a message instead."
+            return f"That can hide a loss. {send} To declare what remains, {declare}."
+        return f"That can hide a loss. If you mean it, {declare}."
 
     @property
     def code_warnings(self) -> list[str]:
@@ -132,7 +151,7 @@ class Findings:
                 "line": each.place.line,
                 "declared": each.name not in self.undeclared,
             }
-            for each in _restrictions(self.differences)
+            for each in self._by_cause
             if each.place
         ]
         return {"restrictions": restrictions, "changed_effects": self.effects} if self.differences else {}
@@ -181,7 +200,7 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
 
 
 def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
-    """Say in a sentence each what a machine restricts, and which variables it takes to be on disk. A sentence on a
+    """Say in a sentence each what a machine restricts, and what it takes a crash to keep or drop. A sentence on a
     blocked or removed action has that action as its value.
 
     The sentences name no bounds, so those for two sizes can be compared. The original's steps of the actions in
@@ -192,6 +211,7 @@ def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
         assert edits is not None
         found = _restrictions_of(spec, edits, _differences(spec, without))
         said = {_sentence(each, each.action): each.action if each.kind in (BLOCKS, REMOVES) else "" for each in found}
+        said |= {f"A crash drops each {name} for its broker.": "" for name in edits.world().dropped_kinds()}
         return said | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}
 
 

@@ -27,6 +27,8 @@ class Difference(NamedTuple):
     variable: str = ""  # what is assigned
     what: str = ""  # of a `Weakening`: it completes "lets the action …"
     text: str = ""  # follows the line, in place of the usual sentence
+    is_remote: bool = False  # these two are those of a `Weakening`
+    is_merged: bool = False
 
     @property
     def name(self) -> str:

@@ -32,13 +32,17 @@ def differences(
 
 
 def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:
-    """Return for each action and variable the first candidate that the solver does not rule out."""
+    """Return for each action and variable the first candidate that the solver does not rule out.
+
+    One that is part of a merged request counts apart, since it must not hide one that needs its own declaration.
+    """
     now = arbitrary(design.cells)
-    found: dict[tuple[str, str], Difference] = {}
+    found: dict[tuple[str, str, bool], Difference] = {}
     with SatSolver(now) as solver:
-        for action, variable, what, place, states in candidates:
-            if (action, variable) not in found and not isinstance(solver.prove(-now.holds(states)), Proved):
-                found[action, variable] = Difference(action, WEAKENS, place, variable, what)
+        for action, variable, what, place, states, is_remote, is_merged in candidates:
+            key = action, variable, is_merged
+            if key not in found and not isinstance(solver.prove(-now.holds(states)), Proved):
+                found[key] = Difference(action, WEAKENS, place, variable, what, "", is_remote, is_merged)
     return list(found.values())
 
 

@@ -13,16 +13,17 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._kafka.machine.actors import CONTROLLER
-from tidegauge.checker._kafka.machine.cells import effect, is_set, lowest, value_after
+from tidegauge.checker._kafka.machine.cells import cells_of, effect, is_set, lowest, value_after
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language.domains import Range
 from tidegauge.model.language.protocol import Cell, Step
 
 _HOLDER: Final = "the broker that it is stored with"
@@ -67,6 +68,8 @@ class Place:
     is_remembered: bool = False
     #: Under `per_pair`, the cells of each place of its pair, oldest first. `channels.py` has the rules for those.
     slots: Sequence[Sequence[Cell]] = ()
+    #: In a `Messages` variable, the value of each field that is a number.
+    numbers: Mapping[str, ex.Expr] = field(default_factory=dict)
 
     @property
     def is_there(self) -> ex.Expr:
@@ -114,13 +117,35 @@ def places(pair: Pair, actors: Sequence[str]) -> Iterator[Place]:
             ends = {(end, actor): _is_named(named, cells, end, actor) for end in (SENDER, RECEIVER) for actor in actors}
             # Under `per_pair`, the last key is the message's position among those of its pair.
             of_pair = [slots[variable, first, *rest[:-1], str(at)] for at in range(kind.per_pair)]
-            yield Place(cells, ends, slots=of_pair)
+            yield Place(cells, ends, slots=of_pair, numbers=_numbers(kind, named, cells))
         elif shipped := [each for each in cells if each.number in pair.shared]:  # else a new variable has that name
             stored = _STORED.get(variable) or _STORED[declared_as(cells[0])]
             who = {CONTROLLER: [CONTROLLER], _HOLDER: [first], _BROKERS: {*actors} - {CONTROLLER}}
             roles = (SENDER, stored.sender), (RECEIVER, stored.receiver)
             ends = {(end, actor): ex.truth(actor in who[role]) for end, role in roles for actor in actors}
             yield Place(cells, ends, shipped, stored.is_remembered)
+
+
+def new_kinds(pair: Pair) -> dict[str, list[Place]]:
+    """Return the places of each kind of message that a typed copy adds, by the name that declares the kind."""
+    kinds = defaultdict(list)
+    if pair.base.is_typed:
+        brokers = [cell.path.names[1] for cell in cells_of(pair.copy, "replicas.up")]
+        for place in places(pair, [*brokers, CONTROLLER]):
+            if not place.shipped:
+                kinds[declared_as(place.cells[0])].append(place)
+    return kinds
+
+
+def _numbers(kind: Kind, keys: Mapping[str, str], cells: Sequence[Cell]) -> dict[str, ex.Expr]:
+    """Return the value of each field that is a number. It is a cell of the payload, or a key, and so a constant."""
+    depth = len(cells[0].path.names) - 1
+    payload = (cell for cell in cells[1:] if isinstance(cell.domain.without_none, Range))
+    numbers = {".".join(cell.path.names[depth:]): cell.read() for cell in payload}
+    for name, domain in kind.address.items():
+        if isinstance(domain.without_none, Range):
+            numbers[name] = next(ex.constant(each) for each in domain.codes() if domain.show(each) == keys[name])
+    return numbers
 
 
 def _is_named(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str) -> ex.Expr:

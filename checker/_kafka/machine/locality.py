@@ -19,6 +19,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cache, cached_property, partial
 from typing import Final
 
@@ -30,9 +31,11 @@ from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import CONTROLLER, owner
 from tidegauge.checker._kafka.machine.cells import cells_of, effect, has_no_error, is_set, lowest, read_by, value_after
 from tidegauge.checker._kafka.machine.channels import consumes, may_change_pair
+from tidegauge.checker._kafka.machine.exchanges import Exchange, exchanges
 from tidegauge.checker._kafka.machine.in_flight import Place, apart_from_outdating, may_change, places
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
+from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
@@ -51,11 +54,15 @@ def remote_uses(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     steps = [each for each in pair.copy.steps if pair.is_custom(each) and pair.copy.action_named[each.action]._is_new]
     if not steps or not pair.base.is_typed:
         return
+    # A crash may drop the messages that are on their way to its broker. The verdict says so.
+    dropped = {(step.number, cell.number) for step, _, place in World(pair).drops() for cell in place.cells}
     one = arbitrary(pair.copy.cells)
     with SatSolver(one) as solver:
         check = _Locality(pair, lines, one, solver)
-        for step in steps:
-            yield from (*check.reads(step), *check.writes(step), *check.while_down(step))
+        for whole in steps:
+            updates = tuple(each for each in whole.updates if (whole.number, each.cell) not in dropped)
+            step = replace(whole, updates=updates)
+            yield from (*check.writes(step), *check.reads(step), *check.while_down(step))
         if pair.base.has_messages:
             yield from check.on_timely_fetches()
 
@@ -116,6 +123,22 @@ class _Locality:
         place = self._lines.behind(step.action, [*lines])
         return Weakening(step.action, name, what.format(name=name, who=who), place, ex.TRUE)
 
+    def _used(self, found: Weakening, cells: set[int], covered: set[int]) -> Weakening:
+        """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
+        return found._replace(is_remote=any(map(self._owners.get, cells)), is_merged=cells <= covered)
+
+    @cached_property
+    def _exchanges(self) -> list[Exchange]:
+        return [*exchanges(self._pair, self._owners)]
+
+    def _exchange(self, step: Step) -> Exchange:
+        """Return the exchange that a new step of its actor is like. If there is none, nothing is covered."""
+        if step.action not in self._pair.original.action_named:
+            for each in self._exchanges:
+                if each.actor in self._pair.parties(step) and self._holds_if_taken(each.is_connected, step):
+                    return each
+        return Exchange("", ex.FALSE, set(), set())
+
     # What it reads
 
     def reads(self, step: Step) -> Iterator[Weakening]:
@@ -154,7 +177,8 @@ class _Locality:
             for name, cells in self._needed(self._circuit.implies(known, claim), read_by([source]) - private):
                 lines = [each.place for each in step.guard if cells & read_by([each.expr])]
                 lines += (each.place for each in step.updates if cells & read_by([each.value]))
-                yield self._found(step, name, "read a value of {name} that {who} cannot see", lines)
+                found = self._found(step, name, "read a value of {name} that {who} cannot see", lines)
+                yield self._used(found, cells, self._exchange(step).read)
 
     def _queue(self, at: int) -> Iterator[ex.Expr]:
         """Return the values that decide where a message is put, and whether it is there already.
@@ -255,8 +279,11 @@ class _Locality:
             if place and place.slots:  # under `per_pair`, to leave a list as it is may be to hold back a message
                 allowed = is_allowed(place)
             if not self._holds_if_taken(allowed, step):
-                what = "change {name} where it is not {who}'s own, or is a message in flight"
-                yield self._found(step, declared_as(cell), what, [update.place])
+                what = "change a value of {name} that does not belong to {who}"
+                if place:
+                    what = "change the messages in {name} other than by sending or receiving as {who}"
+                found = self._found(step, declared_as(cell), what, [update.place])
+                yield self._used(found, {update.cell}, self._exchange(step).written)
 
     # Whether a leader treats all fetches alike
 

@@ -5,7 +5,8 @@ no acknowledged record is ever lost. Such an edit *changes the question*, and th
 
 `_core/restrictions` finds the original's steps that a copy blocks. The rules here are for the steps that it takes,
 including new ones and those that the original would refuse. Each gives the states from which a step breaks it, and the
-caller asks SAT whether there is such a state, reachable or not.
+caller asks SAT whether there is such a state, reachable or not. `carried.py` leaves out some that are not, for a
+step that takes a record or a high watermark from a message.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from collections.abc import Iterator
 from itertools import starmap
 from typing import Any, Final, TypeAlias, cast
 
+from tidegauge.checker._kafka.machine.carried import Carried
 from tidegauge.checker._kafka.machine.cells import effect, has_no_error, lowest, value_after
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
@@ -246,6 +248,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     copy = pair.copy
     applied = [each for each in RULES if pair.base.has_messages or each is not late_copies_stay_in_flight]
     staged = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
+    carried = Carried(pair)
     yield from _initial_values(pair, lines)
     for step in copy.steps:
         if step.action not in pair.edited:
@@ -258,7 +261,10 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
             violation = cast("StepInvariant", each).violation
             # The original's steps break the rules only in unreachable states. There, a copy may do so too.
             states = ex.conjunction((violation(step), ex.negate(violation(twin)) if twin else ex.TRUE))
+            if rule in (commits_are_acknowledged, new_records_have_new_ids):
+                states = ex.conjunction((states, carried.unexcused(step, RULES[rule][0])))
             breaches.append((*RULES[rule], states))
+        breaches += carried.inventions(step)
         breaches += _saves(pair, step)
         for name, what, states in breaches:
             cells = [cell.number for cell in copy.cells if declared_as(cell) == name]

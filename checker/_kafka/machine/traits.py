@@ -19,7 +19,7 @@ from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Deviation, Weakening
 from tidegauge.checker.spec._internal.guesses import Subject
-from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
 from tidegauge.checker.spec._internal.traits import Place, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
@@ -178,7 +178,7 @@ class MachineEdits:
         return part if owner in part.action_named else self.as_written()
 
     def variables(self) -> Collection[str]:
-        return dict.fromkeys(map(declared_as, self._pair.copy.cells))
+        return dict.fromkeys((*map(declared_as, self._pair.copy.cells), MERGED_REQUEST))
 
     def actions(self) -> Collection[str]:
         return [*filter(self._lines.reaches_edit, self._pair.copy.action_named)]

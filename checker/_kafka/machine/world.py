@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.trace.stuck import conjuncts
-from tidegauge.checker._kafka.machine.cells import cells_of, read_by
+from tidegauge.checker._kafka.machine.actors import CONTROLLER
+from tidegauge.checker._kafka.machine.cells import cells_of, lowest, read_by
+from tidegauge.checker._kafka.machine.in_flight import Place, new_kinds
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
-from tidegauge.model.language._internal.messages import networks
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
 from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
@@ -51,6 +53,8 @@ class World:
             texts.append(f"{listed(trusted)} {agreeing(len(trusted), 'are')} the truth about the disk")
         if kinds := self.lossless():
             texts.append(f"every {listed(kinds)} arrives")
+        if kinds := self.dropped_kinds():
+            texts.append(f"a crash drops every {listed(kinds)} on its way to that broker")
         if limits := in_flight_text(self.per_pair()):
             texts.append(f"the network has {limits}")
         return ", and that ".join(filter(None, texts))
@@ -155,6 +159,25 @@ class World:
         kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
         return [*dict.fromkeys(kind.name for kind in kinds if not kind.is_lossy)]
 
+    def drops(self) -> Iterator[tuple[Step, str, Place]]:
+        """Yield each crash with its broker and a place that it empties, as it does all of that kind for that broker.
+
+        A crash closes its broker's connections, so what is on its way there may be lost. The crash must drop all of a
+        kind, in every state, or it could choose what to keep. What the broker has sent is beyond its reach.
+        """
+        kinds = new_kinds(self._pair).values()
+        for step, effect in self._crashes:
+            for broker in (path[1] for path in effect if path[::2] == ("replicas", "up") and effect[path] is ex.FALSE):
+                for places in kinds:
+                    own = [each for each in places if _is_only(each, RECEIVER, broker)]
+                    if all(effect.get(cell.path.names) is lowest(cell) for each in own for cell in each.cells):
+                        yield from ((step, broker, each) for each in own)
+
+    def dropped_kinds(self) -> list[str]:
+        """Return the kinds of message that a crash drops on their way from another actor to its broker."""
+        places = (place for _, broker, place in self.drops() if not _is_only(place, SENDER, broker))
+        return [*dict.fromkeys(place.cells[0].path.names[1] for place in places)]
+
     def message_kinds(self) -> list[str]:
         return [name for each in networks(self._copy.variables).values() for name in each._kinds]
 
@@ -162,6 +185,11 @@ class World:
         """Return for each kind that has `per_pair` how many of its messages can be in flight between two actors."""
         kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
         return {kind.name: kind.per_pair for kind in kinds if kind.per_pair}
+
+
+def _is_only(place: Place, end: str, broker: str) -> bool:
+    """Whether the broker is always this end of the place. If a kind names no such end, the controller is it too."""
+    return place.ends[end, broker] is ex.TRUE and place.ends[end, CONTROLLER] is ex.FALSE
 
 
 def with_losses(copy: Protocol, kinds: Collection[str]) -> Protocol:

@@ -22,6 +22,8 @@ class Weakening(NamedTuple):
     what: str
     place: SourceLocation
     states: Expr
+    is_remote: bool = False  # it uses another actor's variable
+    is_merged: bool = False  # it does so as the original's merged requests do, so `ACTION:merged-request` declares it
 
 
 class Deviation(NamedTuple):
@@ -58,6 +60,9 @@ class Assumptions(Interface):
 
     def lossless(self) -> list[str]:
         """The kinds of message that always arrive."""
+
+    def dropped_kinds(self) -> list[str]:
+        """Those that a crash drops on their way to its broker."""
 
     def per_pair(self) -> dict[str, int]:
         """By kind, for those that have such a limit, the most messages in flight from one sender to one receiver."""

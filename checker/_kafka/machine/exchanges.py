@@ -1,0 +1,45 @@
+"""The original's steps that merge a request with its handling, as a model for new ones. This is trusted code.
+
+A new action has one party, so if it calls `serve_fetch`, `locality.py` finds each variable of the leader that it uses.
+Those findings have one cause, and one name declares them. The name admits a further exchange like the original's, and
+no more: the partner must be ready to serve, and only what the original uses of it is covered, and its new variables.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.cells import effect, read_by
+from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Step
+
+
+class Exchange(NamedTuple):
+    """What the original's merged steps of one actor use of one partner. The sets have the numbers of cells."""
+
+    actor: str
+    is_connected: ex.Expr  # what all those steps require of the partner
+    read: set[int]
+    written: set[int]
+
+
+def exchanges(pair: Pair, owners: Mapping[int, str | None]) -> Iterator[Exchange]:
+    """Yield the exchanges that require something of the partner. `owners` has the cells that are no messages."""
+    by_parties: dict[tuple[str, ...], list[Step]] = defaultdict(list)
+    for step in pair.twins():
+        if len(pair.parties(step)) == 2:
+            by_parties[*pair.parties(step)].append(step)
+
+    for (actor, partner), steps in by_parties.items():
+        cells = {at for at in owners if owners[at] == partner}
+        conditions = [each for each in conjuncts(steps[0].enabled) if cells & read_by([each])]
+        for step in steps:
+            conditions = [each for each in conditions if each in conjuncts(step.enabled)]
+        written = {each.number for each in pair.added}.union(*map(effect, steps))
+        read = read_by(each for step in steps for each in (step.enabled, *effect(step).values()))
+        if conditions:
+            yield Exchange(actor, ex.conjunction(conditions), cells & (read | written), cells & written)
