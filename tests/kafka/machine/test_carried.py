@@ -1,6 +1,7 @@
 """Honest messages need no declaration, and nothing can be smuggled in one."""
 
 import json
+import shutil
 import tomllib
 from dataclasses import replace
 
@@ -11,6 +12,7 @@ from source_tree import ROOT
 from typed_edits import CRASHES, NOTES, action, after, field, net, project, redesign
 
 from tidegauge.checker._core.restrictions.design import assumed_by, design_of
+from tidegauge.checker._decide.analyses.scenarios import scenario_results
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of
@@ -277,6 +279,12 @@ def test_the_leader_is_not_the_one_who_asks():
     assert "cut:replicas.log" in findings(edit).undeclared
 
 
+def test_a_third_broker_is_no_party_to_the_request():
+    lines = "require(own.up, me != follower)", "connect(state, follower, leader)"
+    edit = action("poll(me: Replica, follower: Replica, leader: Replica)", *lines)
+    assert MERGED not in findings(edit, THREE).undeclared
+
+
 @pytest.mark.parametrize(("line", "is_remote"), [("require(state.quorum.isr)", True), ("require(own.log)", False)])
 def test_the_advice_for_a_remote_read_is_a_message(line, is_remote):
     assert ("send a message" in findings(after(NOTES, line)).advice) == is_remote
@@ -322,3 +330,20 @@ def test_a_stored_run_shows_the_bug(name):
 @pytest.mark.parametrize("name", DECLARED)
 def test_a_check_finds_the_bug(name):
     assert violated(f"pairs-{name}-bug", "")
+
+
+# The shipped example
+
+
+def example():
+    shutil.copy(ROOT / "specs/examples/late_fetch_response.py", ".")
+    return load_spec(shutil.copy(ROOT / "tests/data/redesigns/late-fetch-response.toml", "."))
+
+
+def test_the_example_is_the_fix_of_the_late_response():
+    fix = load_spec(project("", redesign("pairs-late-response-fix"), ""))
+    assert example().protocol().content_hash == fix.protocol().content_hash
+
+
+def test_the_example_ignores_an_outdated_response():
+    assert [each.failure for each in scenario_results(example())] == [""]
