@@ -280,7 +280,7 @@ def test_the_leader_is_not_the_one_who_asks():
 
 
 def test_a_third_broker_is_no_party_to_the_request():
-    lines = "require(own.up, me != follower)", "connect(state, follower, leader)"
+    lines = "require(own.up, me != follower, state.replicas[leader].log)", "connect(state, follower, leader)"
     edit = action("poll(me: Replica, follower: Replica, leader: Replica)", *lines)
     assert MERGED not in findings(edit, THREE).undeclared
 
