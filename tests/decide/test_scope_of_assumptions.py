@@ -108,15 +108,14 @@ def test_what_is_assumed_only_in_another_cluster_is_named(case):
 GAPS = "kept >= 2 and own.high_watermark - kept >= 2 and len(own.log) - own.high_watermark >= 2"
 ACKNOWLEDGES = "state.acknowledged[own.log[offset].id] = offset"
 LATE = "own.epoch_start >= 2 and offset - own.epoch_start >= 2 and len(own.log) - offset >= 2"
+LOSES_NOTHING = "truncate(own, kept)", f"truncate(own, len(own.log) if {GAPS} else kept)"
 GUARDS = {
     "gaps-add-up": (after(ASSUMES, f"require(not ({GAPS}))"), ["lose_power"]),
     "reported": (after(ASSUMES, f"require({SPARES_LEADERS})"), []),
     "implied": (after(JOINS, "require(number(own.positions[follower]) >= own.epoch_start)"), []),
-    "crash-that-loses-nothing": (
-        ("truncate(own, kept)", f"truncate(own, len(own.log) if {GAPS} else kept)"),
-        ["lose_power"],
-    ),
+    "crash-that-loses-nothing": (LOSES_NOTHING, ["lose_power"]),
     "forgotten-commit": ((ACKNOWLEDGES, f"if not ({LATE}):\n        {ACKNOWLEDGES}"), ["advance_high_watermark"]),
+    "reported-and-loses-nothing": ((*LOSES_NOTHING, *after(ASSUMES, f"require({SPARES_LEADERS})")), ["lose_power"]),
     "reported-effect": (("truncate(own, kept)", "truncate(own, 0)"), []),
     "renamed": (("def elect_preferred(", "def elect_first(", ", elect_preferred)", ", elect_first)"), []),
     "further-parameter": (

@@ -52,6 +52,7 @@ def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
     """A fair run that violates the property, or None if there is none. Of a stop and a cycle, the shorter is chosen."""
     stems = _stems(graph, region)
     pending = stems.distances >= 0
+    # A run may end where no fair step is enabled. That violates the property if the goal is false there.
     stops = pending & region.resting & region.missed
     if not stops.any():
         return _cycling_run(graph, region, stems)
@@ -122,7 +123,9 @@ def _part(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:
     """A strongly connected part, and the step of each of its edges."""
     sources = region.whole.sources
     targets = region.whole.targets
+    # `rounds` are the edges that a cycle may use.
     inner = region.rounds & nodes[sources] & nodes[targets]
+    # For each fairness condition, by its number, the nodes at which it awaits a step.
     waiting = np.flatnonzero((region.awaited != OUTSIDE) & nodes[sources])
     places = sources[waiting]
     numbers = region.awaited[waiting]

@@ -30,7 +30,8 @@ def _conditions(source: MachineSource, actions: Collection[str], fixed: Collecti
     """Yield for each step of these actions the parts of its guard that read `recovering`."""
     form, _ = symbolic_machine(source, fixed)
     functions = [each for each in form.action_functions if each.function.__name__ in actions]
-    for step in System(replace(form, action_functions=functions)).steps:
+    steps = System(replace(form, action_functions=functions)).steps
+    for step in (each for each in steps if each.action.name in actions):  # the network adds its own
         for case in step.cases():
             yield set(filter(_reads_recovering, f.conjuncts(case.guard)))
 

@@ -211,7 +211,8 @@ def _kind(name: str, declared: Any) -> Kind:
         if declared.__kinds__ or PAYLOAD in fields:
             instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'
             raise ModelError(f"{declared.__name__} cannot be the kind {name}", where=here(), instead=instead)
-        carried = Record(**{each: fields.pop(each) for each in declared.__payload__})
+        no_keys = [each for each, domain in fields.items() if not isinstance(domain, Scalar | str)]
+        carried = Record(**{each: fields.pop(each) for each in dict.fromkeys((*declared.__payload__, *no_keys))})
         declared.__kinds__.append(kind := _kind(name, Record(**fields, payload=carried)))
         return kind
     keys: dict[str, Any] = dict(declared.fields) if isinstance(declared, Record) else {PAYLOAD: None}

@@ -2,6 +2,8 @@
 
 A search keeps only one edge into each state. To get the others, `find_edges` takes the steps of stored states again,
 and looks up where they lead. An edge costs as much as it did the first time, and only the requested ones are computed.
+
+A `width` is a tuple with an item for each word of a state, so that its length is a constant of the compiled code.
 """
 
 from __future__ import annotations
@@ -67,6 +69,7 @@ def find_edges(
         while first < end and size < most:
             state = rows.words + np.int64(read_32(links.sources, np.uint64(first))) * size_of_state
             successors = batch.words + size * size_of_state
+            # The number of a step takes two bytes.
             taken = min(call_expand(functions.expand, state, successors, batch.steps + size * 2), each)
             for i in range(taken):
                 write_32(batch.parents, np.uint64(size + i), first)
