@@ -1,4 +1,4 @@
-"""For the lemmas of an edited machine: terms of Kafka's argument to restate or to use (docs/proofs.md).
+"""For the lemmas of an edited machine: terms of Kafka's argument, and facts about its history (docs/proofs.md).
 
 List a restated term or a lemma from here under `protocol(lemmas=[…])`. None of it is trusted, or changes a property.
 """
@@ -7,21 +7,47 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable
+from dataclasses import replace as _replace
 from itertools import combinations_with_replacement
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.kafka._proofs.history import (
+    had_epoch_at,
+    had_epoch_before,
+    had_later_epochs,
+    had_reached,
+    had_record,
+    was_committed,
+    was_led,
+    was_written,
+)
+from tidegauge.model.kafka._proofs.lemmas.commits import committing_view as _committing_view
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS as _TERMS
+from tidegauge.model.kafka._proofs.lemmas.restated import Terms as _Terms
+from tidegauge.model.kafka._proofs.lemmas.terms import Broker as _Broker
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules as _Rules
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, maximum, where
+from tidegauge.model.language._internal.draft import draft_of as _draft_of
 from tidegauge.model.language._internal.restated import Restated as _Restated
 from tidegauge.model.language._internal.source_location import in_user_code as _in_user_code
 
 __all__ = [
     "acknowledged_records_have_one_offset",
+    "first_committed",
     "floor",
+    "had_epoch_at",
+    "had_epoch_before",
+    "had_later_epochs",
+    "had_reached",
+    "had_record",
+    "in_kafka",
     "may_lead",
     "may_start",
     "restates",
+    "was_committed",
+    "was_led",
+    "was_written",
     "watermarks_cover_acknowledged_records",
 ]
 
@@ -41,6 +67,42 @@ def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
         return _Restated(function, term=term)
 
     return mark
+
+
+def _rules_for(name: str) -> _Rules:
+    """Return the rules with which a machine's lemma is staged. Raises `ModelError` anywhere else."""
+    rules = _draft_of(name).mechanisms.get("rules")
+    if not isinstance(rules, _Rules):
+        place = _in_user_code(inspect.currentframe())
+        raise ModelError(f"only a machine's lemmas and terms can use {name}", where=place, instead="Use it in a lemma")
+    return rules
+
+
+def in_kafka(term: str, state: Any, *arguments: Any) -> Any:
+    """Kafka's own form of a term, such as `in_kafka("electable", state, replica)`, whether or not it is restated.
+    Raises `ModelError` for an unknown term, or the wrong number of arguments."""
+    place = _in_user_code(inspect.currentframe())
+    if term not in [*_TERMS]:
+        raise ModelError("in_kafka names no term of Kafka's argument", where=place, instead=nearest(str(term), _TERMS))
+    if len(arguments) != len(_TERMS[term]):
+        instead = f'Write in_kafka("{term}", state, {", ".join(_TERMS[term])})'
+        raise ModelError(f"{term} has other parameters", where=place, instead=instead)
+    rules = _replace(_rules_for("in_kafka"), terms=_Terms())
+    forms: dict[str, Callable[..., Any]] = {
+        "electable": lambda replica: _Broker(state, replica, rules).is_candidate,
+        "can_commit": lambda leader: _Broker(state, leader, rules).is_able,
+        "waits_for": lambda leader, follower: _Broker(state, leader, rules).maximal_isr.has(follower),
+        "starts_able_to_commit": lambda epoch: _committing_view(state, epoch, rules).is_enough,
+        "starts_waiting_for": lambda epoch, follower: _committing_view(state, epoch, rules).members.has(follower),
+        "counts": lambda _replica, _offset: all_of(),
+    }
+    return forms[term](*arguments)
+
+
+def first_committed(state: Any, offset: Any) -> Any:
+    """The id of the record that a high watermark first passed at this offset, or -1 if none has."""
+    _rules_for("first_committed")
+    return maximum(where(at == offset, state.visible[at] + 0, -1) for at in state.visible)
 
 
 def floor(state: Any, replica: Any) -> Any:

@@ -11,6 +11,7 @@ import hashlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from typing import Any
 
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
@@ -111,6 +112,10 @@ class Protocol:
     _readings: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
     #: A machine's own forms of the terms in shipped lemmas.
     _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    #: The lemmas and the mechanisms as they were given, since a machine's lemmas are staged with further variables.
+    _as_given: tuple[Sequence[Any], Mapping[str, object]] = field(
+        default=((), {}), compare=False, repr=False, kw_only=True
+    )
     #: Stages lemmas that few proofs need, and that would slow the others. The learner starts from them.
     _spare_lemmas: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
     #: The mechanisms of properties that are added later without any.

@@ -176,7 +176,7 @@ def protocol(
         _margins=stage.margins,
         _terms=terms,
     )
-    return _checked(result)
+    return _checked(replace(result, _as_given=(tuple(lemmas), stage.mechanisms)))
 
 
 def _new_stage(

@@ -111,8 +111,8 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
 
         failure = [BLANK, *counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
         advice = [*command_lines(spec, traces, stored, width)]
-    elif outcome._account.guesses:
-        advice = [BLANK, *wrapped(PASTE, width), BLANK, *map(line, outcome._account.guesses.splitlines())]
+    elif found := _found_lemmas(outcome, width):
+        advice = found
     yield from failure
     for part in ([*_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
         if part:
@@ -155,6 +155,16 @@ def _long_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: 
     yield from _analyses(outcome, width)
     yield from story_lines(spec, outcome, stored, width)
     yield from _endings(spec, outcome, stored, width)
+    yield from _found_lemmas(outcome, width)
+
+
+def _found_lemmas(outcome: Outcome, width: int) -> list[Line]:
+    """The guessed or learned lemmas, as Python."""
+    if source := outcome._account.guesses:
+        return [BLANK, *wrapped(PASTE, width), BLANK, *map(line, source.splitlines())]
+    if learned := outcome._account.suggestion:
+        return [BLANK, *wrapped(learned.text, width), BLANK, *map(line, learned.declaration.splitlines())]
+    return []
 
 
 def _failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
@@ -226,7 +236,8 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
 
 
 def _caveats(spec: Spec, outcome: Outcome) -> str:
-    found, learned = outcome._findings(spec), learned_text(outcome._account.learned, spec)
+    size = None if outcome._account.guesses else spec  # guesses may hold for all sizes
+    found, learned = outcome._findings(spec), learned_text(outcome._account.learned, size)
     return " ".join(filter(None, (found.caveat, learned, *objections(found.caveats(Shown.HEADLINE)))))
 
 

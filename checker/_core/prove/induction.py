@@ -17,6 +17,7 @@ from typing import Final
 from tidegauge.checker._base.cache import NO_CACHE, Cache
 from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.erasure import want_erasable
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.prove.inductive_step import DOMAINS, Problem, StepPool
 from tidegauge.checker._core.prove.normal_form import normal_form
@@ -27,7 +28,7 @@ from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
-from tidegauge.model.language.expr import TRUE, Expr, conjunction
+from tidegauge.model.language.expr import TRUE, Expr, cells_read, conjunction
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
@@ -178,6 +179,38 @@ def with_consequences(
         solver.assume(now.holds(given.invariant))
         implied = [each for each in candidates if solver.prove_each(now.holds(each.expr)) == Proved()]
     return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
+
+
+def without_history(
+    plain: Protocol, rich: Protocol, given: InductionCertificate, candidates: Iterable[Predicate]
+) -> InductionCertificate | None:
+    """Turn a proof about `rich`, which is `plain` with history, into one about `plain`.
+
+    The result has those candidates that the proof implies and that do not read the history. There is none if a value
+    may leave its domain, since the history could then block a step.
+    """
+    want_erasable(plain, rich)
+    given.require_for(rich)
+    if not given.in_domains:
+        return None
+    count = len(plain.cells)
+    normal = _claim(NORMAL_FORM, normal_form(plain.cells))
+    asked = [each for each in (normal, *candidates) if all(cell < count for cell in cells_read(each.expr))]
+    known = {each.expr for each in given.proved}
+    implied = with_consequences(rich, given, [each for each in asked if each.expr not in known], _now=given._now)
+    true = {each.expr for each in implied.proved}
+    shown = [each for each in asked if each.expr in true]
+    return InductionCertificate(
+        plain.content_hash,
+        proved=tuple(each for each in shown if each is not normal),
+        dropped=(),
+        invariant=conjunction(each.expr for each in shown),
+        normal_form=normal in shown,
+        out_of_domain=None,
+        group=Group(),
+        steps_checked=given.steps_checked,
+        issuer=_ISSUER,
+    )
 
 
 def _claim(name: str, expr: Expr) -> Predicate:

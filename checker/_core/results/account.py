@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from tidegauge.checker._base.sliced import Sliced
+from tidegauge.checker._core.prove.suggestion import Suggestion
+from tidegauge.checker.spec._internal.guesses import Aids
 
 LISTED: Final = "the steps that the spec lists"
 LAST: Final = "the last counterexample, which still fails"
@@ -36,9 +38,16 @@ class Account:
     sliced: Sliced | None = None
     learned: int = 0  # the number of learned lemmas that the proof has
     guesses: str = ""  # their source, if they were guessed
+    has_history: bool = False  # whether the proof has the history of epochs
+    suggestion: Suggestion | None = None  # the learned lemmas as Python, if they are few
     failure: str = ""  # a sentence on the step that induction failed on
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
     to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
     is_reviewed: bool = False  # whether `to_write` includes the states
     ruled_out: RuledOut | None = None
+
+    @property
+    def aids(self) -> Aids:
+        """What a proof at other sizes needs beyond the machine's file."""
+        return Aids(self.has_history, self.guesses)

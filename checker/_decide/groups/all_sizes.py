@@ -24,6 +24,7 @@ from tidegauge.checker._decide.groups.other_bounds import resized, table_of, wit
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
+from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.symbolic import kept_counts, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
@@ -121,7 +122,12 @@ class AllSizesCheck(Group):
     def is_written(self) -> bool:
         """Whether the written lemmas alone prove the invariants in that check."""
         small = self.small
-        return small is not None and not (small.unproved or small.account.learned)
+        return small is not None and not (small.unproved or small.account.learned or small.account.has_history)
+
+    @property
+    def aids(self) -> Aids:
+        """What that check's proof had beyond the written lemmas, if that serves at any size."""
+        return self.small.account.aids if self.small else NO_AIDS
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:

@@ -87,6 +87,8 @@ class BoundedCheck(Group):
     limiting: Collection[str] | None = None
     #: The check of a machine whose first bounds these are.
     machine: Group | None = field(default=None, init=False, repr=False)
+    #: How the same machine was proved at other bounds.
+    earlier: Account | None = field(default=None, init=False)
     #: Details for the report. Methods add them with `note`.
     account: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)

@@ -1,4 +1,4 @@
-"""A spec at other bounds than its own."""
+"""A spec at other bounds than its own, or with the aids of a proof."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.guesses import Aids
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 
 #: The errors with which the user's code, a search or the solver refuses bounds.
@@ -27,6 +28,13 @@ def resized(spec: Spec, bounds: Mapping[str, int], names: Sequence[str]) -> Spec
     """Give the spec with these bounds and properties. It expects nothing, since that must not steer a check there."""
     spec = spec._resized({name: value for name, value in bounds.items() if name in spec.used_bounds()})
     return replace(spec, invariants=tuple(names), expect={}, counts=None, proof=None)
+
+
+def with_aids(spec: Spec, aids: Aids) -> Spec:
+    """Give a machine's spec as a proof with these aids has it."""
+    edits = traits_of(spec.protocol_source).edits()
+    assert edits is not None
+    return replace(spec, protocol_source=edits.with_aids(aids))
 
 
 def with_fewest_replicas(spec: Spec) -> Spec:

@@ -17,13 +17,14 @@ from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_aids
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.known import known
 from tidegauge.checker._decide.store import recall
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelFault, UsageError
@@ -67,6 +68,8 @@ class RecoveryCheck(Group):
     borrowed: InvariantOutcome | None = field(default=None, init=False)
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     beyond: Reached | None = field(default=None, init=False)
+    #: What the proof of a machine's invariants needs beyond its file.
+    aids: Aids = field(default=NO_AIDS, init=False)
     _settled: InvariantOutcome | Exception | None = field(default=None, init=False)
 
     # What its methods share
@@ -108,11 +111,31 @@ class RecoveryCheck(Group):
         with self.clock.phase("proving lemmas"), prints_aside():
             roomy = self.roomy
             prove = partial(prove_as_asked, roomy, options=self.options, observer=self.clock.observer)
-            first = prove(roomy.lemmas)
+            given = None if self.aids == NO_AIDS else self._by_aids()
+            proved = given.names if given else ()
+            first = prove([each for each in roomy.lemmas if each.name not in proved], given=given)
             lost = [each for each in roomy.lemmas if each.name not in first.names]
             if lost and roomy._readings():
                 return prove([*lost, *roomy._readings()], given=first)
             return first
+
+    def _by_aids(self) -> InductionCertificate | None:
+        """Prove the roomy protocol with the aids, and keep what that shows of the protocol without them."""
+        from tidegauge.checker._core.prove.induction import without_history
+        from tidegauge.checker._core.prove.rounds import certificates
+
+        with sized_for_proofs():
+            rich = with_aids(self.roomy_spec, self.aids).full_protocol()
+        *_, found = certificates(rich, rich.invariants, self.options, self.clock)
+        claims = {each.name: each for each in (*found.proved, *self.roomy.lemmas)}
+        return without_history(self.roomy, rich, found, claims.values())
+
+    def use(self, aids: Aids) -> None:
+        """Prove the lemmas with these aids from now on."""
+        if aids != self.aids:
+            self.aids = aids
+            for stale in ("lemmas", "refusal"):
+                vars(self).pop(stale, None)
 
     @cached_property
     def refusal(self) -> str:

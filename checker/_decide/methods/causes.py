@@ -10,6 +10,7 @@ from tidegauge.checker._base.notes import tell_so_far
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.methods.actions import custom_actions
+from tidegauge.checker._decide.methods.guessing import as_written
 from tidegauge.checker._decide.methods.induction import Proof, failed_proof, lost_lemmas
 from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.methods.replayer import without_needless_steps
@@ -61,7 +62,7 @@ def note_review(check: BoundedCheck, given: InductionCertificate) -> None:
 
     assert check.spec is not None
     with suppress(TooWide), prints_aside():
-        found = review(check, given)
+        found = review(*as_written(check, given))
         false = (each.name for each in found.setbacks if each.fate is Fate.FALSE and not each.is_own)
         check.note(false_lemmas=tuple(false))
         for setback in found.setbacks:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.cache import code_hash, key_of
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
+from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.methods.actions import ActionCoverage
@@ -81,7 +82,7 @@ class LemmaLearning:
         return self.certificate or failed_proof(self.check)
 
     def confirm(
-        self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool], source: str = ""
+        self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
     ) -> Iterator[Evidence]:
         """Have the induction checker prove the lemmas, and store them.
 
@@ -101,8 +102,7 @@ class LemmaLearning:
             self.learned = learned
             self.certificate = certificate
             self.learner = None
-            check.note(learned=len(learned.new or learned.lemmas), guesses=source)
-            remember(check.cache, key_of(self.exact_key, "source"), source)
+            check.note(learned=len(learned.new or learned.lemmas))
             for key in (self.exact_key, self.lasting_key):
                 remember(check.cache, key, learned.stored)
             yield found
@@ -115,8 +115,7 @@ def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     if stored and (given := failed_proof(check)):
         from tidegauge.checker._heuristics.learn.lemmas import restored
 
-        source = recall(check.cache, key_of(state.exact_key, "source"), str) or ""
-        yield from state.confirm(given, restored(check.whole, stored), any, source)
+        yield from state.confirm(given, restored(check.whole, stored), any)
 
 
 def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
@@ -145,6 +144,17 @@ def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
                     yield from sampled(check, found)
                 return
             yield from state.confirm(given, found, all)
+
+
+def written_down(check: BoundedCheck) -> Suggestion | None:
+    """Give the learned lemmas as Python, if they are few and short."""
+    from tidegauge.checker._heuristics.learn.source import suggestion
+
+    state = check.shared(LemmaLearning)
+    if not (check.spec and state.learned and (given := check.shared(Proof).failed())):
+        return None
+    with check.clock.phase("writing lemmas"):
+        return suggestion(check.spec, check.whole, state.learned, given, check.options, check.clock, state.certificate)
 
 
 def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:

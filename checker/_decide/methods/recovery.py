@@ -13,6 +13,7 @@ from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, Reached, Recovers
 from tidegauge.checker._core.prove.answers import Unproved
 from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
@@ -21,6 +22,8 @@ from tidegauge.checker._decide.methods.last_counterexample import last_counterex
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids
+from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
 
@@ -93,11 +96,28 @@ def workers_proof(check: RecoveryCheck) -> None:
     check.borrowed = check.workers_proof()
 
 
+def find_aids(check: RecoveryCheck, plan: Plan) -> None:
+    """Run a plan that proves a machine's invariants, and use its aids. The cache usually has that proof by now.
+
+    The invariants' own check is not asked, since a second worker has none, and must give the same result."""
+    spec = check.own.spec or check.spec
+    edits = traits_of(spec.protocol_source).edits()
+    assert edits is not None
+    spec = replace(spec, protocol_source=edits.losing(()), invariants=(), reachable=(), expect={})
+    with check.clock.phase("staging"), prints_aside():
+        whole = spec.full_protocol()
+    asked = replace(whole, witnesses=(), progress=())
+    proof = BoundedCheck(asked, whole, spec, replace(check.options, method=QUICK), check.clock, needs_proof=True)
+    proof.run_plan(plan).raise_limit()
+    check.use(proof.account.aids)
+
+
 def stored_proof(check: RecoveryCheck) -> Iterator[Evidence]:
     """Check the sketch that an earlier run has found for this very protocol."""
     from tidegauge.checker._heuristics.recovery.sketch import Sketch
 
     if sketch := recall(check.options.kept(), check.exact_key, Sketch):
+        check.use(recall(check.options.kept(), key_of(check.exact_key, "aids"), Aids) or NO_AIDS)
         with suppress(Unproved):
             yield _proof(check, sketch)
 
@@ -159,6 +179,7 @@ def _proof(check: RecoveryCheck, sketch: Sketch) -> Recovers:
         lemmas = confirmed(roomy, (), lemmas, learned, check.options, check.clock)
     with check.clock.phase("proving recovery"):
         certificate = certify(check.own.protocol, roomy, lemmas, sketch.plans_in(roomy), cache)
+    remember(cache, key_of(check.exact_key, "aids"), check.aids)
     for key in (check.exact_key, check.lasting_key):
         remember(cache, key, sketch)
     return Recovers.of(certificate, check.own.spec, sketch.has_qualifying)

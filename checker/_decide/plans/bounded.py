@@ -11,7 +11,7 @@ from tidegauge.checker._decide.methods.sizes import elsewhere
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.conditions import unless
-from tidegauge.checker._decide.plans.larger_bounds import WITHOUT_WRITTEN_LEMMAS
+from tidegauge.checker._decide.plans.larger_bounds import NARROW_SIZES, WITHOUT_WRITTEN_LEMMAS
 from tidegauge.checker._decide.plans.recovery import EARLY_BRIEF_STALL_SEARCH, EARLY_LAST_STALL, EARLY_STALL_SEARCH
 from tidegauge.checker._decide.plans.shared_rows import (
     ACTIONS,
@@ -20,9 +20,11 @@ from tidegauge.checker._decide.plans.shared_rows import (
     INDUCTION,
     KNOWN_RUNS,
     LONG_SAMPLING,
+    MORE_GUESSES,
     RECALLED_LEMMAS,
     SHORT_SEARCH,
     TRIAL_SEARCH,
+    WRITTEN_WITH_HISTORY,
     learner,
     sampling,
 )
@@ -85,7 +87,7 @@ _BEFORE_ANY_LEMMA: Final[Plan] = [
 #: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
 SHORT_TURNS: Final[Plan] = [
     sampling(budgets.FIRST_TURN),
-    GUESSES,
+    MORE_GUESSES,
     learner(budgets.FIRST_LESSON),
     sampling(budgets.SHORT_TURN),
 ]
@@ -119,6 +121,14 @@ IDLE_LEARNER: Final = Row(
 _AFTER_INDUCTION: Final[Plan] = [
     Block([EARLY_STALL_SEARCH], when=[c.is_provable]),
     RECALLED_LEMMAS,
+    # A bug that needs more of one thing than the first bounds have would keep every proof there busy in vain.
+    Row(
+        "narrow sizes",
+        elsewhere.in_machines_group,
+        when=[c.is_large, c.is_provable, c.may_fail_at_larger_bounds],
+        plan=[NARROW_SIZES],
+    ),
+    GUESSES,
     *_BEFORE_ANY_LEMMA,
     *SHORT_TURNS,
     Row(
@@ -170,6 +180,7 @@ BOUNDED: Final[Plan] = [
     EndOfStage(c.is_unrefuted),
     Block([EARLY_BRIEF_STALL_SEARCH], when=[unless(c.is_provable)]),  # after a proof, a stall is likeliest
     ACTIONS,
+    WRITTEN_WITH_HISTORY,
     INDUCTION,
     Block(_AFTER_INDUCTION, when=[c.looks_for_bugs]),
     EndOfStage(c.is_proved),

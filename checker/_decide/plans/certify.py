@@ -23,8 +23,10 @@ from tidegauge.checker._decide.plans.shared_rows import (
     ACTIONS,
     GUESSES,
     KNOWN_RUNS,
+    MORE_GUESSES,
     RECALLED_LEMMAS,
     SHORT_SEARCH,
+    WRITTEN_WITH_HISTORY,
     sampling,
 )
 
@@ -44,7 +46,15 @@ _LAST_REFUTATION: Final = Row(
 )
 
 #: The attempt that comes before the diagnosis.
-SHORT_ATTEMPT: Final[Plan] = [_CERTIFICATE, RECALLED_LEMMAS, *_BRIEF_REFUTATION, FAILED_STEP, *SHORT_TURNS]
+SHORT_ATTEMPT: Final[Plan] = [
+    _CERTIFICATE,
+    WRITTEN_WITH_HISTORY,
+    RECALLED_LEMMAS,
+    *_BRIEF_REFUTATION,
+    GUESSES,
+    FAILED_STEP,
+    *SHORT_TURNS,
+]
 #: In a huge design, a bug is found sooner than what is left of the lemmas once one has failed.
 SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
     Block(
@@ -65,5 +75,5 @@ IDLE_ACTIONS: Final[Plan] = [
     IDLE_LEARNER,
 ]
 
-LEMMA_ROUND: Final[Plan] = [KNOWN_RUNS, _CERTIFICATE]
-LEMMA_ROUND_WITH_GUESSES: Final[Plan] = [*LEMMA_ROUND, GUESSES]
+LEMMA_ROUND: Final[Plan] = [KNOWN_RUNS, _CERTIFICATE, WRITTEN_WITH_HISTORY]
+LEMMA_ROUND_WITH_GUESSES: Final[Plan] = [*LEMMA_ROUND, GUESSES, MORE_GUESSES]

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
-from tidegauge.checker._decide.methods import causes, deep, known_runs, searches
+from tidegauge.checker._decide.methods import causes, deep, guessing, known_runs, searches
 from tidegauge.checker._decide.methods.actions import ActionCoverage
 from tidegauge.checker._decide.methods.last_counterexample import last_run
 from tidegauge.checker._decide.methods.learning import LemmaLearning
@@ -83,6 +83,16 @@ def has_last_stall(check: Group) -> bool:
 
 def is_machine(check: BoundedCheck) -> bool:
     return causes.is_machine(check)
+
+
+def reads_history(check: BoundedCheck) -> bool:
+    return guessing.reads_history(check)
+
+
+def can_use_history(check: BoundedCheck) -> bool:
+    """It is a machine with new messages or variables, or its lemmas read the history."""
+    edits = check.edits
+    return edits is not None and (edits.reads_history() or edits.can_use_history())
 
 
 def is_huge(check: BoundedCheck) -> bool:

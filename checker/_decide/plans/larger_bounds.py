@@ -11,7 +11,8 @@ from tidegauge.checker._decide.groups.other_bounds import with_fewest_replicas
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods.last_counterexample import last_counterexample, last_run
 from tidegauge.checker._decide.methods.sizes import elsewhere, growth
-from tidegauge.checker._decide.plans.shared_rows import BRIEF_SAMPLING, LONG_SAMPLING
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.shared_rows import BRIEF_SAMPLING, LONG_SAMPLING, SIDE_SAMPLING
 from tidegauge.checker.spec import Spec
 
 
@@ -23,6 +24,11 @@ def is_open(check: AllSizesCheck) -> bool:
 def is_written(check: AllSizesCheck) -> bool:
     """The written lemmas prove the invariants at the first bounds, with no guessed or learned ones."""
     return check.is_written
+
+
+def work_for_a_step(check: AllSizesCheck) -> int | None:
+    """A machine has a proof at wider bounds to fall back on. A policy has no such verdict, and so no budget."""
+    return budgets.ONE_STEP.amount if isinstance(check, MachineCheck) else None
 
 
 def has_large_number(check: AllSizesCheck) -> bool:
@@ -51,6 +57,11 @@ def has_last_trace(check: AllSizesCheck) -> bool:
 def bounds_of_last_trace(check: AllSizesCheck) -> Iterator[Spec]:
     if last := last_run(check.spec, check.options, check.command):
         yield check.at({**check.table.SMALL, **last.bounds})
+
+
+def narrow(check: MachineCheck) -> Iterator[Spec]:
+    """More of one thing than the first bounds have, and less of the others."""
+    return map(check.searched_at, check.table.NARROW)
 
 
 def more_elections(check: MachineCheck) -> Iterator[Spec]:
@@ -97,7 +108,11 @@ GROWING: Final[Plan] = [GROWING_WITH_FEWEST, _GROWING_WITH_ALL]
 #: A bug may hide behind a number in the code, and the proof would take far longer to fail.
 BEHIND_A_NUMBER: Final = Block([GROWING_WITH_FEWEST], when=[has_large_number])
 #: Its plan runs if a step fails.
-ALL_SIZES_PROOF: Final = Row("proof for all sizes", growth.all_sizes_induction, when=[is_open], plan=GROWING)
+ALL_SIZES_PROOF: Final = Row(
+    "proof for all sizes", growth.all_sizes_induction, when=[is_open], budget=work_for_a_step, plan=GROWING
+)
+
+NARROW_SIZES: Final = Row("bounds", elsewhere.sample_aside, at=narrow, plan=SIDE_SAMPLING)
 
 #: Where the written lemmas fail at every size, induction cannot say at which bounds a bug may be.
 WITHOUT_WRITTEN_LEMMAS: Final[Plan] = [

@@ -8,12 +8,23 @@ from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan, Row
 from tidegauge.checker._decide.methods import recovery
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.conditions import has_last_stall, stall_ends_check
+from tidegauge.checker._decide.plans.conditions import can_use_history, has_last_stall, stall_ends_check
+from tidegauge.checker._decide.plans.shared_rows import GUESSES, INDUCTION, MORE_GUESSES, WRITTEN_WITH_HISTORY
+from tidegauge.checker.spec._internal.guesses import NO_AIDS
 
 
 def has_unlisted_kinds(check: RecoveryCheck) -> bool:
     """Some kind of message is neither lossy nor listed under `reliable`."""
     return check.with_losses is not None
+
+
+def has_additions(check: RecoveryCheck) -> bool:
+    """It is a machine whose new messages or variables may need guessed lemmas."""
+    return can_use_history(check.own)
+
+
+def has_aids(check: RecoveryCheck) -> bool:
+    return check.aids != NO_AIDS
 
 
 def has_worker(check: RecoveryCheck) -> bool:
@@ -33,12 +44,15 @@ def is_not_searched(check: RecoveryCheck) -> bool:
 
 _STORED_PROOF: Final = Row("stored proof", recovery.stored_proof)  # looks in the cache
 _FIRST_SAMPLES: Final = Row("stuck states", recovery.stuck_state, budget=budgets.FIRST_BATCHES)
+_AIDS: Final[Plan] = [WRITTEN_WITH_HISTORY, INDUCTION, GUESSES, MORE_GUESSES]
 _PROOF_OR_STALL: Final[Plan] = [
     Row("second worker", recovery.workers_proof, when=[has_worker]),
     _STORED_PROOF,
     _FIRST_SAMPLES,
     # The original's plans usually serve a small edit, which ends the plan.
     Row("earlier sketch", recovery.earlier_sketch, when=[samples_qualify]),
+    Row("aids", recovery.find_aids, when=[has_additions], plan=_AIDS),
+    Row("earlier sketch", recovery.earlier_sketch, when=[has_aids, samples_qualify]),
     Row("stuck states", recovery.stuck_state),
     Row("coverage", recovery.require_coverage),
     Row("new sketch", recovery.new_sketch),

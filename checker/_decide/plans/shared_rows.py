@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.checker._decide.groups.rows import Plan, Row
+from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods import actions, deep, guessing, induction, known_runs, learning, searches
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
@@ -21,8 +21,26 @@ ACTIONS: Final = Row("actions", actions.actions, when=[c.watches_actions], budge
 INDUCTION: Final = Row("induction", induction.induction, when=[c.has_goals])
 #: Looks in the cache for what an earlier run has learned.
 RECALLED_LEMMAS: Final = Row("recalled lemmas", learning.recalled_lemmas, when=[c.needs_lemmas])
-#: Finds easy lemmas about a new message or variable.
-GUESSES: Final = Row("guesses", guessing.guessing, when=[c.is_machine, c.needs_lemmas])
+#: A lemma that reads the history is no part of any other induction.
+WRITTEN_WITH_HISTORY: Final = Row(
+    "induction with history", guessing.written_with_history, when=[c.reads_history, c.is_provable]
+)
+_LACKS_PLAIN_LEMMAS: Final = (c.is_machine, c.needs_lemmas, c.unless(c.reads_history))
+#: Finds easy lemmas about a new message or variable. Only those without the history can cover any cluster.
+GUESSES: Final = Block(
+    [
+        Row("few guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.FEW_GUESSES),
+        Row(
+            "guesses with history",
+            guessing.guessing_with_history,
+            when=[c.needs_lemmas, c.can_use_history],
+            budget=budgets.GUESSES,
+        ),
+    ],
+    when=[c.is_machine],
+)
+#: It starts again, unless the few guesses have failed within their budget.
+MORE_GUESSES: Final = Row("guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.GUESSES)
 
 
 def sampling(budget: Fixed) -> Row:

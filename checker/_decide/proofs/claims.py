@@ -20,7 +20,7 @@ from tidegauge.checker._decide.groups.bounded import BoundedCheck, fits_a_search
 from tidegauge.checker._decide.methods import causes
 from tidegauge.checker._decide.methods.actions import ActionCoverage
 from tidegauge.checker._decide.methods.induction import Proof
-from tidegauge.checker._decide.methods.learning import LemmaLearning
+from tidegauge.checker._decide.methods.learning import written_down
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker._decide.plans import certify as plans
 from tidegauge.checker.options import QUICK, Options
@@ -99,15 +99,11 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         return with_refutations(first, check)
 
     proved = replace(with_evidence(), _learned=check.account.learned)
-    learning = check.shared(LemmaLearning)
     if check.account.guesses:
         proved = replace(proved, suggestion=Suggestion(PASTE, check.account.guesses))
-    elif diagnose and proved.spec.code and learning.learned:
-        from tidegauge.checker._heuristics.learn.source import suggestion
-
-        given = proved.spec, check.whole, learning.learned, certificate, check.options, check.clock
-        with suppress(KeyboardInterrupt), check.clock.phase("writing lemmas"):  # the proof stands without it
-            proved = replace(proved, suggestion=suggestion(*given, learning.certificate))
+    elif diagnose and proved.spec.code:
+        with suppress(KeyboardInterrupt):  # the proof stands without it
+            proved = replace(proved, suggestion=written_down(check))
     return with_actions(proved, check) if diagnose else proved
 
 

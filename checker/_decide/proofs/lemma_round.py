@@ -10,6 +10,7 @@ from tidegauge.checker._base.observer import Clock, Observer
 from tidegauge.checker._core.results.certify.round import Round
 from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
 from tidegauge.checker._decide.methods.actions import is_users
+from tidegauge.checker._decide.methods.guessing import as_written
 from tidegauge.checker._decide.methods.induction import Proof, lost_lemmas
 from tidegauge.checker._decide.methods.review import review
 from tidegauge.checker._decide.plans import certify as plans
@@ -51,12 +52,14 @@ def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) ->
         given = check.shared(Proof).certificate
         if check.refuted or given is None:
             return Round(spec, violation=next(map(check.trace_to, check.refuted), None))
+        written, given = as_written(check, given)
         if not check.unproved:
             if check.account.guesses:
                 return Round(spec, True, guesses=check.account.guesses)
-            return Round(spec, True, unproved=tuple(each.name for each in lost_lemmas(check, given) if is_users(each)))
+            lost = lost_lemmas(written, given)
+            return Round(spec, True, unproved=tuple(each.name for each in lost if is_users(each)))
         with prints_aside():
-            found = review(check, given)
+            found = review(written, given)
         runs = (each.run for each in found.setbacks if each.run and each.name in spec.invariants)
         return Round(spec, review=found, violation=next(runs, None), has_guessed=guesses)
     except KeyboardInterrupt as interruption:

@@ -6,15 +6,16 @@ excluded a counterexample to induction. If none excludes one, every claim that i
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import chain, product, starmap
 from typing import Final, TypeAlias
 
 import numpy as np
 
 from tidegauge.checker._base.cache import Cache
-from tidegauge.checker._core.prove.circuit import Literal
+from tidegauge.checker._core.prove.circuit import TRUE, Literal
 from tidegauge.checker._core.prove.induction import InductionCertificate
+from tidegauge.checker._core.prove.places import is_ours
 from tidegauge.checker._core.prove.support import unlike_steps
 from tidegauge.checker._heuristics.learn.guesses import Guesses
 from tidegauge.checker._heuristics.learn.net import Array, Cone, Net
@@ -35,22 +36,31 @@ def selected_guesses(
     given: InductionCertificate,
     cache: Cache,
     charge: Callable[[int], None],
+    edited: Collection[str] | None = None,
 ) -> tuple[list[Predicate], list[Guess]] | None:
-    """The lost lemmas and the guesses that seem inductive together, unless a goal is lost. Raises `GaveUp`."""
+    """The lost lemmas and the guesses that seem inductive together, unless a goal is lost. Raises `GaveUp`.
+
+    If the `edited` actions are given, all others are taken to preserve the shipped lemmas until one is dropped.
+    """
     system = System(protocol, given, Net(cache), charge)
     samples = np.hstack([each.table for each in Pool(system).renew(_BLOCKS)])
     lost = [*(each for each in protocol.lemmas if each.name not in given.names), *goals]
     refuted = Cone(system.net, [-system.now.holds(each.expr) for each in lost]).on(samples)
     written = [each for each, is_false in zip(lost, refuted, strict=True) if not is_false.any()]
     steps = [system.transitions[each.number] for each in unlike_steps(protocol, given)]
+    steps.sort(key=lambda each: each.step.action not in (edited or ()))
     selection = _Selection(system, steps, [Guesses(system, each, samples) for each in subjects], written)
     while all(each in selection.written for each in goals):
+        selection.edited = edited if len(selection.written) == len(lost) else None
         if selection.is_inductive(goals):
             return [each for each in selection.written if each not in goals], selection.needed()
     return None
 
 
 class _Selection:
+    #: The only actions that can break a shipped lemma, if that is known.
+    edited: Collection[str] | None = None
+
     def __init__(
         self, system: System, steps: Sequence[Transition], guesses: Sequence[Guesses], written: list[Predicate]
     ) -> None:
@@ -90,15 +100,39 @@ class _Selection:
             relying.sort(key=lambda pair: pair != self._causes[guess])
             if len(relying) > _MOST_RECHECKED or not all(starmap(self._is_preserved, relying)):
                 self._switches[guess] = switch
+        if self._switches:
+            self._add_helpful()
         return sorted(self._switches, key=lambda each: each.rank)
+
+    def _add_helpful(self) -> None:
+        """Add those guesses that spare the prover some steps, as far as they are inductive."""
+        helpful = [each for some in self._guesses for each in some.all if each.spares_steps]
+        added = [each for each in helpful if each not in self._switches and each not in self._dropped]
+        for guess in added:
+            self._switches[guess] = self._solver.switch([[-self._literal(guess)]])
+        while broken := next((pair for pair in product(added, self._steps) if not self._is_preserved(*pair)), None):
+            added.remove(broken[0])
+            del self._switches[broken[0]]
 
     def _literal(self, claim: Predicate | Guess) -> Literal:
         return self._system.now.holds(claim.expr)
 
+    def _at_risk(self, claim: Predicate | Guess, step: Transition) -> Literal:
+        """Return the part of a claim that the step may break."""
+        holds = self._system.now.holds
+        if isinstance(claim, Guess) and claim.lasts:
+            sent = (each for each in claim.subject.instances if step.after(holds(each[0])) != holds(each[0]))
+            return holds(claim.about(sent))
+        is_unedited = self.edited is not None and step.step.action not in self.edited
+        if isinstance(claim, Predicate) and is_unedited and is_ours(claim.place):
+            return TRUE
+        return self._literal(claim)
+
     def _is_preserved(self, claim: Predicate | Guess, step: Transition) -> bool:
         """If not, the solver has the state from which the step breaks it."""
         net, reason = self._system.net, set[Guess]()
-        changed = [after for part in net.conjuncts(self._literal(claim)) if (after := step.after(part)) != part]
+        parts = net.conjuncts(self._at_risk(claim, step))
+        changed = [step.after(part) for part in parts if step.after(part) != part]
         for goal in [net.all_of(changed)] if changed and isinstance(claim, Guess) else changed:  # a lemma is harder
             if self._solver.allows(net.both(step.guard, -goal), self._switches.values()):
                 return False

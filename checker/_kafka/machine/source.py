@@ -9,6 +9,7 @@ from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._kafka.machine.history import imports_facts
 from tidegauge.checker._kafka.machine.lines import FUNCTION, Lines
 from tidegauge.checker._kafka.machine.original import (
     POLICY,
@@ -19,10 +20,11 @@ from tidegauge.checker._kafka.machine.original import (
     truncates_on_fetch,
 )
 from tidegauge.checker._kafka.machine.staging import in_part
-from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED, Original
+from tidegauge.checker._kafka.machine.stamps import SMALL, STAMPED, UNSTAMPED, Original
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.machine.world import with_losses
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
+from tidegauge.checker.spec._internal.guesses import NO_AIDS, Aids
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
@@ -45,6 +47,7 @@ class MachineSource(UserSource):
     losing: tuple[str, ...] = ()  # further kinds of message that the network loses
     only: frozenset[str] | None = None  # it has the steps of only these actions
     is_crowd: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
+    aids: Aids = NO_AIDS  # what it has for a proof, and for nothing else
 
     @property
     def size(self) -> dict[str, int]:
@@ -55,6 +58,17 @@ class MachineSource(UserSource):
     def base(self) -> Original:
         """The machine that its file is a copy of."""
         return self.lines().original
+
+    @property
+    def reads_history(self) -> bool:
+        """Whether its own lemmas or terms need the history of epochs."""
+        file = UserSource(self.name, self.path, self.function)
+        return self.base is SMALL and _imports_facts(file, self._definition())
+
+    @property
+    def has_own_lemmas(self) -> bool:
+        """Whether this form has the lemmas and terms of the file."""
+        return self.aids.has_history or not self.reads_history
 
     def pair(self) -> Pair:
         """Return the staged copy beside its original."""
@@ -68,8 +82,12 @@ class MachineSource(UserSource):
     def as_written(self) -> Protocol:
         """Stage the copy without Kafka's properties and lemmas."""
         full_model(self.base, Bounds(**self.size))._require_size()
-        if self.only is not None:
-            return in_part(partial(self.called, {}), self.only)
+        copy = self._with_all_steps() if self.only is None else in_part(partial(self.called, {}), self.only)
+        if self.has_own_lemmas:
+            return copy
+        return replace(copy, lemma_sources=(), _terms={}, _as_given=((), {}))
+
+    def _with_all_steps(self) -> Protocol:
         copy = self._called_with(self._policy())
         # Keep the margins of only those comparisons that involve an edit. The original's thresholds are not reported.
         involves_edit = self.lines().involves_edit
@@ -96,7 +114,7 @@ class MachineSource(UserSource):
     def protocol(self) -> Protocol:
         """Stage the copy as a variant of Kafka."""
         if self.is_bare:
-            return with_claims(self.as_written(), self.base, Bounds(**self.size))
+            return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
         pair, variant = self._parts()
         if self.is_original:
             return replace(pair.original, _on_request=variant._on_request)
@@ -120,13 +138,18 @@ class MachineSource(UserSource):
 def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
     """Stage the copy and its original. `function` is part of the key, since an edit of the file gives another."""
     pair = Pair(source.as_written(), source.base, source.size, definition(function))
-    return pair, as_variant(pair, definition(function), source.lines())
+    return pair, as_variant(pair, definition(function), source.lines(), source.aids)
 
 
 @lru_cache(maxsize=2)
 def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
     """Compare the user's files with the original. `_function` is only part of the key, as for `_staged`."""
     return Lines(source.path, source._syntax(), [*source._syntax_of_files(first=1).items()])
+
+
+@lru_cache(maxsize=2)
+def _imports_facts(source: UserSource, _function: Callable[..., Any]) -> bool:
+    return imports_facts(source._syntax_of_files().values())
 
 
 def _defaults(function: Callable[..., Any]) -> dict[str, Any]:

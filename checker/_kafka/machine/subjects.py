@@ -10,22 +10,35 @@ such as `state.replicas[replica].up`.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
-from itertools import combinations, permutations
-from typing import Final, NamedTuple, cast
+from functools import cache
+from itertools import combinations, permutations, product
+from types import SimpleNamespace
+from typing import Any, Final, NamedTuple, cast
 
 from tidegauge.checker._kafka.machine.cells import lowest
+from tidegauge.checker._kafka.machine.history import ARGUMENT
 from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.checker.spec._internal.guesses import Atom, Subject
+from tidegauge.model.kafka._proofs.history import FACTS, VARIABLES, had_reached
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.containers import view
+from tidegauge.model.language._internal.draft import Draft, being_staged
 from tidegauge.model.language._internal.messages import COPIES, Kind, networks
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Option, Range, Record, Scalar, Sequence, Set
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.scalars import Member, number
 
 #: With these bounds, an epoch, an offset and a record's id have different domains. So a domain shows what a number is.
 DISTINCT: Final = {"log_size": 7, "epochs": 12, "records": 14}
 _LAST_EPOCH: Final = DISTINCT["epochs"] - 1
-_IMPORTS: Final = "from tidegauge.model.kafka.argument import floor, may_start\nfrom tidegauge.model.plain import lemma"
+#: The largest value of each type of number, at those bounds.
+_TYPES: Final = {"Epoch": _LAST_EPOCH, "Offset": DISTINCT["log_size"], "RecordId": DISTINCT["records"] - 1}
+_IMPORTS: Final = {
+    **dict.fromkeys(("floor", "may_start", *(each.__name__ for each in FACTS)), ARGUMENT),
+    "lemma": "tidegauge.model.plain",
+}
 #: Of the original's variables, those that new ones are compared with.
 _COMPARED: Final = ("log", "high_watermark", "leader", "leader_epoch", "up", "isr", "positions", "epoch_start")
 #: The source of a lemma. Its clauses go between the doubled braces, once they are guessed.
@@ -55,11 +68,18 @@ _Atoms = dict[Atom, ex.Expr]
 
 
 class Subjects:
-    """Iterates over the subjects of a copy. `variables` are the copy's at the `DISTINCT` bounds."""
+    """Iterates over the subjects of a copy. `variables` are the copy's at the `DISTINCT` bounds.
 
-    def __init__(self, pair: Pair, variables: Mapping[str, Domain]) -> None:
+    `whole` is the protocol to be proved. If it has the history of epochs, the facts about that are atoms too.
+    """
+
+    def __init__(self, pair: Pair, variables: Mapping[str, Domain], whole: Protocol) -> None:
+        self._whole = whole
+        self._has_history = VARIABLES.keys() <= {*whole._hidden}
+        self._fact = cache(self._staged_fact)
         self._pair = pair
         self._variables = variables
+        self._taken = {each.function.__name__ for each in pair.copy._as_given[0]}
         self._new = {cell.path.names for cell in pair.added}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
         self._replica = self._cells["quorum", "leader"].domain.without_none
@@ -67,11 +87,12 @@ class Subjects:
     def __iter__(self) -> Iterator[Subject]:
         brokers = [*map(self._replica.show, self._replica.codes())]
         yield self._unchanging(brokers)
-        yield self._of_brokers("brokers", [{"replica": name} for name in brokers], "for replica in Replica")
+        yield self._of_brokers("brokers", [{"replica": name} for name in brokers], "for replica in state.replicas")
         # Pairs are of use only if a broker has a new variable with an entry for each broker.
         if any(path[0] == "replicas" and {*path[2:]} & {*brokers} for path in self._new):
             pairs = [{"replica": one, "other": other} for one, other in permutations(brokers, 2)]
-            yield self._of_brokers("pairs", pairs, "for replica in Replica for other in Replica if other != replica")
+            loops = "for replica in state.replicas for other in state.replicas if other != replica"
+            yield self._of_brokers("pairs", pairs, loops)
         for variable, domain in networks(self._pair.copy.variables).items():
             yield from (self._of_messages(variable, kind) for kind in domain._kinds.values())
 
@@ -86,9 +107,8 @@ class Subjects:
             of_broker = self._lowest(self._record("replicas"), ("replicas", broker), "state.replicas[replica]")
             return dict((*of_controller, *of_broker))
 
-        source = _LEMMA.format(
-            name="constants", parameters="replica: Replica", all_fit="all(fits(replica) for replica in Replica)"
-        )
+        all_fit = "all(fits(replica) for replica in state.replicas)"
+        source = _LEMMA.format(name=self._unused("constants"), parameters="replica: Replica", all_fit=all_fit)
         return replace(_subject(source, [(ex.TRUE, atoms(each)) for each in brokers]), has_pairs=False)
 
     def _lowest(self, domain: Domain, path: tuple[str, ...], text: str) -> Iterator[tuple[Atom, ex.Expr]]:
@@ -117,7 +137,7 @@ class Subjects:
                 atoms[atom] = ex.equal(epoch, self._epoch_of(parties["replica"]))
             instances.append((ex.TRUE, atoms))
         source = _LEMMA.format(
-            name=name,
+            name=self._unused(name),
             parameters=", ".join(f"{role}: Replica" for role in choices[0]),
             all_fit=f"all(fits({', '.join(choices[0])}) {loops})",
         )
@@ -149,8 +169,15 @@ class Subjects:
             atoms = {atom._replace(is_new=True): each for atom, each in atoms.items()}  # all are about the message
             is_there = ex.less(ex.constant(0), self._read(*slot, COPIES))
             instances.append((is_there, atoms))
-        source = _LEMMA.format(name=kind.name, parameters="m", all_fit=f"state.{variable}.{kind.name}.all(fits)")
-        return _subject(source, instances)
+        all_fit = f"state.{variable}.{kind.name}.all(fits)"
+        return _subject(_LEMMA.format(name=self._unused(kind.name), parameters="m", all_fit=all_fit), instances)
+
+    def _unused(self, name: str) -> str:
+        """Return a name for a further lemma. The file may have pasted guesses, and two kinds may have one name."""
+        while f"guessed_{name}" in self._taken:
+            name += "_too"
+        self._taken.add(f"guessed_{name}")
+        return name
 
     def _about_epoch(self, epoch: _Value, parties: _Parties) -> _Atoms:
         """Return the atoms about an epoch in a message: who is in it, who was elected for it, and who may start it."""
@@ -212,7 +239,8 @@ class Subjects:
         """Yield those values of the controller, or of one broker, that are new or in `_COMPARED`."""
         for name, domain in self._record(path[0]).fields.items():
             parts = self._parts(domain, (*path, name), f"{text}.{name}", parties)
-            yield from (each for each in parts if each.is_new or name in _COMPARED)
+            is_compared = name in _COMPARED or (self._has_history and name == "truncating")
+            yield from (each for each in parts if each.is_new or is_compared)
 
     def _parts(self, domain: Domain, path: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
         """Yield the scalars in a field. Of a list, that is its length, and of a set or dict, the parties' entries."""
@@ -261,7 +289,37 @@ class Subjects:
 
         for first, second in combinations(sorted(parties), 2):
             atoms[_equality(first, second, is_new=False)] = ex.truth(parties[first] == parties[second])
+        if self._has_history:
+            atoms |= self._facts(values, parties)
         return atoms
+
+    def _facts(self, values: list[_Value], parties: _Parties) -> _Atoms:
+        """Return each fact about the history, applied to the new values in every way that their types allow."""
+        new = [each for each in values if each.is_new and each.domain.sort == INT]
+        if new and all(each.domain.high != _LAST_EPOCH for each in new):  # then they may be of a party's epoch
+            new += (each for each in values if each.text.startswith("floor("))
+        typed = {
+            name: [(each.text, each.expr) for each in new if each.domain.high == high] for name, high in _TYPES.items()
+        }
+        replica = self._replica
+        typed["Replica"] = [(role, ex.constant(replica.code_of(name), replica.sort)) for role, name in parties.items()]
+        atoms: _Atoms = {}
+        for fact, types in FACTS.items():
+            for arguments in product(*(typed[each] for each in types)):
+                texts, exprs = zip(*arguments, strict=True)
+                if len({*texts}) == len(texts):
+                    call = f"{fact.__name__}(state, {', '.join(texts)})"
+                    lasts = fact is not had_reached and all(each.startswith("m.") for each in texts)
+                    atoms[Atom(call, f"not {call}", is_new=True, lasts=lasts)] = self._fact(fact, *exprs)
+        return atoms
+
+    def _staged_fact(self, fact: Callable[..., Any], *arguments: ex.Expr) -> ex.Expr:
+        draft = Draft([cell.read() for cell in self._whole.cells])
+        draft.mechanisms = {"rules": SimpleNamespace(has_history=True)}
+        replica = self._replica
+        with being_staged(draft):
+            values = (Member(each, replica) if each.sort == replica.sort else number(each) for each in arguments)
+            return cast("ex.Expr", fact(view(Record(**self._whole.variables), draft, 0), *values).expr)
 
 
 def _as_number(value: _Value) -> str:
@@ -282,4 +340,6 @@ def _subject(source: str, instances: list[tuple[ex.Expr, _Atoms]]) -> Subject:
         for at, each in enumerate(atoms)
         if ".leader_epoch == " in each.true or each.true.endswith(".leader == replica")
     ]
-    return Subject(_IMPORTS, source, atoms, contexts, [(premise, [*each.values()]) for premise, each in instances])
+    to_itself = next((at for at, each in enumerate(atoms) if each.true == "m.receiver == m.sender"), None)
+    values = [(premise, [*each.values()]) for premise, each in instances]
+    return Subject(_IMPORTS, source, atoms, contexts, values, to_itself=to_itself)

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, cast
 
+from tidegauge.checker._kafka.machine.history import further_lemmas, noting_history
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.original import full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
@@ -15,6 +17,7 @@ from tidegauge.checker._kafka.machine.visible import VISIBLE, noting_visible
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._proofs.history import history_variables
 from tidegauge.model.kafka._proofs.lemmas.readings import enough_replicas_keep_commits
 from tidegauge.model.kafka._proofs.lemmas.restated import Terms
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
@@ -140,8 +143,10 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)
     kafkas_claims = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]
-    own_claims = [each for each in copy.functions if each.name not in MAIN and not isinstance(each, Restated)]
-    mechanisms = {**with_terms(kafka.mechanisms, Terms(terms_among(copy.functions))), **copy.mechanisms}
+    written = [each for each in copy.functions if source.has_own_lemmas or not _is_for_proofs(each)]
+    own_claims = [each for each in written if each.name not in MAIN and not isinstance(each, Restated)]
+    terms = Terms(terms_among(written))
+    mechanisms = {**with_terms(kafka.mechanisms, terms, source.aids.has_history), **copy.mechanisms}
 
     def readings() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
         """Return the variants of Kafka's lemmas by name, each with its mechanisms."""
@@ -154,11 +159,24 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,
         [noting_visible(each, base.is_typed) for each in copy.action_functions],
-        kafkas_claims + own_claims,
+        kafkas_claims + further_lemmas(source.aids) + own_claims,
         {**kafka.domains, **copy.domains},
         mechanisms,
         kafka.meanings,
         kafka.hint_functions,
         readings,
     )
-    return form, unknown
+    return _with_history(form) if source.aids.has_history else form, unknown
+
+
+def _is_for_proofs(function: PredicateFunction) -> bool:
+    return isinstance(function, Restated) or function.role is Role.LEMMA
+
+
+def _with_history(form: Form) -> Form:
+    return replace(
+        form,
+        variables={**form.variables, **history_variables(form.variables)},
+        start=form.start and noting_history(form.start),
+        action_functions=[replace(each, function=noting_history(each.function)) for each in form.action_functions],
+    )

@@ -18,7 +18,7 @@ from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Deviation, Weakening
-from tidegauge.checker.spec._internal.guesses import Subject
+from tidegauge.checker.spec._internal.guesses import Aids, Subject
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
 from tidegauge.checker.spec._internal.traits import Place, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
@@ -28,6 +28,7 @@ from tidegauge.checker.spec.user_protocol import EXTRA_PER_PAIR, UserSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
+from tidegauge.model.kafka._proofs.history import VARIABLES
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr
@@ -149,6 +150,16 @@ class MachineEdits:
     def in_any_cluster(self) -> MachineSource | None:
         return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
 
+    def with_aids(self, aids: Aids) -> MachineSource:
+        return replace(self._source, aids=aids)
+
+    def reads_history(self) -> bool:
+        return self._source.reads_history
+
+    def can_use_history(self) -> bool:
+        pair = self._pair
+        return pair.base is SMALL and bool(pair.added) and VARIABLES.keys().isdisjoint(pair.copy.variables)
+
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
         kept = self._pair.copy.action_named.keys() - actions
         return replace(self._source, only=frozenset(kept | self.world().crashes()))
@@ -221,7 +232,7 @@ class MachineEdits:
 
         if not self._lines.original.is_typed:
             return []
-        return [*Subjects(self._pair, unstaged_copy(self._source, DISTINCT).variables)]
+        return [*Subjects(self._pair, unstaged_copy(self._source, DISTINCT).variables, self._source.protocol())]
 
     def terms_in(self, lemma: str) -> list[str]:
         return terms_in(self._pair, self._source.protocol(), lemma)
@@ -230,7 +241,8 @@ class MachineEdits:
         return repeats_acknowledged(self._source.protocol())
 
     def history(self, _state: State, /) -> Mapping[str, str]:
-        return {VISIBLE: "first committed"}
+        names = {VISIBLE: "first committed"}
+        return names | VARIABLES if self._source.aids.has_history else names
 
     def weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses

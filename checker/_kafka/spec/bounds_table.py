@@ -53,6 +53,11 @@ class KafkaBounds:
 
     SMALL: Bounds = _SMALL
     FIRST_LOOK: Bounds = _FIRST_LOOK
+    NARROW: tuple[Bounds, ...] = (
+        {"log_size": 2, "records": 4, "epochs": 4, "crashes": 0, "losses": 0},
+        {"log_size": 4, "records": 4, "epochs": 2, "crashes": 0, "losses": 0},
+        {"log_size": 1, "records": 2, "epochs": 5, "crashes": 1, "losses": 1},
+    )
     #: `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the second.
     PROBES: tuple[Bounds, ...] = (
         {"replicas": 3, "min_insync": 3},

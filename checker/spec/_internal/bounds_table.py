@@ -18,6 +18,8 @@ class BoundsTable(Interface):
     SMALL: Bounds
     #: Nearly every wrong policy fails at these.
     FIRST_LOOK: Bounds
+    #: Each has more of one thing than `SMALL`, and less of the others, so that a short sample gets far.
+    NARROW: tuple[Bounds, ...]
     #: Clusters to try when no failed proof leads to a loss.
     PROBES: tuple[Bounds, ...]
     #: Smaller bounds for a complete search. Each includes those before it.

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
 
-from tidegauge.checker.spec._internal.guesses import Subject
+from tidegauge.checker.spec._internal.guesses import Aids, Subject
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
@@ -74,11 +74,20 @@ class Edits(Interface):
     #: Runs that lose a record if the leader commits without C. Any number of replicas can play B or C.
     lagging: Sequence[tuple[str, ...]]
 
-    def records(self, any_cluster: bool) -> Path:
+    def records(self, any_cluster: bool, has_history: bool = False) -> Path:
         """The file with what the original's proof for all sizes needs. That is only tried first."""
 
     def in_any_cluster(self) -> ProtocolSource | None:
         """The copy with a symbolic form in which the cluster is unknown too, if its original has one."""
+
+    def with_aids(self, aids: Aids) -> ProtocolSource:
+        """The copy as a proof with these aids has it. Nothing but a proof may use that."""
+
+    def reads_history(self) -> bool:
+        """Whether the copy's lemmas or terms need the history of epochs. Without it, the copy then has none."""
+
+    def can_use_history(self) -> bool:
+        """Whether its original has that history, and it has new messages or variables for the history to explain."""
 
     def without_steps_of(self, actions: Collection[str]) -> ProtocolSource:
         """The copy without the steps of these actions, unless they are crashes. It is quicker to stage."""

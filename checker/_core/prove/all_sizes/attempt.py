@@ -11,6 +11,7 @@ from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.proof import Advice, Failure, Induction
 from tidegauge.checker._core.prove.all_sizes.solver import Context
 from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.erasure import align
 from tidegauge.checker._core.prove.induction import IN_DOMAINS, InductionCertificate
 from tidegauge.checker._core.prove.places import is_ours
 from tidegauge.checker._core.prove.rounds import certificates
@@ -102,13 +103,15 @@ class Attempt:
         self.steps = (0, 0)
         self.certificate: SizelessCertificate | None = None
         self._audited: set[str] = set()
+        self._plain = self  # the attempt whose protocol the certificate is about
         for each in (*protocol.lemmas, *protocol.invariants):
             self._has_form(each)
         self.formless_lemmas = [each.name for each in protocol.lemmas if each.name in self.failures]
 
     @property
     def finite(self) -> Finite:
-        return self._finite
+        """The two stagings that were audited. They have no history."""
+        return self._plain._finite
 
     def _has_form(self, claim: Staged) -> bool:
         """Stage the claim with unknown bounds, or give it up if that fails. Return whether it can still be used."""
@@ -163,6 +166,25 @@ class Attempt:
             except ModelError:
                 self.failures[each.name] = "differs between the stagings"
 
+    def take_audit(self, plain: Attempt) -> None:
+        """Take the place of `audit` for a protocol with history. `plain` is the audited attempt without it.
+
+        The certificate is then about the plain protocol, and has only the goals.
+        """
+        align(plain._system, self._system)
+        for goal in self._goals:
+            if plain._meaning(goal.name) != self._meaning(goal.name):
+                raise ModelError(f"the history that the proof adds changes {goal.name}")
+        self._audited = plain._audited & {each.name for each in self._goals}
+        self._plain = plain
+        self.unreached = plain.unreached
+
+    def _meaning(self, name: str) -> str:
+        """Return a digest of a claim's formula, and of the condition under which it is defined."""
+        claim = self._symbolic[name]
+        system = self._system
+        return system.stored.of(system.holds(claim), system.holds(replace(claim, term=claim.is_defined)))
+
     def _audit(self, claim: Staged) -> None:
         self._finite.audit_claim(claim.name, claim.place, self._system.holds(self._symbolic[claim.name]), claim.expr)
         self._audited.add(claim.name)
@@ -215,7 +237,8 @@ class Attempt:
                     self.steps = len(induction.steps), len(self._system.steps)
                     names = [name for name in (*hypothesis, *goals) if name not in self.failures]
                     proved = tuple(each for each in small.proved if each.name in names and each.name in self._audited)
-                    self.certificate = SizelessCertificate(self.protocol.content_hash, self._unknown, proved)
+                    plain = self._plain
+                    self.certificate = SizelessCertificate(plain.protocol.content_hash, plain._unknown, proved)
                     return
             step = failure.step
             self.failures[failure.name] = f"not shown for all sizes after {step}"

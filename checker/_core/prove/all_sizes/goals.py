@@ -29,6 +29,8 @@ from tidegauge.model.language.protocol import Cell
 
 #: Rounds of instances for one attempt at a goal.
 ROUNDS: Final = 400
+#: Premises with more nested quantifiers than this are tried last.
+_SHALLOW: Final = 2
 #: Induction starts from any state, so these are enough to see whether a step fails in some cluster.
 TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
 
@@ -45,6 +47,7 @@ class Setting(NamedTuple):
     small: tuple[Tree, Sequence[Cell], Mapping[str, int]]
     seed: int
     limits: Mapping[f.Cell, tuple[Formula, Formula]] | None = None  # only for a crowd
+    budget: int | None = None
 
 
 class Situation(NamedTuple):
@@ -59,6 +62,7 @@ class Situation(NamedTuple):
     records: Records | None = None
     named: int = 0
     most_members: int = 0
+    has_history: bool = False
 
 
 class Shared:
@@ -188,11 +192,23 @@ class Goals(ExitStack):
                 return near
         hints = self._hints
         if not hints:
-            return self._fewest(goal, self._facts(goal), usual)
+            return self._costly_premises(goal, usual)
         self._hints = ()  # they are tried only once, and their own proofs come through here
         for hint in hints:
             self.follow(hint)
         return self._premises(goal, usual)
+
+    def _costly_premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
+        """Return premises from among all.
+
+        The history's lemmas nest deeply. With those, what is proved of this step is cheaper than the claims.
+        """
+        if not self._situation.has_history:
+            return self._fewest(goal, self._facts(goal), usual)
+        proved = (each for each in self._available(goal) if each.height)
+        facts = [*dict.fromkeys((*proved, *self._facts(goal)))]
+        shallow = self._fewest(goal, [each for each in facts if each.height <= _SHALLOW], usual)
+        return self._fewest(goal, facts, usual) if shallow is None else shallow
 
     # The methods below are for a known number of replicas. `CrowdGoals` overrides them.
 

@@ -216,6 +216,11 @@ class Round:
         # For each bound and value, the cheapest formula that has this value, with its cost
         self._indices: dict[str, dict[int, tuple[int, Formula]]] = defaultdict(dict)
 
+    @property
+    def work(self) -> int:
+        """How many formulas it has evaluated."""
+        return len(self._values)
+
     def _value(self, formula: Formula) -> Any:
         """Evaluate a formula in the model. Return None if the model leaves its value open."""
         values = self._values

@@ -44,6 +44,7 @@ class Failure:
     name: str
     step: str
     is_certain: bool = field(default=False, compare=False)
+    is_over_budget: bool = field(default=False, compare=False)
 
 
 class Advice(NamedTuple):
@@ -51,6 +52,7 @@ class Advice(NamedTuple):
 
     records: Mapping[str, Records] = {}
     suspects: Collection[str] = ()
+    has_history: bool = False  # then premises are chosen in another order
 
 
 _NO_ADVICE: Final = Advice()
@@ -86,16 +88,17 @@ class _Prover(Shared):
     def failures(self, task: _Task) -> Iterator[Failure]:
         """Yield each claim that the task's step is not shown to preserve."""
         assumed = {} if task.is_start else self.claims
+        self.context.spent = 0
         if task.is_safe is not f.TRUE:
             # A model error can occur in the guard itself, so the guard is not assumed here.
             with self.goals(assumed, task.situation._replace(condition=f.TRUE, hints=())) as goals:
                 if not goals.follow(task.is_safe, IN_DOMAINS):
-                    yield Failure(IN_DOMAINS, task.step)
+                    yield Failure(IN_DOMAINS, task.step, False, self.context.is_over_budget)
         with self.goals(assumed, task.situation) as goals:
             goals.recall_hints()
             for name, claim in task.after:
                 if not goals.follow(claim, name):
-                    yield Failure(name, task.step, goals.is_refuted)
+                    yield Failure(name, task.step, goals.is_refuted, self.context.is_over_budget)
 
 
 def _leading(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
@@ -103,7 +106,7 @@ def _leading(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str
 
     A task that fails after others, or with its records, is tried again alone and without them.
     """
-    prover = _Prover(setting, Context(setting.seed, on_refuted))
+    prover = _Prover(setting, Context(setting.seed, on_refuted, setting.budget))
     for done, task in enumerate(batch):
         if any(prover.failures(task)):
             may_differ = done > 0 or task.situation.records is not None
@@ -145,6 +148,7 @@ class Induction:
             small=(system.before, finite.protocol.cells, finite.sizes),
             seed=context.seed,
             limits=system.limits if system.has_crowd else None,
+            budget=context.budget,
         )
         self._prover = _Prover(self._setting, context)
         self._starts = self._representatives(system.starts)
@@ -168,6 +172,7 @@ class Induction:
             return goals.follow(guard, str(step))
 
     def _follows(self, claim: Formula, name: str) -> bool:
+        self._prover.context.spent = 0
         with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goals:
             return goals.follow(claim, name)
 
@@ -214,7 +219,7 @@ class Induction:
         failure = None
         # Stored steps are skipped only if a separate prover proves all the others. So the failures are always those of
         # a run without a cache.
-        if new == steps or (new and any(attempt(_Prover(setting, Context(setting.seed)), new))):
+        if new == steps or (new and any(attempt(_Prover(setting, Context(setting.seed, None, setting.budget)), new))):
             for failure in attempt(self._prover, steps):
                 yield failure
         if failure is None:
@@ -265,6 +270,7 @@ class Induction:
             records=self._advice.records.get(str(step)),
             named=step.named,
             most_members=step.action.most_members,
+            has_history=self._advice.has_history,
         )
         return _Task(str(step), is_start, step.is_safe, situation, goals)
 

@@ -51,9 +51,16 @@ def tuned() -> Iterator[None]:
 
 
 class Context:
-    """What the solvers of one proof share. `on_refuted` is given each unsatisfiable question in SMT-LIB."""
+    """What the solvers of one proof share. `on_refuted` is given each unsatisfiable question in SMT-LIB.
 
-    def __init__(self, seed: int = 0, on_refuted: Callable[[str], None] | None = None) -> None:
+    `budget` is the most work for one step. The unit is a formula that z3 is given, or that is evaluated in its model.
+    """
+
+    def __init__(
+        self, seed: int = 0, on_refuted: Callable[[str], None] | None = None, budget: int | None = None
+    ) -> None:
+        self.budget = budget
+        self.spent = 0  # on the current step
         self.seed = seed
         self.on_refuted = on_refuted
         self.axioms = Axioms()
@@ -64,6 +71,10 @@ class Context:
         self._functions: dict[object, Any] = {}
         self._made: dict[Formula, Any] = {}  # z3 frees them with the context
         self.lowered(f.TRUE)
+
+    @property
+    def is_over_budget(self) -> bool:
+        return self.budget is not None and self.spent > self.budget
 
     def lowered(self, formula: Formula) -> Any:
         """Return z3's term for a formula without free variables."""
@@ -191,7 +202,9 @@ class Solver:
                     found.justify(root, distance=0)
                 found.justify(far, distance=1)
                 found.justify(self._plain, distance=2)
-                if not (wanted := found.wanted()):
+                wanted = found.wanted()
+                self._context.spent += found.work
+                if not wanted:
                     break
                 left -= len(wanted)
                 self._make(wanted)
@@ -246,6 +259,9 @@ class Solver:
 
     def _check(self) -> int:
         want_time()
+        self._context.spent += len(self._seen)
+        if self._context.is_over_budget:
+            return int(z3.Z3_L_UNDEF)
         if (left := seconds_left()) is not None:
             self._z3.set("timeout", min(_NO_TIMEOUT, max(1, round(left * 1000))))
         answer: int = z3.Z3_solver_check(self._context.ref, self._z3.solver)

@@ -11,11 +11,12 @@ from tidegauge.checker._base.sliced import flags_text
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized, with_aids
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.sizes import growth
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.guesses import NO_AIDS
 from tidegauge.checker.spec._internal.meaning import cluster_text
 from tidegauge.checker.spec.proof import CLUSTER
 from tidegauge.checker.spec.wording import checking
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 ONE_CLUSTER: Final = "The proof is for one cluster"
 
 
-def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
+def any_cluster_induction(check: MachineCheck, work: int | None = None) -> Iterator[Evidence]:
     """Make the proof, or note why there is none. It counts only if the edit assumes no more in other clusters."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
     from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
@@ -37,10 +38,14 @@ def any_cluster_induction(check: MachineCheck) -> Iterator[Evidence]:
     crowd = edits.in_any_cluster() if edits else None
     if crowd is None or not check.is_in_a_cluster:  # the proof would not cover the spec's own cluster
         return
+    if check.aids.has_history:
+        check.one_cluster = f"{ONE_CLUSTER}, because it needs the history of epochs."
+        return
     try:
         with tuned():
             general = replace(spec, protocol_source=crowd)
-            attempt = attempt_at(general, check.lifted, check.options, check.clock, Context(), with_lemmas=False)
+            context = Context(budget=work)
+            attempt = attempt_at(general, check.lifted, check.options, check.clock, context, False, check.aids)
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return
@@ -91,10 +96,11 @@ def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
     If the proof needed learned lemmas, that is every probe."""
     from tidegauge.checker._core.prove.all_sizes.goals import TINY
 
+    has_lemmas = check.is_written or (check.aids != NO_AIDS and not check.is_open)
     for bounds in check.table.PROBES:
         with suppress(*TOO_LARGE):
             tiny = resized(check.spec, {**bounds, **TINY}, check.safety)
-            if not check.is_written or growth.fails(check, tiny, check.edits.actions()):
+            if not has_lemmas or growth.fails(check, with_aids(tiny, check.aids), check.edits.actions()):
                 _is_fruitless(check, bounds, plan)
         if check.warnings:
             return

@@ -76,6 +76,15 @@ def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
             raise
 
 
+def sample_aside(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan at these bounds for a counterexample alone. Anything else is left to later methods."""
+    with suppress(*TOO_LARGE):
+        aside = check.bounded(spec).run_plan(plan)
+        if aside.refuted:
+            yield from check.take(aside)
+        aside.raise_limit()
+
+
 def wider_proof(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
     """Run the plan as a proof at the bounds of this spec. If it succeeds, the verdict states those bounds."""
     if spec.all_bounds() == check.spec.all_bounds():
@@ -83,6 +92,7 @@ def wider_proof(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidenc
         return
     with suppress(*TOO_LARGE):
         check.wider = replace(check.bounded(spec), needs_proof=True, limiting=None)
+        check.wider.earlier = check.own.account
         yield from check.take(check.wider.run_plan(plan))
 
 

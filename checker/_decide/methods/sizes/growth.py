@@ -12,14 +12,15 @@ from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_fewest
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.actions import custom_actions
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.guesses import NO_AIDS
 from tidegauge.checker.spec._internal.symbolic import for_induction
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic.terms import CROWD
 
 
-def all_sizes_induction(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
-    """Make the proof, and run the plan whenever a step fails.
+def all_sizes_induction(check: AllSizesCheck, work: int | None, plan: Plan = ()) -> Iterator[Evidence]:
+    """Make the proof, with at most so much `work` for a step, and run the plan whenever a step fails.
 
     The proof could then still succeed with fewer lemmas, but a bug is likelier and cheaper to find."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
@@ -29,11 +30,17 @@ def all_sizes_induction(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
     spec = check.at(check.table.SMALL)
     try:
         with tuned():
-            attempt = attempt_at(spec, check.lifted, check.options, check.clock, Context(), with_lemmas=False)
+            context = Context(budget=work)
+            attempt = attempt_at(spec, check.lifted, check.options, check.clock, context, False, check.aids)
             for step in attempt.failed_steps():
-                check.failed_action = step.partition("(")[0]
+                action = step.partition("(")[0]
+                if attempt.failure.is_over_budget:
+                    check.obstacle = f"The proof for all sizes ran out of its budget at {action}."
+                if check.aids != NO_AIDS:  # no guess can be spared, and their failure is no sign of a bug
+                    return
+                check.failed_action = action
                 yield from check.evidence_of(plan)
-                if check.is_refuted:
+                if check.is_refuted or attempt.failure.is_over_budget:
                     return
     except ModelError as error:  # the code needs the value of a bound, which a search can give it
         check.obstacle = f"There is no proof for all sizes: {error}"

@@ -11,12 +11,21 @@ from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery import FAILURES
 from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.learning import written_down
+from tidegauge.checker.spec._internal.guesses import NO_AIDS
 
 
 def announce(check: AllSizesCheck) -> None:
-    _show(check, f"{check.covered()} Trying {'all sizes' if check.is_written else 'larger bounds'}.")
+    is_general = check.is_written or check.aids != NO_AIDS
+    _show(check, f"{check.covered()} Trying {'all sizes' if is_general else 'larger bounds'}.")
+
+
+def learned_source(check: MachineCheck) -> None:
+    """Note the learned lemmas as Python, for a user who wants a proof for all sizes."""
+    check.own.note(suggestion=written_down(check.own))
 
 
 def provisional_verdict(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:

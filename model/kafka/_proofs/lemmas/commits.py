@@ -83,7 +83,8 @@ def settled_commits(
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
     has = {each: has_commit(state, each, offset, epoch) for _, each in everyone}
-    return has, _leaders_have(has.__getitem__, everyone, epoch)
+    _, anyone = everyone[0]
+    return has, _leaders_have(has.__getitem__, everyone, epoch) & anyone.past_leaders_had(epoch, offset)
 
 
 def has_commit(state: State, broker: Broker, offset: Offset | int, epoch: Epoch) -> Truth:
@@ -114,7 +115,7 @@ def joining_takes_every_commit(state: State, *, rules: Rules) -> Truth:
     )
 
 
-def _can_commit(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterable[tuple[int, Truth]]:
+def committable(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterable[tuple[int, Truth]]:
     """For each offset, that every follower the leader waits for has fetched past it or still can."""
 
     def at(offset: int) -> Truth:
@@ -122,7 +123,7 @@ def _can_commit(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterab
             follower, behind = named
             return implies(
                 ahead.maximal_isr.has(follower),
-                (ahead.own.positions[follower] > offset) | behind.may_fetch(ahead.epoch, ahead, offset),
+                ahead.may_count(follower, offset) | behind.may_fetch(ahead.epoch, ahead, offset),
             )
 
         return ahead.has_enough & all_of(for_each(can_fetch, others(everyone, ahead._name)))
@@ -137,7 +138,7 @@ def commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(possible & state.visible[offset].is_some, ahead.log[offset].is_record(state.visible[offset]))
         for leader, ahead in everyone
-        for offset, possible in _can_commit(everyone, ahead)
+        for offset, possible in committable(everyone, ahead)
     )
 
 
@@ -148,11 +149,11 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
     return all_of(
         implies(
-            possible & behind.intact & (ahead.own.positions[follower] > offset) & ahead.relies_on(behind),
+            possible & behind.intact & ahead.may_count(follower, offset) & ahead.relies_on(behind),
             behind.stored[offset].matches(ahead.log[offset]),
         )
         for leader, ahead in everyone
-        for offset, possible in _can_commit(everyone, ahead)
+        for offset, possible in committable(everyone, ahead)
         for follower, behind in others(everyone, leader)
     )
 
@@ -172,12 +173,12 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
             ),
         )
         for leader, ahead in everyone
-        for offset, possible in _can_commit(everyone, ahead)
+        for offset, possible in committable(everyone, ahead)
         for successor, behind in others(everyone, leader)
     )
 
 
-def _could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Epoch, rules: Rules) -> Truth:
+def could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Epoch, rules: Rules) -> Truth:
     """The ISR that the epoch's leader is sent is large enough, and none of its members has moved on."""
     is_enough, isr = committing_view(state, epoch, rules)
     return is_enough & all_of(for_each(lambda each: implies(isr.has(each[0]), each[1].floor <= epoch), everyone))
@@ -194,7 +195,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
     return all_of(
         implies(
-            some_may_start(everyone, epoch) & _could_commit(state, everyone, epoch, rules),
+            some_may_start(everyone, epoch) & could_commit(state, everyone, epoch, rules),
             all_of(
                 implies(broker.may_succeed(epoch), committing_view(state, epoch, rules).members.has(successor))
                 for successor, broker in everyone
@@ -208,7 +209,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
 def late_leaders_keep_commits(state: State, *, rules: Rules) -> Truth:
     """A broker that has yet to learn of its election, and could commit in that epoch, keeps every committed record."""
     everyone = each_broker(state, rules)
-    could = listed(lambda epoch: (epoch, _could_commit(state, everyone, epoch, rules)), state.requests)
+    could = listed(lambda epoch: (epoch, could_commit(state, everyone, epoch, rules)), state.requests)
 
     def is_late(broker: Broker) -> Truth:
         return any_of(broker.may_start(epoch) & commits for epoch, commits in could)

@@ -1,0 +1,195 @@
+"""Proofs of a machine with the history of epochs and with guessed lemmas."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from records import WITH_HISTORY, attempt_for, unedited
+from typed_edits import COMMITS, after, project, redesign
+
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._base.limits import room_for_depth
+from tidegauge.checker._core.prove.all_sizes import goals
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.solver import tuned
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._decide.groups.other_bounds import with_aids
+from tidegauge.checker._kafka.machine import history
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.guesses import Aids
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec.proof import CLUSTER
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.model.errors import ModelError
+from tidegauge.model.kafka._proofs.history import VARIABLES, note_step
+from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
+from tidegauge.model.language import require
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+FILE = "mine/machine.py"
+TINY = "bounds = { replicas = 2, log_size = 1, records = 2, epochs = 3, crashes = 1, losses = 1 }"
+MAIN = ("Durability", "Agreement")
+MARKS = """
+@lemma
+def marks_are_committed(state: State) -> bool:
+    return state.net.mark.all(lambda m: was_committed(state, m.epoch, m.high_watermark))
+"""
+
+
+def run(command, *options):
+    ended = tidegauge(command, FILE, "--workers=1", "--json=-", *options)
+    assert ended.out, ended.err
+    return ended.code, json.loads(ended.out)
+
+
+def listing(code, *imported):
+    """Adds the functions of some code as lemmas."""
+    names = ", ".join(re.findall(r"(?m)^def (\w+)", code))
+    imports = (
+        f"from tidegauge.model.kafka.argument import {', '.join(imported)}\nfrom tidegauge.model.plain import lemma"
+    )
+    return "\nactions = [", f"\n{imports}\n{code}\nactions = [", "witnesses=[", f"lemmas=[{names}], witnesses=["
+
+
+def design(name, most=None):
+    """With `most`, its network keeps so many messages for each pair."""
+    file = project("", redesign(name))
+    if most:
+        file.write_text(re.sub(r"(= Messages\(.*\))", rf"\1.per_pair({most})", file.read_text()))
+
+
+# What a lemma can name
+
+
+@pytest.mark.slow
+def test_a_written_fact_proves_a_message():
+    project("", (*redesign("pushed-watermark-fix"), *listing(MARKS, "was_committed")), TINY)
+    code, result = run("lemmas")
+    assert (code, result["guesses"], result["not_needed"]) == (0, None, [])
+
+
+def test_a_search_does_not_carry_the_history():
+    project("", (*redesign("pushed-watermark-fix"), *listing(MARKS, "was_committed")), TINY)
+    assert VARIABLES.keys().isdisjoint(load_spec(FILE).full_protocol().variables)
+
+
+def test_a_false_lemma_about_the_history_is_reported():
+    wrong = MARKS.replace("m.high_watermark", "m.high_watermark + 1")
+    project("", (*redesign("pushed-watermark-fix"), *listing(wrong, "was_committed")), TINY)
+    code, result = run("lemmas")
+    first = result["claims"][0]
+    assert (code, first["name"], first["status"]) == (3, "MarksAreCommitted", "false")
+
+
+@pytest.mark.parametrize("call", ["was_led(state, 0)", "first_committed(state, 0) < 0"])
+def test_no_action_can_read_the_history(call):
+    imports = (
+        "from typing import",
+        "from tidegauge.model.kafka.argument import first_committed, was_led\nfrom typing import",
+    )
+    with pytest.raises(ModelError):
+        load_spec(project("", (*imports, *after(COMMITS, f"require({call})")), TINY)).full_protocol()
+
+
+def test_the_machine_with_messages_has_no_history():
+    project("messages", listing("@lemma\ndef led(state):\n    return was_led(state, 0)\n", "was_led"), TINY)
+    with pytest.raises(ModelError):
+        _ = load_spec(FILE).full_protocol().lemmas
+
+
+def test_the_first_committed_record_is_the_acknowledged_one():
+    same = "all(first_committed(state, at) == each for each, at in state.acknowledged.items())"
+    code = f"@lemma\ndef same(state):\n    return {same}\n"
+    project("", listing(code, "first_committed"), TINY)
+    code, result = run("lemmas")
+    assert (code, result["not_needed"]) == (0, [])
+
+
+def test_terms_that_are_restated_as_in_kafka_change_no_lemma():
+    def lemmas(folder, edit):
+        found = {each.name: each.expr for each in load_spec(project("", edit, TINY)).full_protocol().lemmas}
+        Path("mine").rename(folder)
+        return found
+
+    terms = (
+        f'@restates("{name}")\ndef own_{name}(state, {given}):\n    return in_kafka("{name}", state, {given})\n'
+        for name, given in ((name, ", ".join(parameters)) for name, parameters in TERMS.items())
+    )
+    assert lemmas("restated", listing("".join(terms), "in_kafka", "restates")) == lemmas("usual", ())
+
+
+# Guesses
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_pasted_facts_are_a_written_proof():
+    project("", redesign("pushed-watermark-fix"), TINY)
+    source, _, names = run("lemmas", "--guess")[1]["guesses"].rpartition("# ")
+    text = Path(FILE).read_text().replace("\nactions = [", f"\n{source}\nactions = [")
+    Path(FILE).write_text(text.replace("witnesses=[", f"{names}, witnesses=["))
+    code, result = run("lemmas")
+    assert (code, result["guesses"]) == (0, None)
+
+
+def test_history_that_changes_a_guard_gives_no_proof(monkeypatch):
+    def blocking(state, before):
+        require(state.next_record <= 1)
+        note_step(state, before)
+
+    monkeypatch.setattr(history, "note_step", blocking)
+    project("", redesign("pushed-watermark-fix"), TINY)
+    assert run("lemmas", "--guess")[0] == 3
+
+
+DESIGNS = ("pushed-watermark", "late-response", "separate-ack", "late-truncation", "split-fetch", "relayed-records")
+
+
+def cases(cheap):
+    """Each design with a set of messages, and with one for each pair."""
+    every = ((name, most) for name in DESIGNS for most in (None, 1))
+    return [pytest.param(*each, marks=() if each in cheap else pytest.mark.thorough) for each in every]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "most"), cases([("pushed-watermark", 1)]))
+def test_a_fix_is_proved_without_lemmas(name, most):
+    design(f"{name}-fix", most)
+    _, result = run("check", "--memory-limit=5G", *(f"--invariant={each}" for each in MAIN))
+    found = [result["invariants"][each] for each in MAIN]
+    assert [each["verdict"] for each in found] == ["holds", "holds"]
+    if name != "late-truncation":  # its search for instances may exceed the budget
+        assert [each["scope"]["epochs"] for each in found] == ["unbounded", "unbounded"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "most"), cases([("pushed-watermark", None), ("relayed-records", 1)]))
+def test_its_twin_is_violated(name, most):
+    design(f"{name}-bug", most)
+    assert run("check", "--memory-limit=5G", *(f"--invariant={each}" for each in MAIN))[0] == 1
+
+
+# The originals
+
+
+@pytest.mark.slow
+def test_both_stagings_of_the_history_agree():
+    spec = with_aids(load_spec(project("", spec="progress = []")), Aids(has_history=True))
+    with room_for_depth(), sized_for_proofs():
+        Finite(System(symbolic_form(spec, CLUSTER)[0]), spec.full_protocol(), spec.all_bounds()).audit()
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", WITH_HISTORY.values())
+def test_the_records_with_history_leave_nothing_to_search(name, tmp_path, monkeypatch):
+    monkeypatch.setattr(goals.Goals, "_follows", lambda *_: pytest.fail("they are stale: run `make records`"))
+    with tuned(), room_for_depth():
+        attempt = attempt_for(unedited(name, tmp_path), cache=True, has_history=True)
+        attempt._system.stored._cache = Cache(None)
+        assert not [*attempt.failed_steps()]
+    assert not attempt.small[0].dropped
+    assert tuple(each.name for each in attempt.certificate.proved) == MAIN
