@@ -164,18 +164,27 @@ def state():
 
 def feature_row(feature):
     name, about, release = feature.name, feature.metadata, RELEASES["4.3"]
-    rules = ", ".join(f"`{rule}`{'†' * (f'{name}={rule}' in MUTATIONS)}" for rule in about["choices"])
     in_kafka = IN_KAFKA | {key: rule for bug in release.bugs for key, rule in bug.features.items()}
     chosen = getattr(release.variant(), name)
-    value = f"`{chosen}`" + (f" (Kafka: `{in_kafka[name]}`)" if in_kafka.get(name, chosen) != chosen else "")
+    assert {chosen, in_kafka.get(name, chosen)} <= set(about["choices"])
+    rules = []
+    for rule in about["choices"]:
+        text = f"`{rule}`"
+        if f"{name}={rule}" in MUTATIONS:
+            text += "†"
+        if rule == chosen:
+            text = f"**{text}**"
+        elif rule == in_kafka.get(name):
+            text += " (Kafka)"
+        rules.append(text)
     decides = re.sub(rf" \({SOURCE.pattern}\)$", "", about["doc"]) + f" ({SOURCES[name]})" if name in SOURCES else ""
-    return f"`{name}`", rules, value, decides or about["doc"]
+    return f"`{name}`", ", ".join(rules), decides or about["doc"]
 
 
 def features():
     rows = {feature.name: feature_row(feature) for feature in fields(Variant)}
     assert sorted(" ".join(TOPICS.values()).split()) == sorted(rows), "give each feature one place in TOPICS"
-    headings = ("Feature", "Rules", "Kafka 4.3", "Decides")
+    headings = ("Feature", "Rules", "Decides")
     return "\n".join(
         f"### {topic}\n\n{table(headings, (rows[name] for name in names.split()))}" for topic, names in TOPICS.items()
     )
