@@ -1,6 +1,6 @@
 """Reductions that a model declares: claims that part of its state space need not be searched.
 
-None is trusted. The checker proves each one for the protocol at hand and drops the rest (docs/proofs.md#reductions).
+None is trusted. The checker proves each one for the protocol at hand and drops the rest (docs/reference.md#reductions).
 """
 
 from __future__ import annotations
