@@ -1,7 +1,6 @@
 """Honest messages need no declaration, and nothing can be smuggled in one."""
 
 import json
-import shutil
 import tomllib
 from dataclasses import replace
 
@@ -336,8 +335,7 @@ def test_a_check_finds_the_bug(name):
 
 
 def example():
-    shutil.copy(ROOT / "specs/examples/late_fetch_response.py", ".")
-    return load_spec(shutil.copy(ROOT / "tests/data/redesigns/late-fetch-response.toml", "."))
+    return load_spec("examples/late-fetch-response")
 
 
 def test_the_example_is_the_fix_of_the_late_response():
