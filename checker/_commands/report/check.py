@@ -71,10 +71,6 @@ def check_report(
         first = wrapped(headline(spec, outcome, _with_first=False), width, style)
         return (*first, *labelled("bounds", bounds_text(spec), width), *scenario_lines(spec, outcome, stored, width))
     first = wrapped(_short_headline(spec, outcome) if _short else headline(spec, outcome), width, style)
-    if _short and (traces := _traces(outcome)):
-        from tidegauge.checker._commands.report.one_screen.counterexample import failure_lines
-
-        first += failure_lines(spec, traces, width)
     return (*first, *below_headline(spec, outcome, stored, width, _short))
 
 
@@ -98,7 +94,7 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
 def below_headline(
     spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int, is_short: bool
 ) -> tuple[Line, ...]:
-    """The report without its headline. It begins with a blank line."""
+    """The report without its headline."""
     return (*(_short_body if is_short else _long_body)(spec, outcome, stored, width),)
 
 
@@ -107,10 +103,11 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     traces = _traces(outcome)
     failure, advice = _failed_proof(outcome, width)
     if traces:
-        from tidegauge.checker._commands.report.one_screen.counterexample import command_lines, counterexample_lines
+        from tidegauge.checker._commands.report.one_screen import counterexample
 
-        failure = [BLANK, *counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
-        advice = [*command_lines(spec, traces, stored, width)]
+        yield from counterexample.failure_lines(spec, traces, width)
+        failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
+        advice = [*counterexample.command_lines(spec, traces, stored, width)]
     elif outcome._account.guesses:
         advice = [BLANK, *wrapped(PASTE, width), BLANK, *map(line, outcome._account.guesses.splitlines())]
     yield from failure

@@ -63,3 +63,9 @@ def test_a_folder_with_several_specs_is_refused():
     Path("mine/other.toml").write_text(SPEC.read_text())
     ended = tidegauge("export", "mine", "-o", "out.svg")
     assert (ended.code, "several specs" in ended.err) == (2, True)
+
+
+def test_a_stretched_report_says_what_is_lost():
+    project("", (COMMITS, "pass"), TINY)
+    ended = tidegauge("check", str(SPEC), "--workers=1", "--invariant=Durability", "--stretch")
+    assert "lacks m0" in ended.unwrapped
