@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import glob
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._core.trace.trace_file import file_name
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.query import NEVER
 from tidegauge.checker.spec.search import called
 from tidegauge.checker.spec.toml_file import INVARIANTS, PROGRESS
 
@@ -24,10 +26,13 @@ def trace_folders(spec: Spec, output: Path) -> list[Path]:
 
 
 def last_counterexample(spec: Spec) -> Path | None:
-    """Return the newest trace in the default folder that violates a property in a user's spec, if there is one."""
+    """Return the newest trace in the default folder that violates a property or a query of a user's spec."""
+    if spec.path is None:
+        return None
     folder = trace_folders(spec, Path(DEFAULT_FOLDER))[-1]
     names = (name for key in (INVARIANTS, PROGRESS) for name in spec.document.data.get(key, ()))
-    paths = [folder / file_name(spec, name) for name in names if spec.path]
+    paths = [folder / file_name(spec, name) for name in names]
+    paths += folder.glob(f"{glob.escape(spec.name)}-{NEVER}-*.json")
     return max(filter(Path.is_file, paths), key=lambda path: path.stat().st_mtime_ns, default=None)
 
 

@@ -69,3 +69,11 @@ def test_a_stretched_report_says_what_is_lost():
     project("", (COMMITS, "pass"), TINY)
     ended = tidegauge("check", str(SPEC), "--workers=1", "--invariant=Durability", "--stretch")
     assert "lacks m0" in ended.unwrapped
+
+
+def test_export_takes_a_later_counterexample_of_a_query():
+    project("", (COMMITS, "pass"), TINY)
+    tidegauge("check", str(SPEC), "--workers=1")
+    tidegauge("check", str(SPEC), "--workers=1", "--never=state.next_record == 1")
+    assert tidegauge("export", "mine", "-o", "out.svg").code == 0
+    assert "never(state.next_record == 1) is violated" in Path("out.svg").read_text(encoding="utf-8")
