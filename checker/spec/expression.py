@@ -142,7 +142,9 @@ class _Text:
         except UsageError:
             if may_be_explicit:
                 with suppress(UsageError):
-                    return self._staged([], run)
+                    formula = self._staged([], run)
+                    warn([Caution(SourceLocation(self.file, 0), _DIFFERS)])
+                    return formula
             raise
 
     def _is_as_in_python(self, explicit: Formula) -> bool:

@@ -124,6 +124,12 @@ def test_a_bound_that_is_taken_for_a_variable_gets_advice(value, text):
     assert "state.replicas" in raised.value.instead
 
 
+def test_eval_warns_that_the_explicit_dialect_has_a_value_for_a_missing_record(value, caplog):
+    warned_lines.clear()
+    value("state.replicas[B].log.last.epoch")
+    assert ["explicit dialect" in each.getMessage() for each in caplog.records] == [True]
+
+
 def with_functions(*lines):
     return project("", ("\nactions = [", "\n".join(("", *lines, "actions = ["))), spec=TINY)
 
