@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, cast
 
 from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import Pair, declared_as, full_model, spec_of
@@ -249,6 +249,12 @@ class MachineEdits:
 
         yield from weakenings(self._pair, self._lines)
         yield from remote_uses(self._pair, self._lines)
+        if self.world().per_pair():
+            # A cheat may show only with one more slot, where it would blind the search for a loss. With one slot, for
+            # example, to discard and then send is just to send.
+            edited = frozenset((*self.actions(), *self._pair.edited))
+            roomy = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited)
+            yield from remote_uses(roomy.pair(), self._lines)
 
     def is_of_the_question(self, variable: str) -> bool:
         return variable in OF_THE_QUESTION

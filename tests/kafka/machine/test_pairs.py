@@ -11,6 +11,7 @@ from typed_edits import COMMITS, NOTES, action, after, field, net, project
 from tidegauge.checker._base.limits import room_for_depth
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.trace import trace_file
 from tidegauge.checker._decide.analyses.scenarios import scenario_results
 from tidegauge.checker._kafka.machine.locality import remote_uses
@@ -128,6 +129,28 @@ def test_moving_the_other_messages_needs_no_declaration(case):
 def test_a_cheat_is_named(case):
     name, edit = CHEATS[case]
     assert name in named(edit)
+
+
+def undeclared(edit):
+    found = design_of(load_spec(project("", edit, TINY)))
+    assert not found.caveats("not compared")
+    return found.undeclared
+
+
+HIDDEN_BY_THE_LIMIT = {
+    "taken-back": ("tell", notes(1, [f"state.net.note.discard({ITS_OWN})", SEND])),
+    "swept": ("take", notes(1, taking=["state.net.note.discard(sender=m.sender, receiver=m.receiver)"])),
+    "alone": (
+        "take",
+        notes(1, taking=["require(state.net.note.count(sender=m.sender, receiver=m.receiver) < 2)", TAKE]),
+    ),
+}
+
+
+@pytest.mark.parametrize("case", HIDDEN_BY_THE_LIMIT)
+def test_what_would_blind_the_search_with_one_more_is_named(case):
+    name, edit = HIDDEN_BY_THE_LIMIT[case]
+    assert undeclared(edit) == [f"{name}:net.note"]
 
 
 # Specs
