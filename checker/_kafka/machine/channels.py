@@ -43,6 +43,14 @@ def consumes(place: Place, step: Step, parties: Collection[str]) -> ex.Expr:
     return ex.disjunction(ex.conjunction((has_message(old), ex.negate(has_message(new)))) for old, new in slots)
 
 
+def fills(place: Place, step: Step, parties: Collection[str]) -> ex.Expr:
+    """Return the condition that the step sends a message for each slot, and so pushes out all older ones."""
+    sent = _sent(place, step, parties)
+    if not sent or _is_private(place, parties):
+        return ex.FALSE
+    return has_message(sent[-1])
+
+
 def _is_private(place: Place, parties: Collection[str]) -> bool:
     """Whether a party sends these messages to itself, so that no other has them."""
     return any(place.ends[SENDER, each] is place.ends[RECEIVER, each] is ex.TRUE for each in parties)

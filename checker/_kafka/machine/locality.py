@@ -30,7 +30,7 @@ from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import CONTROLLER, owner
 from tidegauge.checker._kafka.machine.cells import cells_of, effect, has_no_error, is_set, lowest, read_by, value_after
-from tidegauge.checker._kafka.machine.channels import consumes, may_change_pair
+from tidegauge.checker._kafka.machine.channels import consumes, fills, may_change_pair
 from tidegauge.checker._kafka.machine.exchanges import Exchange, exchanges
 from tidegauge.checker._kafka.machine.in_flight import Place, apart_from_outdating, may_change, places
 from tidegauge.checker._kafka.machine.lines import Lines
@@ -49,8 +49,11 @@ _BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
 _HISTORY: Final = ("acknowledged", "next_record", *_BUDGETS)
 
 
-def remote_uses(pair: Pair, lines: Lines) -> Iterator[Weakening]:
-    """Yield each use that a custom step makes of what its parties cannot know. An untyped machine has no parties."""
+def remote_uses(pair: Pair, lines: Lines, has_spare_slot: bool = False) -> Iterator[Weakening]:
+    """Yield each use that a custom step makes of what its parties cannot know. An untyped machine has no parties.
+
+    With `has_spare_slot`, each `per_pair` is one higher than the user wrote, and no step may fill a pair by itself.
+    """
     steps = [each for each in pair.copy.steps if pair.is_custom(each) and pair.copy.action_named[each.action]._is_new]
     if not steps or not pair.base.is_typed:
         return
@@ -63,6 +66,8 @@ def remote_uses(pair: Pair, lines: Lines) -> Iterator[Weakening]:
             updates = tuple(each for each in whole.updates if (whole.number, each.cell) not in dropped)
             step = replace(whole, updates=updates)
             yield from (*check.writes(step), *check.reads(step), *check.while_down(step))
+            if has_spare_slot:
+                yield from check.floods(step)
         if pair.base.has_messages:
             yield from check.on_timely_fetches()
 
@@ -284,6 +289,16 @@ class _Locality:
                     what = "change the messages in {name} other than by sending or receiving as {who}"
                 found = self._found(step, declared_as(cell), what, [update.place])
                 yield self._used(found, {update.cell}, self._exchange(step).written)
+
+    def floods(self, step: Step) -> Iterator[Weakening]:
+        """Yield a finding for each pair that the step can fill. That would take back all that it has sent before."""
+        what = "send more to one pair in {name} than per_pair allows, and so push out all older messages"
+        for update in step.updates:
+            place = self._places.get(update.cell)
+            if not place or not place.slots or update.cell != place.slots[-1][0].number:
+                continue
+            if not self._holds_if_taken(ex.negate(fills(place, step, self._pair.parties(step))), step):
+                yield self._found(step, declared_as(place.cells[0]), what, [update.place])
 
     # Whether a leader treats all fetches alike
 

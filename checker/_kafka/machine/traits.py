@@ -254,7 +254,7 @@ class MachineEdits:
             # example, to discard and then send is just to send.
             edited = frozenset((*self.actions(), *self._pair.edited))
             roomy = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited)
-            yield from remote_uses(roomy.pair(), self._lines)
+            yield from remote_uses(roomy.pair(), self._lines, has_spare_slot=True)
 
     def is_of_the_question(self, variable: str) -> bool:
         return variable in OF_THE_QUESTION

@@ -121,7 +121,7 @@ CHEATS = {
 
 
 @pytest.mark.parametrize("case", HONEST)
-def test_moving_the_other_messages_needs_no_declaration(case):
+def test_moving_the_other_messages_is_no_remote_use(case):
     assert named(HONEST[case]) == set()
 
 
@@ -138,6 +138,8 @@ def undeclared(edit):
 
 
 HIDDEN_BY_THE_LIMIT = {
+    "pushed-out": ("tell", notes(1, [SEND, SEND])),
+    "pushed-out-of-two": ("tell", HONEST["more-than-fit"]),
     "taken-back": ("tell", notes(1, [f"state.net.note.discard({ITS_OWN})", SEND])),
     "swept": ("take", notes(1, taking=["state.net.note.discard(sender=m.sender, receiver=m.receiver)"])),
     "alone": (
@@ -151,6 +153,11 @@ HIDDEN_BY_THE_LIMIT = {
 def test_what_would_blind_the_search_with_one_more_is_named(case):
     name, edit = HIDDEN_BY_THE_LIMIT[case]
     assert undeclared(edit) == [f"{name}:net.note"]
+
+
+@pytest.mark.parametrize("most", [1, 2])
+def test_a_step_may_send_as_many_as_the_limit(most):
+    assert undeclared(notes(most, [SEND] * most)) == []
 
 
 # Specs
