@@ -29,6 +29,8 @@ def history_variables(variables: Mapping[str, Any]) -> dict[str, Any]:
     For each epoch it has the leader's last log and epoch start offset, the largest high watermark of a broker that has
     truncated, and each such broker's last log end. A broker's ends are forgotten when it restarts.
     """
+    if taken := [name for name in VARIABLES if name in variables]:
+        raise ModelError(f"{taken[0]} is the name of a variable of the history of epochs", instead="Rename yours")
     epoch = variables["requests"].key
     brokers = variables["replicas"]
     fields = brokers.value.fields

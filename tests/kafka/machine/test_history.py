@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 from records import WITH_HISTORY, attempt_for, unedited
-from typed_edits import COMMITS, after, project, redesign
+from typed_edits import COMMITS, after, field, project, redesign
 
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._base.limits import room_for_depth
@@ -92,6 +92,14 @@ def test_no_action_can_read_the_history(call):
     )
     with pytest.raises(ModelError):
         load_spec(project("", (*imports, *after(COMMITS, f"require({call})")), TINY)).full_protocol()
+
+
+@pytest.mark.parametrize("annotation", ["Offset", "FullDict[Epoch, Offset]"], ids=["another-type", "same-type"])
+def test_a_fact_cannot_read_a_variable_with_the_name_of_the_history(annotation):
+    lemma = listing("@lemma\ndef led(state):\n    return was_led(state, 0)\n", "was_led")
+    project("", (*field("State", f"past_mark: {annotation}"), *lemma), TINY)
+    ended = tidegauge("lemmas", FILE, "--workers=1")
+    assert (ended.code, "past_mark" in ended.err) == (2, True)
 
 
 def test_the_machine_with_messages_has_no_history():
