@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from tidegauge.checker._core.trace.stuck import conjuncts
+from tidegauge.checker._kafka.machine.actors import CONTROLLER
 from tidegauge.checker._kafka.machine.cells import effect, read_by
 from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.model.language import expr as ex
@@ -41,5 +42,6 @@ def exchanges(pair: Pair, owners: Mapping[int, str | None]) -> Iterator[Exchange
             conditions = [each for each in conditions if each in conjuncts(step.enabled)]
         written = {each.number for each in pair.added}.union(*map(effect, steps))
         read = read_by(each for step in steps for each in (step.enabled, *effect(step).values()))
-        if conditions:
+        # A registration requires only that its broker is fenced, which would open the controller to any such broker.
+        if conditions and partner != CONTROLLER:
             yield Exchange(actor, ex.conjunction(conditions), cells & (read | written), cells & written)

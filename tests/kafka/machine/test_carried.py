@@ -273,6 +273,11 @@ def test_a_look_at_another_broker_is_no_request():
     assert findings(edit).undeclared == ["peek:replicas.log"]
 
 
+def test_a_fenced_broker_has_no_request_to_the_controller():
+    edit = action("back(me: Replica)", "require(own.up, me in state.quorum.fenced)", "state.quorum.eligible = set()")
+    assert "back:quorum.eligible" in findings(edit, name="messages").undeclared
+
+
 def test_the_leader_is_not_the_one_who_asks():
     edit = action("cut(leader: Replica, follower: Replica)", SERVES.replace("own,", "other,"), "truncate(other, 0)")
     assert "cut:replicas.log" in findings(edit).undeclared
