@@ -234,7 +234,8 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
 
 def _caveats(spec: Spec, outcome: Outcome) -> str:
     size = None if outcome._account.guesses else spec  # guesses may hold for all sizes
-    found, learned = outcome._findings(spec), learned_text(outcome._account.learned, size)
+    found = outcome._findings(spec)
+    learned = learned_text(outcome._account.learned, size)
     return " ".join(filter(None, (found.caveat, learned, *objections(found.caveats(Shown.HEADLINE)))))
 
 
