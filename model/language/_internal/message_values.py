@@ -324,7 +324,9 @@ def _is_named(value: Value, declared: Domain) -> Truth:
 
 def _want_known(kind: Kind, names: Any) -> None:
     for name in (name for name in names if name not in kind.record.fields):
-        instead = f"It is always {kind.ends[name]}" if name in kind.ends else nearest(name, kind.record.fields)
+        instead = nearest(name, kind.record.fields)
+        if name in kind.ends:
+            instead = f"It is always {kind.ends[name]}, so leave it out"
         raise ModelError(f"{kind.name} has no field {name!r}", where=here(), instead=instead)
 
 

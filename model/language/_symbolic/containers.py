@@ -195,7 +195,8 @@ class SetValue(_Container, sets.SetValue):
         added = (item for each in t.walk([self._term]) if each.op is Op.SET for item in each.args)
         if all(t.has(domain, each) is t.TRUE for each in added):
             return Members(domain)
-        raise Refused("members() of a computed set has no symbolic form", "Write s.all(lambda x: ...) or s.any(...)")
+        instead = "Write s.all(lambda x: ...) or s.any(...). For a message's field, loop over replicas and compare"
+        raise Refused("members() of a computed set has no symbolic form", instead)
 
     def has(self, item: object) -> Any:
         return wrap(t.has(self._term, term_of(item, self._domain.element)))
