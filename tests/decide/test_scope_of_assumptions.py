@@ -7,7 +7,7 @@ import pytest
 from command_line import tidegauge
 from schedule import conclusion
 from slow import slow_unless
-from typed_edits import CRASHES, JOINS, WRITES, after, field, project
+from typed_edits import CRASHES, JOINS, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._base.verdict import Stopped, Verdict
@@ -116,6 +116,7 @@ GUARDS = {
     "crash-that-loses-nothing": (LOSES_NOTHING, ["lose_power"]),
     "forgotten-commit": ((ACKNOWLEDGES, f"if not ({LATE}):\n        {ACKNOWLEDGES}"), ["advance_high_watermark"]),
     "reported-and-loses-nothing": ((*LOSES_NOTHING, *after(ASSUMES, f"require({SPARES_LEADERS})")), ["lose_power"]),
+    "several-records": (redesign("right-commit-several-by-id"), []),
     "reported-effect": (("truncate(own, kept)", "truncate(own, 0)"), []),
     "renamed": (("def elect_preferred(", "def elect_first(", ", elect_preferred)", ", elect_first)"), []),
     "further-parameter": (

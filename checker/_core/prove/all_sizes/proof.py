@@ -168,6 +168,7 @@ class Induction:
 
     def allows(self, step: Step, guard: Formula) -> bool:
         """Whether the guard is shown to hold wherever this case of a step is enabled, whatever the claims say."""
+        self._prover.context.spent = 0
         with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goals:
             return goals.follow(guard, str(step))
 
