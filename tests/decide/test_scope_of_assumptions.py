@@ -148,6 +148,11 @@ def test_a_restriction_of_every_cluster_is_no_reason():
 
 
 @pytest.mark.slow
+def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
+    assert comparison(redesign("flush-before-ack-fix")).in_other_clusters() == ""
+
+
+@pytest.mark.slow
 def test_the_own_cluster_is_proved_instead():
     project("", writes_if("len(own.isr) <= 3"), "progress = []")
     ended = tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-")

@@ -50,9 +50,9 @@ IDLE_LESSON: Final = Fixed(6_000)
 FEW_GUESSES: Final = Fixed(1_200)
 GUESSES: Final = Fixed(20_000)
 
-# The work of a machine's proof for all sizes, for one step. `Context` has the unit.
-ONE_STEP: Final = Fixed(15_000_000)
-ONE_GUESSED_STEP: Final = Fixed(5_000_000)  # nobody is waiting to see whether their own lemmas will do
+# The work of a machine's proof for all sizes, for one step. `Context` has the unit. The hardest step
+# that the designs of the tests prove takes under 3,000,000.
+ONE_STEP: Final = Fixed(5_000_000)
 
 # Batches of samples, in the search for a stuck state
 FIRST_BATCHES: Final = Fixed(3)
