@@ -100,7 +100,14 @@ def checked(edit):
 
 
 @pytest.mark.slow
-def test_a_loss_at_larger_bounds_is_found_before_the_longest_lessons(events):
+def test_a_loss_at_a_narrow_size_is_found_before_any_lesson(events):
+    code, _ = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
+    assert (code, events) == (1, [])
+
+
+@pytest.mark.slow
+def test_a_loss_at_larger_bounds_is_found_before_the_longest_lessons(events, monkeypatch):
+    instead_of(monkeypatch, elsewhere.sample_aside, lambda *_: ())
     code, result = checked((COMMITS, f"require(offset > 2 or {COMMITS[8:]}"))
     assert (code, events) == (1, [6_000, 20_000, "larger"])
     assert result["bounds"]["log_size"] > 3

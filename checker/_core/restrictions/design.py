@@ -203,13 +203,13 @@ def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
     """Say in a sentence each what a machine restricts, and what it takes a crash to keep or drop. A sentence on a
     blocked or removed action has that action as its value.
 
-    The sentences name no bounds, so those for two sizes can be compared. The original's steps of the actions in
-    `without` are not compared.
+    The sentences name no bounds, so those for two sizes can be compared. The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = traits_of(spec.protocol_source).edits()
         assert edits is not None
         found = _restrictions_of(spec, edits, _differences(spec, without))
+        found = [each for each in found if each.action not in without]
         said = {_sentence(each, each.action): each.action if each.kind in (BLOCKS, REMOVES) else "" for each in found}
         said |= {f"A crash drops each {name} for its broker.": "" for name in edits.world().dropped_kinds()}
         return said | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}

@@ -17,6 +17,10 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 TINY = 'method = "quick"\nbounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }'
 
 
+class Killed(BaseException):
+    """No check handles this."""
+
+
 def stop_after_the_invariants(patch):
     """Runs each piece here, and ends it without a result, as a process that is killed."""
 
@@ -26,10 +30,10 @@ def stop_after_the_invariants(patch):
             def send_note(text, partial=None, number=number):
                 done(number, WorkResult(Note(text, partial)))
                 if partial:
-                    raise KeyboardInterrupt
+                    raise Killed
 
             patch.setattr(gate, "send_note", send_note)
-            with pytest.raises(KeyboardInterrupt):
+            with pytest.raises(Killed):
                 work(*piece)
             done(number, WorkResult())
 

@@ -183,8 +183,8 @@ def test_stored_plans_are_used_and_checked_again(monkeypatch):
     recall = methods.recall
 
     def damaged(*arguments):
-        if (sketch := recall(*arguments)) is None:
-            return None
+        if not hasattr(sketch := recall(*arguments), "plans"):
+            return sketch
         return replace(sketch, plans={key: [plan[:-1] for plan in own] for key, own in sketch.plans.items()})
 
     monkeypatch.setattr(methods, "recall", damaged)

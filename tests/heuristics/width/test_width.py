@@ -193,7 +193,12 @@ def test_a_limit_ends_the_search_and_loses_no_trace(limits, observer, stopped):
     with pytest.raises(LimitReached) as raised:
         search.advance(ENDLESS, ["Spot"])
     assert raised.value.stopped is stopped
-    assert search.shrunk(run_of(model, "other", *["count"] * 7)).is_counterexample
+    trace = run_of(model, "other", *["count"] * 7)
+    if stopped is Stopped.INTERRUPTED:  # Ctrl-C ends the whole check, which has the long trace by then
+        with pytest.raises(LimitReached):
+            search.shrunk(trace)
+    else:
+        assert search.shrunk(trace).is_counterexample
 
 
 def test_shrinking_replaces_an_action_that_has_no_part_in_the_violation():

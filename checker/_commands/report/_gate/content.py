@@ -60,10 +60,12 @@ class Entry:
         return f"Not decided, since the check stopped at the counterexample: {listed(names)}." if names else ""
 
     def lines(self, trace: Trace, width: int) -> Iterator[Line]:
-        from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines
+        from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines, failure_lines
 
         assert self.judged.spec is not None
-        return counterexample_lines(self.judged.spec, [each for each in self._all if same_story(each, trace)], width)
+        traces = [each for each in self._all if same_story(each, trace)]
+        yield from failure_lines(self.judged.spec, traces, width)
+        yield from counterexample_lines(self.judged.spec, traces, width)
 
     @property
     def sentence(self) -> str:
