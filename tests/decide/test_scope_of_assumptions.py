@@ -153,6 +153,12 @@ def test_a_design_that_survives_a_crash_at_min_isr_1_assumes_no_more_there():
 
 
 @pytest.mark.slow
+def test_a_crash_that_loses_nothing_at_min_isr_1_is_named():
+    spares = after("require(kept >= own.flushed)", "if len(own.isr & {replica}) >= min_insync: kept = len(own.log)")
+    assert "lose_power" in comparison((*redesign("flush-before-ack-fix"), *spares)).in_other_clusters()
+
+
+@pytest.mark.slow
 def test_the_own_cluster_is_proved_instead():
     project("", writes_if("len(own.isr) <= 3"), "progress = []")
     ended = tidegauge("check", "mine/machine.py", "--invariant=Durability", "--workers=1", "--json=-")

@@ -52,7 +52,7 @@ def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
     """A fair run that violates the property, or None if there is none. Of a stop and a cycle, the shorter is chosen."""
     stems = _stems(graph, region)
     pending = stems.distances >= 0
-    # A run may end where no fair step is enabled. That violates the property if the goal is false there.
+    # A run may end where no step is awaited. That violates the property if the goal is false there.
     stops = pending & region.resting & region.missed
     if not stops.any():
         return _cycling_run(graph, region, stems)

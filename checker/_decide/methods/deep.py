@@ -177,4 +177,5 @@ def sampled_witnesses(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         trace = search.advance(states, names)
         if trace is None:
             return
+        yield check.reached(trace, QUICK)  # in case Ctrl-C comes
         yield check.reached(search.shrunk(trace), QUICK)
