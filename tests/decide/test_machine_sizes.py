@@ -122,7 +122,8 @@ def audited(spec):
 
 
 @pytest.mark.parametrize("kind", ["typed", pytest.param("released", marks=pytest.mark.slow)])
-def test_both_stagings_derive_the_same_history(kind):
+def test_both_stagings_derive_the_same_history(kind, monkeypatch):
+    monkeypatch.setattr(attempt, "unreached", lambda *_: set())  # or no unedited action would be audited
     project("", spec=SAFETY) if kind == "typed" else machine_edits.project(spec=SAFETY)
     assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small[0].names}
 
