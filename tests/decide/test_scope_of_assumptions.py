@@ -71,7 +71,7 @@ ELSEWHERE = {
             *after(WRITES, "own.wrote = True"),
             *after(CRASHES, "own.wrote = own.wrote and len(own.isr) > 3"),
         ),
-        ["5 replicas", "replicas.wrote"],
+        ["5 replicas", "keeps or reads replicas.wrote"],
     ),
     "remote-read": (
         reads_follower_if("len(own.isr) > 2 and len(own.isr) == min_insync + 1"),
