@@ -69,7 +69,7 @@ ELSEWHERE = {
         (
             *field("Broker", "wrote: bool"),
             *after(WRITES, "own.wrote = True"),
-            *after(CRASHES, "own.wrote = own.wrote and len(own.isr) > 3"),
+            *after(CRASHES, "own.wrote = own.wrote and replicas > 3"),
         ),
         ["5 replicas", "keeps or reads replicas.wrote"],
     ),
