@@ -11,7 +11,6 @@ import enum
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import InitVar, dataclass, field, replace
 from itertools import zip_longest
-from math import factorial, prod
 from typing import Final
 
 from tidegauge.checker._base.cache import NO_CACHE, Cache
@@ -21,10 +20,10 @@ from tidegauge.checker._core.prove.erasure import want_erasable
 from tidegauge.checker._core.prove.group import Group
 from tidegauge.checker._core.prove.inductive_step import DOMAINS, Problem, StepPool
 from tidegauge.checker._core.prove.normal_form import normal_form
-from tidegauge.checker._core.prove.prover import symmetry_by_sat
 from tidegauge.checker._core.prove.sat import BUDGET, SatSolver
 from tidegauge.checker._core.prove.step_cache import StepCache
 from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker._core.prove.symmetry_cache import is_whole, symmetry_of
 from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
@@ -136,7 +135,7 @@ def prove_inductive(
     group = Group()
     if symmetry:
         with now.scratch():
-            group = symmetry_by_sat(_to_prove_symmetric(protocol, given, known, claims), budget, now).group
+            group = symmetry_of(_to_prove_symmetric(protocol, given, known, claims), budget, now, cache)
         steps = one_of_each_orbit(protocol, group)
 
     problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
@@ -225,7 +224,7 @@ def _to_prove_symmetric(
     Each claim must be symmetric by itself, so that any subset of them is too.
     """
     everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
-    if given and given.group.order == prod(factorial(each.count) for each in protocol.scalarsets):
+    if given and is_whole(protocol, given.group):
         # The given proof has shown that every permutation preserves the steps and what is known.
         return replace(everything, steps=(), invariants=tuple(claims))
     return everything

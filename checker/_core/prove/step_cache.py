@@ -8,9 +8,9 @@ other steps and cells, the initial states and the symmetries are. So none of tho
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from hashlib import sha256
-from typing import Final
+from typing import Any, Final
 
 from tidegauge.checker._base.cache import Cache, code_hash, key_of, version_of
 from tidegauge.checker._core.prove.inductive_step import DOMAINS, Failures, Problem, StepPool
@@ -25,8 +25,8 @@ _MOST_ENTRIES: Final = 32
 class Digests:
     """Names expressions by their content, in a way that survives edits to the rest of a protocol."""
 
-    def __init__(self, cells: Sequence[Cell]) -> None:
-        self._cells = list(_names(cells))
+    def __init__(self, cells: Sequence[Cell], name: Callable[[Cell], str] | None = None) -> None:
+        self._cells: list[Any] = [*map(name, cells)] if name else [*_names(cells)]
         self._known: dict[Expr, str] = {}
 
     def of(self, root: Expr) -> str:

@@ -16,7 +16,8 @@ from tidegauge.checker._decide.plans.recovery import EARLY_BRIEF_STALL_SEARCH, E
 from tidegauge.checker._decide.plans.shared_rows import (
     ACTIONS,
     COMPLETE_SEARCH,
-    GUESSES,
+    FEW_GUESSES,
+    GUESSES_WITH_HISTORY,
     INDUCTION,
     KNOWN_RUNS,
     LONG_SAMPLING,
@@ -119,6 +120,7 @@ IDLE_LEARNER: Final = Row(
 
 #: None of these runs if induction has proved everything, and every action was seen.
 _AFTER_INDUCTION: Final[Plan] = [
+    FEW_GUESSES,  # they cost less than any search below
     Block([EARLY_STALL_SEARCH], when=[c.is_provable]),
     RECALLED_LEMMAS,
     # A bug that needs more of one thing than the first bounds have would keep every proof there busy in vain.
@@ -128,7 +130,7 @@ _AFTER_INDUCTION: Final[Plan] = [
         when=[c.is_large, c.is_provable, c.may_fail_at_larger_bounds],
         plan=[NARROW_SIZES],
     ),
-    GUESSES,
+    GUESSES_WITH_HISTORY,
     *_BEFORE_ANY_LEMMA,
     *SHORT_TURNS,
     Row(

@@ -27,18 +27,14 @@ WRITTEN_WITH_HISTORY: Final = Row(
 )
 _LACKS_PLAIN_LEMMAS: Final = (c.is_machine, c.needs_lemmas, c.unless(c.reads_history))
 #: Finds easy lemmas about a new message or variable. Only those without the history can cover any cluster.
-GUESSES: Final = Block(
-    [
-        Row("few guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.FEW_GUESSES),
-        Row(
-            "guesses with history",
-            guessing.guessing_with_history,
-            when=[c.needs_lemmas, c.can_use_history],
-            budget=budgets.GUESSES,
-        ),
-    ],
-    when=[c.is_machine],
+FEW_GUESSES: Final = Row("few guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.FEW_GUESSES)
+GUESSES_WITH_HISTORY: Final = Row(
+    "guesses with history",
+    guessing.guessing_with_history,
+    when=[c.is_machine, c.needs_lemmas, c.can_use_history],
+    budget=budgets.GUESSES,
 )
+GUESSES: Final = Block([FEW_GUESSES, GUESSES_WITH_HISTORY])
 #: It starts again, unless the few guesses have failed within their budget.
 MORE_GUESSES: Final = Row("guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.GUESSES)
 

@@ -373,14 +373,18 @@ class _Locality:
 
         # Drop claims until the rest are inductive.
         kept = [each for each in claims if all(evaluate(each, state) for state in copy.initial)]
+        reads = {each: read_by([each]) for each in kept}
         before: list[ex.Expr] = []
         while kept != before:
             before = kept
             for step in copy.steps:
+                touched = [each for each in kept if not reads[each].isdisjoint(effect(step))]
+                if not touched:
+                    continue
                 after = self._one.after(step.updates).holds
                 given = [*map(self._one.holds, (*kept, step.enabled, has_no_error(step)))]
-                if not self._holds(self._circuit.all_of(map(after, kept)), *given):
-                    kept = [each for each in kept if self._holds(after(each), *given)]
+                if not self._holds(self._circuit.all_of(map(after, touched)), *given):
+                    kept = [each for each in kept if each not in touched or self._holds(after(each), *given)]
         return [*map(self._one.holds, kept)]
 
     # The solver

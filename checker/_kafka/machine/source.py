@@ -149,7 +149,7 @@ def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
 
 @lru_cache(maxsize=2)
 def _imports_facts(source: UserSource, _function: Callable[..., Any]) -> bool:
-    return imports_facts(source._syntax_of_files().values())
+    return imports_facts([source._syntax(), *source._syntax_of_files(first=1).values()])
 
 
 def _defaults(function: Callable[..., Any]) -> dict[str, Any]:

@@ -280,12 +280,16 @@ class Subjects:
                 for code in domain.without_none.codes():
                     atoms[_equality(text, f'"{domain.show(code)}"')] = ex.equal(expr, ex.constant(code, expr.sort))
 
+        # A broker's new flag may remember a comparison between two of its old values.
+        own = [each for each in values if "state.replicas[replica]" in each.text]
+        remembered = {*own} if any(each.is_new and each.domain.sort == BOOL for each in own) else set()
         for one, other in permutations((each for each in values if each.domain.sort == INT), 2):
             # Compare an epoch only with an epoch, an offset with an offset, and so on.
-            if (one.is_new or other.is_new) and one.domain.high == other.domain.high:
+            is_new = one.is_new or other.is_new
+            if (is_new or {one, other} <= remembered) and one.domain.high == other.domain.high:
                 left = _as_number(one)
                 right = _as_number(other)
-                atoms[Atom(f"{left} < {right}", f"{right} <= {left}", is_new=True)] = ex.less(one.expr, other.expr)
+                atoms[Atom(f"{left} < {right}", f"{right} <= {left}", is_new)] = ex.less(one.expr, other.expr)
 
         for first, second in combinations(sorted(parties), 2):
             atoms[_equality(first, second, is_new=False)] = ex.truth(parties[first] == parties[second])

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, cast
 
@@ -42,8 +43,11 @@ def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
     return copy
 
 
-def _want_one_meaning(source: MachineSource) -> None:
-    """Raise `ModelError` for code that could do something else with unknown bounds than with known ones."""
+@lru_cache(maxsize=2)
+def _want_one_meaning(source: MachineSource, _function: object) -> None:
+    """Raise `ModelError` for code that could do something else with unknown bounds than with known ones.
+
+    `_function` is only part of the key, since an edit of any of the files gives another."""
     trees = source._syntax_of_files()
     refused = (
         # These two can learn that a bound is unknown.
@@ -129,7 +133,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     The bounds in `fixed`, and those that the copy adds, keep their values. Raises `ModelError` if its declarations need
     the value of another.
     """
-    _want_one_meaning(source)
+    _want_one_meaning(MachineSource(source.name, source.path, source.function), source._definition())
     base = source.base
     size = Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)

@@ -125,7 +125,7 @@ def marked(model: Model, *roles: Role) -> list[PredicateFunction]:
 
 
 def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
-    """With `_only`, a shipped model has just these steps."""
+    """With `_only`, a shipped model has just these steps, and no property but those on request."""
     for finish in model.deferred:
         finish()
     if _only is not None:
@@ -139,6 +139,9 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
 
 
 def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
+    def properties(*roles: Role) -> list[PredicateFunction]:
+        return marked(model, *roles) if only is None else []
+
     lemmas = marked(model, Role.LEMMA)
     reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]
     staged = protocol(
@@ -148,10 +151,10 @@ def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
         domains=model.domains,
         initial=STARTS[model.features.start] if model.initial is None else starting_from(model.initial),
         actions=[part for part in model.parts if isinstance(part, ActionFunction)],
-        invariants=marked(model, Role.INVARIANT),
-        witnesses=marked(model, Role.WITNESS),
-        progress=marked(model, Role.PROGRESS, Role.ALWAYS_REACHABLE),
-        terminal=marked(model, Role.TERMINAL),
+        invariants=properties(Role.INVARIANT),
+        witnesses=properties(Role.WITNESS),
+        progress=properties(Role.PROGRESS, Role.ALWAYS_REACHABLE),
+        terminal=properties(Role.TERMINAL),
         lemmas=lemmas,
         reductions=[*reductions, *model.reduction_lemmas, *(each for each in lemmas if is_custom(each.function))],
         mechanisms=model.rules,

@@ -26,6 +26,7 @@ from tidegauge.checker._core.prove.all_sizes.lowering import Lowering
 from tidegauge.checker._core.prove.all_sizes.recorded import CONSEQUENCES, Records
 from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
 from tidegauge.checker._core.prove.all_sizes.system import Step
+from tidegauge.checker._core.prove.all_sizes.trees import Tree
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.model.language._symbolic import Predicate
 from tidegauge.model.language.domains import Scalarset
@@ -104,12 +105,14 @@ class _Prover(Shared):
 def _leading(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
     """Prove a batch with a new prover, and return how many tasks come before the first that fails.
 
-    A task that fails after others, or with its records, is tried again alone and without them.
+    A task that fails after others, or with its records, is tried again alone and without them. That is not done if it
+    has used up its budget.
     """
     prover = _Prover(setting, Context(setting.seed, on_refuted, setting.budget))
     for done, task in enumerate(batch):
         if any(prover.failures(task)):
-            may_differ = done > 0 or task.situation.records is not None
+            has_company = done > 0 or task.situation.records is not None
+            may_differ = has_company and not prover.context.is_over_budget
             alone = task._replace(situation=task.situation._replace(records=None))
             if not (may_differ and _leading(setting, [alone], on_refuted)):
                 return done
@@ -212,9 +215,11 @@ class Induction:
         stored = self._system.stored
         setting = self._setting
         method = setting.seed, bool(setting.scalarsets)
-        given = stored.key(self._system.before, setting.in_domains, [*self._claims.values()], method)
-        keys = {step: stored.key(given, step in starts, step.meaning) for step in steps}
-        new = [step for step in steps if self._on_refuted or keys[step] not in stored]  # an export needs every question
+        given = stored.key([*self._claims.values()], method)
+        keys = {step: stored.key(given, step in starts, self._stated(step)) for step in steps}
+        domains = {stored.of(each) for each in f.conjuncts(setting.in_domains)}
+        # An export needs every question.
+        new = [step for step in steps if self._on_refuted or not stored.covers(keys[step], domains)]
 
         attempt = partial(self._failures, starts=starts, observer=observer, workers=workers)
         failure = None
@@ -225,7 +230,19 @@ class Induction:
                 yield failure
         if failure is None:
             for step in new:
-                stored.add(keys[step])
+                stored.add_from(keys[step], domains)
+
+    def _stated(self, step: Step) -> list[Tree]:
+        """Return all that a step's obligation says beside the claims and the assumed domains.
+
+        That names only the cells that the step reads or writes. A claim after the step is the same claim with the
+        `changes` put in, and a cell that does not change stays in its domain. A further variable adds only to the
+        assumed domains, and a proof stays valid if more is assumed. So such a variable spares the other steps.
+        """
+        system = self._system
+        assumed = {*f.conjuncts(self._setting.in_domains)}
+        limits = [each for each in f.conjuncts(system.in_domains(step.after)) if each not in assumed]
+        return [step.guard, step.is_safe, system.changes(step), limits]
 
     def _failures(
         self, prover: _Prover, steps: Sequence[Step], starts: Sequence[Step], observer: Observer, workers: int

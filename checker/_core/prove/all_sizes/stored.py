@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Set
 from hashlib import sha256
 from typing import Any, Final, cast
 
@@ -61,6 +61,15 @@ class Stored(Digests):
 
     def add(self, key: str) -> None:
         self._cache.store(_KIND, key, key.encode())
+
+    def covers(self, key: str, assumed: Set[str]) -> bool:
+        """Whether the obligation was proved from some of the premises that have these digests, and no others."""
+        entry = self._cache.load(_KIND, key)
+        return entry is not None and assumed >= {*entry.decode().split()}
+
+    def add_from(self, key: str, assumed: Set[str]) -> None:
+        """Store that the obligation follows from the premises that have these digests."""
+        self._cache.store(_KIND, key, " ".join(sorted(assumed)).encode())
 
     def key(self, *parts: object) -> str:
         """Return the key of an obligation, which also covers the prover's code and the solvers' versions."""
