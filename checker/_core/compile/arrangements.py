@@ -1,9 +1,17 @@
 """Emits code that tries every order of the members whose keys tie, and keeps the smallest state.
 
-It uses plain changes (Knuth, The Art of Computer Programming 4A, 7.2.1.2, algorithm P), for several runs of tied
-members at once. A run of r members contributes the digits of radix 2 to r of a reflected mixed-radix counter, largest
-first. Each step of the counter changes one digit by one, which is a swap of two neighbours. Once a run has been through
-all its orders, its digits have reversed direction, so it retraces its steps after the next run has made one.
+This is step 3 of `canonical.py`. The members are already sorted, so those that tie are neighbours, and form *runs*.
+Each order differs from the one before by one swap of neighbours. For a run of three:
+
+    ABC -> ACB -> CAB -> CBA -> BCA -> BAC
+
+That is the method of plain changes (Knuth, The Art of Computer Programming 4A, 7.2.1.2, algorithm P). A counter says
+which swap is next. It has a *digit* of radix r for the r-th member of each run, from the second on: how many of the
+earlier members that one has passed on its way to the left. Above, the digit of C counts 0, 1, 2. Then the digit of B
+steps once, and that of C counts back.
+
+The digits of all runs form one counter. Once a run has been through all its orders, its digits have reversed direction,
+so it retraces its steps after another run has made one.
 """
 
 from __future__ import annotations
@@ -40,7 +48,7 @@ class Arrangements:
         self.best = self._array(len(words))
         self.count = self._array(1)  # of digits
         self.digit = self._array(1)  # one more than the index of the current digit
-        self.offset = self._array(1)
+        self.offset = self._array(1)  # how many later members of the current run wait at its left end
 
     def emit(self, ties: Values, out: ir.Value) -> None:
         """Emit code that writes the smallest order to `out`.
@@ -86,10 +94,17 @@ class Arrangements:
                 count = self.build.add(count, self.build.zext(tie, WORD))
         self._put(self.count, word(0), count)
 
-    # The loop: each of these methods fills one block
+    # The loop, and the blocks that it is made of
 
     def _loop(self, end: ir.Block) -> None:
-        """Emit the counter's loop. Each turn picks the last digit that can step, and ends when none can."""
+        """Emit the counter's loop. Each pass steps the last digit that can step, and the loop ends when none can.
+
+        visit      begin at the last digit
+        pick       end if no digit is left
+        consider   go to `step` if this digit can step, and otherwise to `turn`
+        turn       reverse it, and `pick` the one before it
+        step       swap two neighbours, and `visit` the new order
+        """
         build = self.build
         visit, pick, consider, turn, step = self._blocks("visit", "pick", "consider", "turn", "step")
         build.branch(visit)

@@ -1,6 +1,9 @@
 """A fast instruction builder. It formats the frequent instructions as text at once, and reuses repeats within a block.
 
 llvmlite's own instructions can be edited and renamed, and building them takes longer than a short search does.
+
+So `Builder` overrides the methods that are called most. Each returns an `_Instruction`, which is only a line of IR such
+as `%v3 = add i64 %v1, %v2`. `_binary`, `_comparison` and `_conversion` make those methods.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ from typing import Final
 from llvmlite import ir
 
 _BIT: Final = ir.IntType(1)
+#: LLVM's name for each relation. The braces are for `s` (signed) or `u` (unsigned).
 _RELATIONS: Final = {"==": "eq", "!=": "ne", "<": "{}lt", "<=": "{}le", ">": "{}gt", ">=": "{}ge"}
 
 
@@ -136,6 +140,7 @@ class QuickBuilder(Builder):
 
     def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
         if then.type == _BIT:
+            # Flip `otherwise` where the condition holds and the two differ.
             return self.xor(otherwise, self.and_(condition, self.xor(then, otherwise)))
         return super().select(condition, then, otherwise)
 

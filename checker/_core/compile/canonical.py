@@ -62,6 +62,7 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
     """Add `canonical_many` as vector code, after `emit_representative`."""
     function = _declare_many(module)
     count = packing.words
+    # The scalar function that finishes a state whose order is still open.
     untie = module.get_global(NAME)
     if orbits is not None and rewrites:  # `canonical` would apply them a second time
         builder, state, out = _begin(module, "untie")
@@ -98,6 +99,7 @@ def _still_open(
         with builder.if_then(builder.icmp_unsigned("!=", builder.bitcast(tie, lanes), lanes(0))):
             changes = SwapWriter(builder).changes_any(words, [swap], [tie])
             inside = builder.block
+        # Where the test was skipped, `tie` is false in every lane, and so is the result.
         found.append(joined(builder, {before: tie, inside: changes}))
     return reduce(builder.or_, found)
 

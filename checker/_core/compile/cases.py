@@ -42,6 +42,7 @@ def split(updates: Updates) -> Split | None:
     for node in ex.walk(value for _, value in updates):
         if any(arg in dependent for arg in node.args):
             dependent[node] = None
+    # For each value of the index, substitute it in the dependent nodes, which simplifies them.
     cases: dict[int, Updates] = {}
     for number in range(index.low, index.high + 1):
         known = {index: ex.constant(number, index.sort)}

@@ -35,7 +35,8 @@ from tidegauge.model.language.expr import Expr
 CACHE_KIND: Final = "coverage"
 NAME: Final = "coverage"
 
-_EIGHT: Final = ir.IntType(LANES)
+#: The type of a condition's value in all lanes: an integer with one bit for each state.
+_LANE_MASK: Final = ir.IntType(LANES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +109,7 @@ def _lanes_in_use(builder: ir.IRBuilder, index: ir.Value, count: ir.Value) -> ir
     left = builder.sub(count, index)
     low_bits = builder.sub(builder.shl(word(1), left), word(1))
     all_of_them = builder.icmp_unsigned(">=", left, word(LANES))
-    return builder.trunc(builder.select(all_of_them, word((1 << LANES) - 1), low_bits), _EIGHT)
+    return builder.trunc(builder.select(all_of_them, word((1 << LANES) - 1), low_bits), _LANE_MASK)
 
 
 class _Count:
@@ -119,7 +120,7 @@ class _Count:
         self.emitter = emitter
         self.lanes = lanes
         self.counters = counters
-        self.next = 0
+        self.next = 0  # the index of the next counter
 
     def emit(self, guards: Sequence[ActionGuards]) -> None:
         for each in guards:
@@ -129,6 +130,7 @@ class _Count:
         """Emit the counts of one action, in the order in which `coverage_of` reads them."""
         build = self.builder
         enabled: list[ir.Value] = []
+        # For each conjunct, a mask for each step: the states in which it is false, and in which no other one is.
         false: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         alone: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         for step in guards.steps:
@@ -160,13 +162,13 @@ class _Count:
 
     def _truth(self, expr: Expr) -> ir.Value:
         """The value of a condition, as a bit for each state."""
-        return self.builder.bitcast(self.emitter.value(expr), _EIGHT)
+        return self.builder.bitcast(self.emitter.value(expr), _LANE_MASK)
 
     def _all_and_all_but_one(self, truths: Sequence[ir.Value]) -> tuple[ir.Value, ir.Value]:
         """The states in which all conditions are true, and those in which exactly one is false."""
         build = self.builder
         all_true = self.lanes
-        one_false = _EIGHT(0)
+        one_false = _LANE_MASK(0)
         for true in truths:
             newly = build.and_(all_true, build.not_(true))
             one_false = build.or_(build.and_(one_false, true), newly)

@@ -1,6 +1,10 @@
 """Emits `expand`, which writes the successor of each enabled step, one after the other.
 
 expand(state, successors, step_ids) -> count, or -(step + 1) if that enabled step assigns outside a domain
+
+The code is a tree of tests, which `guards.py` plans, with one step at each leaf. A leaf checks the ranges of the step's
+assignments, and then computes the successor word by word: `Changes` sorts a word's updates into masks, and `WordWriter`
+emits those.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Loads and stores consecutive states as vectors: one vector for each word, with a lane for each state."""
+"""Loads and stores consecutive states as vectors: one vector for each word, with a lane for each state.
+
+Memory has the states one after the other. With two words to a state, it has `a0 a1 b0 b1 …`, and the vectors are `a0 b0
+…` and `a1 b1 …`.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +54,7 @@ def each_lane(builder: ir.IRBuilder, condition: ir.Value) -> Iterator[ir.Value]:
     remaining.add_incoming(bits, before)
     builder.cbranch(builder.icmp_unsigned("!=", remaining, word(0)), inside, after)
     builder.position_at_end(inside)
+    # Take the lowest bit that is set, and clear it after the body.
     yield builder.cttz(remaining, BIT(1))
     remaining.add_incoming(builder.and_(remaining, builder.sub(remaining, word(1))), builder.block)
     builder.branch(test)

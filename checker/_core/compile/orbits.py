@@ -1,4 +1,7 @@
-"""Plans `canonical` for a protocol and a group. canonical.py turns the plan into instructions.
+"""Plans `canonical` for a protocol and a group. The plan is only masks and shifts, and canonical.py emits its code.
+
+`canonical` sorts the members of each *component* of the group, which is a set of interchangeable members such as the
+replicas. So it needs a way to swap two members, and a key to sort them by.
 
 *Swaps.* Swapping two members exchanges their cells, and their names in every cell that names one of them. Cells that
 move by the same distance between the same words move together.
@@ -9,6 +12,10 @@ before it is B's key after it. The key of a member m is made of:
 - the cells whose paths have only m, such as its log, moved to where the first member has them;
 - for cells that may name a member, whether they name m, and for m's own cells whether they name none;
 - counts over the cells whose paths have m and other members, or have others and name m.
+
+The first two are *gathered*, and the third is *counted*. For example, A's key has the bits of `replicas[A].log`, and
+one bit for `quorum.leader == A`. Of `replicas[A].isr[B]` and `replicas[A].isr[C]` it has only how many are set, since a
+swap of B and C must not change it.
 """
 
 from __future__ import annotations
@@ -43,7 +50,10 @@ class Exchange:
 
 @dataclass(frozen=True, slots=True)
 class Fields:
-    """Cells of one word that name members of one scalarset with the same coding. `lowest` has their lowest bits."""
+    """Cells of one word that name members of one scalarset with the same coding.
+
+    Each is `bits` wide, and stores its value minus `low`. The mask `lowest` has the lowest bit of each.
+    """
 
     word: int
     bits: int
@@ -158,7 +168,7 @@ class Orbits:
             yield Swap(one, other, exchanges(self.packing, permutation), names)
 
 
-#: Which word trades bits with which, and over what distance.
+#: An `Exchange` without its mask: the lower word, the upper word, and the distance in bits.
 Way: TypeAlias = tuple[int, int, int]
 
 
@@ -251,7 +261,8 @@ class Anyone:
     itself: bool
 
 
-#: A path with the members that the group moves left open.
+#: A path with the members that the group moves left open. Seen from A, both `replicas[A].isr[B]` and
+#: `replicas[A].isr[C]` have the pattern `replicas[itself].isr[another]`.
 Pattern: TypeAlias = "tuple[Part | Anyone, ...]"
 
 

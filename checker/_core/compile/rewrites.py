@@ -1,4 +1,8 @@
-"""Machine code for the rewrites of a reduced protocol: guarded updates of a packed state, one after the other."""
+"""Machine code for the rewrites of a reduced protocol: guarded updates of a packed state, one after the other.
+
+A *rewrite* has the form of a step, and maps a state to an equivalent one before it is stored. For example, it resets a
+value that nothing will read again. `prove/reductions/` proves that this changes no verdict.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +31,7 @@ def emit_rewrites(
         applies = emitter.all_of(condition.expr for condition in step.guard)
         computed = sum(not update.value.is_constant for update in step.updates)
         if is_vector or computed <= _MOST_WITHOUT_BRANCH:
+            # Compute the new words in any case, and select. Lanes cannot branch apart.
             pairs = zip(_updated(emitter, step), words, strict=True)
             words = [old if new is old else builder.select(applies, new, old) for new, old in pairs]
             continue

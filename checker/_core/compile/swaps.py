@@ -1,4 +1,9 @@
-"""Swaps two members of a scalarset in a packed state: blocks of bits move, and names change."""
+"""Emits the code that swaps two members of a scalarset in a packed state, as `orbits.py` has planned it.
+
+To swap replicas A and B takes two things. Their blocks of bits change places (`_exchange`). And each *field*, which is
+a cell that names a replica, such as a leader, turns from A to B or from B to A (`_renamed`). All fields of one word are
+handled at once: a word with just the lowest bit of some fields set stands for the set of those fields.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +19,7 @@ from tidegauge.checker._core.compile.orbits import Exchange, Fields, Sorting, Sw
 def differing(builder: ir.IRBuilder, value: ir.Value, fields: Fields, member: int) -> ir.Value:
     """A word in which the lowest bit of each field is set if that field does not name the member."""
     difference = builder.xor(value, constant(value.type, fields.filled(member)))
+    # A field differs if any of its bits does, so OR them all into its lowest one.
     any_bit = difference
     for bit in range(1, fields.bits):
         any_bit = builder.or_(any_bit, move(builder, difference, -bit))

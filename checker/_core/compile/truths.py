@@ -27,7 +27,8 @@ from tidegauge.model.language.expr import Expr
 CACHE_KIND: Final = "truths"
 NAME: Final = "truths"
 
-_EIGHT: Final = ir.IntType(LANES)
+#: The type of a condition's value in all lanes: an integer with one bit for each state.
+_LANE_MASK: Final = ir.IntType(LANES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,8 +63,8 @@ def _emit(module: ir.Module, packing: Packing, conditions: Sequence[Expr]) -> No
         emitter = Emitter(builder, packing, number_type(conditions), words)
         place = builder.udiv(index, word(LANES))
         for condition in conditions:
-            found = builder.bitcast(emitter.value(condition), _EIGHT)
-            builder.store(found, builder.gep(bits, [place], source_etype=_EIGHT))
+            found = builder.bitcast(emitter.value(condition), _LANE_MASK)
+            builder.store(found, builder.gep(bits, [place], source_etype=_LANE_MASK))
             place = builder.add(place, stride)
 
     loop(function, LANES, body)

@@ -1,5 +1,18 @@
 """Translates a kernel's syntax tree to LLVM IR. Every call is inlined, and tuples exist only during translation.
 
+    @kernel
+    def total(words, count):
+        result = np.uint64(0)
+        for i in range(count):
+            result += read(words, i)
+        return result
+
+    text_of({total: (0, 0)})    # the IR, for two signed arguments
+
+A `_Frame` walks over the statements of one call, and emits instructions as it goes. An expression gives a `Value`,
+which is a number at run time, or else something that is known now: a tuple of values, a module, or a function. A kernel
+may call a `part`, which is more Python, and an *intrinsic* such as `read`, which emits its own instructions.
+
 A variable has one type, and must be assigned on every path to a use. Unsupported syntax raises `TypeError`.
 """
 
@@ -83,6 +96,7 @@ def _each(change: Callable[..., Any], item: Any, *alike: Any) -> Any:
 
 
 def _type_of(item: Any) -> Any:
+    """Return what must be equal for two values to fit one variable: the LLVM type and sign of each part."""
     if isinstance(item, tuple):
         return type(item), *map(_type_of, item)
     return _each(lambda value: (str(value.code.type), value.signed), item)
@@ -113,6 +127,7 @@ class _Frame:
         closure = {name: cell.cell_contents for name, cell in cells}
         self.constants = ChainMap(closure, function.__globals__, function.__builtins__)
         self.slots: dict[object, tuple[Any, Any]] = {}  # type and address, by a variable's name or a temporary's block
+        # The variables that are sure to have a value: here, and at the start of each block that a jump leads to.
         self.assigned: set[object] = set()
         self.assigned_at: dict[ir.Block, set[object]] = {}
         self.exit = builder.append_basic_block()
@@ -121,6 +136,7 @@ class _Frame:
         """Emit the function's body for these arguments, and return its result."""
         bound = inspect.signature(self.function, follow_wrapped=False).bind(*arguments)
         bound.apply_defaults()
+        # An argument needs a place on the stack only if the body assigns it.
         self.constants.update(bound.arguments)
         for name in sorted(self.locals & bound.arguments.keys()):
             self.store(name, bound.arguments[name])
@@ -270,6 +286,7 @@ class _Frame:
                 raise TypeError(f"cannot assign this to `{ast.unparse(target)}`")
 
     def address(self, array: Any, index: ast.expr) -> Value:
+        """Emit the address of `array[index]`."""
         if not isinstance(array, Value) or not isinstance(array.code.type, ir.PointerType):
             raise TypeError("only a pointer can be indexed, or a tuple by a literal")
         return Value(self.builder.gep(array.code, [word(self.evaluate(index))]), array.signed)
