@@ -7,6 +7,9 @@ the same order as one core, and gives exactly the same results.
 
 An engine behind the interface `Cluster` carries the messages. If it loses a member, another one is started, all roll
 back to the last mark that every member has, and the work since then is repeated. Callers do not notice.
+
+`ClusterStore` is the coordinator. `_at` is how far the members are, `_left` has the pieces of this level that are not
+yet sent, and `_pending` the rounds in progress, the oldest first. A *mark* is a point that the members have saved.
 """
 
 from __future__ import annotations
@@ -113,6 +116,7 @@ class Whole:
         starts = self.starts[-len(self.shared) :]
         level = bisect_right(starts, number) - 1
         offset = number - starts[level]
+        # A member numbers its states in order, so count those that it has in earlier levels and pieces.
         earlier_states = [0] * len(self.kept)
         for pieces in self.shared[:level]:
             for member, count in pieces:
@@ -192,7 +196,7 @@ class ClusterStore:
         """Roll all members back to the last mark that every member has, or to where the search was shared."""
         while True:
             self._pending: deque[_Round] = deque()
-            self._turned: Parcels = None
+            self._turned: Parcels = None  # the replies to `next_level`, if they are yet to be read
             try:
                 self._at = self._gone_back()
             except MemberLostError as why:
@@ -326,11 +330,13 @@ class ClusterStore:
         new_by_piece = [arranged[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
         piece_starts = list(accumulate(new_by_piece, initial=at.states))
         first = list(at.first)
+        # For each predicate that is newly met, keep the lowest number that any member reports.
         for predicate, piece, place in (found for report in arranged for found in report.met):
             if at.first[predicate] < 0:
                 number = piece_starts[piece] + place
                 first[predicate] = number if first[predicate] < 0 else min(first[predicate], number)
         expanded = _size(pieces)
+        # A faulty step stops the cursor at its state.
         for piece, place, _ in (report.faulty for report in arranged if report.faulty):
             expanded = _size(pieces[:piece]) + place
         found = tuple((member, count) for (member, _), count in zip(pieces, new_by_piece, strict=True) if count)
@@ -349,6 +355,7 @@ class ClusterStore:
     def _cut(self, after: Whole, this: _Round, new: Sequence[int]) -> Whole:
         """Cut back a round that passed the limit on states, to exactly what one core would have found."""
         before = self._at
+        # Find the first piece whose new states do not all fit, and how many of them do.
         room = self.capacity - before.states
         piece = 0
         while new[piece] <= room:

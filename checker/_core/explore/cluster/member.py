@@ -10,7 +10,7 @@ So a state is in two places: permanently in the shard that its hash names, and u
 generated it. It need not be sent again to be expanded, and a member knows the path to each of its states from the
 coordinator's trunk. In this file, states have the member's own numbers.
 
-`messages.py` defines lanes and parts, and the messages.
+A *lane* is one thread of one member, and a *part* is one lane's share of a piece. `messages.py` has the messages.
 
 Up to `ROUNDS` rounds are in progress at a time, so that there is something to expand while parcels travel.
 """
@@ -300,6 +300,7 @@ class Member:
         news_by_shard, new_by_shard, met_by_shard = zip(*inserted, strict=True)
         current.new = list(new_by_shard)
         met = tuple(chain(*met_by_shard))
+        # `current.new` counts by shard and part. A sender needs the sum over the shards, for each of its lane's parts.
         new = [[0] * len(lane.pieces) for lane in lanes]
         for part, *counts in zip(current.parts, *current.new, strict=True):
             new[part.lane][part.place] = sum(counts)
@@ -354,10 +355,12 @@ class Member:
         current = self._rounds[number % ROUNDS]
         at = self._at
         faulty_part = answers[0].last
+        # For each own thread and each of its parts, the new states that all members together have found in it.
         new_by_lane = [
             [sum(by_member) for by_member in zip(*(answer.to_lanes[thread].new for answer in answers), strict=True)]
             for thread in range(self._task.threads)
         ]
+        # Thread t writes the states from `bounds[t]` up to `bounds[t + 1]`.
         bounds = list(accumulate(map(sum, new_by_lane), initial=at.states))
         self._next.make_room(bounds[-1] - at.end)
         self._parents.make_room(bounds[-1])
@@ -368,6 +371,7 @@ class Member:
         list(self._map(partial(self._arranged, current, answers, rows, bounds), range(self._task.threads)))
         self._at = replace(at, states=bounds[-1])
         self._cool()
+        # The coordinator counts by piece, and a piece may be spread over several threads.
         counts: dict[int, int] = {}
         for lane, of_parts in zip(current.lanes, new_by_lane, strict=True):
             for part, count in zip(lane, of_parts, strict=True):
@@ -458,6 +462,7 @@ class Member:
         The piece begins at this `row` of the frontier, and its first new state is `first`.
         """
         worker = self._worker(_SPARE, 0, _SPARE_ROOM)
+        # Count the steps again: those of the rows before that state's parent, and then the parent's own up to it.
         parent, step = self._origin(first + count)
         parent_row = parent - self._at.start
         while row < parent_row:
@@ -476,6 +481,7 @@ class Member:
             kept += worker.filled
 
     def _origin(self, state: int) -> tuple[int, int]:
+        """The parent and the step that are stored for a state."""
         return self._parents.row(state)[0], self._steps.row(state)[0]
 
     def way(self, member: int, state: int) -> tuple[int, list[int]] | None:

@@ -1,6 +1,7 @@
 """What a member of a cluster remembers about a round while it is in progress; see `member.py`.
 
-A *lane* is a thread of a member, and a *part* is its share of a piece of the level.
+A *piece* is a run of consecutive states of the level, and a *round* expands a few pieces. A *lane* is a thread of a
+member, and a *part* is its share of a piece. It puts successors into a *bucket* for each shard of the visited set.
 """
 
 from __future__ import annotations

@@ -1,5 +1,8 @@
 """The data that the store and the kernels exchange: arrays by address, registers, and reasons to stop.
 
+These are only layouts. `kernels/kernels.py` explains the hash table and its batches, `threads/shards.py` the shards,
+outboxes and rounds, and `edges.py` the compressed rows.
+
 A *register* is one word of a small array, in which a kernel keeps a count or a position between calls.
 
 A number in brackets is the size of an array's items, in bits. Where none is given, it is 64.

@@ -6,6 +6,9 @@ proof covers whole guards, and a single condition need not be symmetric.
 The states of an orbit are the images of its representative under the whole group. Each occurs as often as there are
 permutations that leave the representative unchanged. So states are grouped by that number, their *repetition*, and the
 counts over all images are divided by it.
+
+For example, three replicas have six permutations. If B and C are alike in a state, its six images are three different
+states, twice each: its repetition is 2.
 """
 
 from __future__ import annotations
@@ -37,6 +40,7 @@ class Cover:
         self._length = counters
         self._count: Callable[..., Any] = _COUNT(native.count)
         self._swaps = [[_SWAP(address) for address in part] for part in native.swaps]
+        # For each repetition, the counters over all images, and the number of those images.
         self._by_repetition: dict[int, _States] = {}
         self._images: dict[int, int] = {}
 
@@ -65,6 +69,7 @@ class Cover:
 
     def _add(self, states: _States) -> None:
         images = self._all_images(states)
+        # For each state, how many permutations leave it as it is. `images[0]` has the states themselves.
         repetitions = sum((image == images[0]).all(axis=1).astype(np.int64) for image in images)
         for repetition in np.unique(repetitions).tolist():
             counters = self._by_repetition.setdefault(repetition, np.zeros(self._length, np.uint64))

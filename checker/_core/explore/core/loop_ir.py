@@ -23,7 +23,7 @@ def loop_ir(module: str, words: int) -> str:
     return str(importlib.import_module(MODULES[module]).source(words))
 
 
-# Released names; nothing is stored in this folder.
+# The checker no longer uses these names. They stay for programs that were written against earlier releases.
 FOLDER: Final = Path(__file__).parent
 WIDTHS: Final = range(1, 5)
 written_loop = text_to_write = loop_ir

@@ -104,6 +104,7 @@ class Ground:
                     counted = self._count_work(walkers, counted)
                     began = time.perf_counter()
                     last = min(walks, done + round_size)
+                    # Each walker takes an equal share of the round's walks.
                     bounds = [done + (last - done) * place // len(walkers) for place in range(len(walkers) + 1)]
                     tracks_before = [walker.track for walker in walkers]
                     ends = list(pool.map(_Walker.go, walkers, bounds, bounds[1:]))

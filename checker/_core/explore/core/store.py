@@ -1,4 +1,9 @@
-"""The interface between breadth-first search and the set of visited states."""
+"""The interface between breadth-first search and the set of visited states.
+
+`advance` returns one of `Yielded`: DONE, CROWDED if the hash table must grow first, FULL if no more states fit, or
+FAULT if a step assigns a value outside its domain. A *predicate* is an invariant or a witness, and a state *meets* it
+if it violates the invariant or satisfies the witness.
+"""
 
 from __future__ import annotations
 

@@ -3,7 +3,9 @@
 A search keeps only one edge into each state. To get the others, `find_edges` takes the steps of stored states again,
 and looks up where they lead. An edge costs as much as it did the first time, and only the requested ones are computed.
 
-A `width` is a tuple with an item for each word of a state, so that its length is a constant of the compiled code.
+A graph is in *compressed rows*: the edges of node i lead to `targets[starts[i] : starts[i + 1]]`. `core/edges.py` calls
+these loops, and `arrays.py` describes their arguments. `kernels.py` says how to read a kernel, and how a state is
+looked up.
 """
 
 from __future__ import annotations
@@ -37,7 +39,7 @@ from tidegauge.checker._core.explore.kernels.kernels import (
     prefetch_rows,
 )
 
-_EIGHT: Final = 8  # bytes of a word
+_WORD_BYTES: Final = 8
 _read_8, _write_8 = memory(8)
 
 
@@ -62,9 +64,11 @@ def find_edges(
 
     At most `each` steps of a source are considered. A batch has `most` successors.
     """
-    width, written = functions.width, np.int64(0)
-    size_of_state = len(width) * _EIGHT
+    width = functions.width
+    written = np.int64(0)
+    size_of_state = len(width) * _WORD_BYTES
     while first < end:
+        # Fill a batch with the successors of the next sources, and then look them all up.
         size = 0
         while first < end and size < most:
             state = rows.words + np.int64(read_32(links.sources, np.uint64(first))) * size_of_state
@@ -78,7 +82,8 @@ def find_edges(
         canonicalise(functions, batch, size)
         prefetch_rows(table, rows, as_candidates(batch, batch.words, size, width), size, width, AHEAD)
         for i in range(size):
-            candidate, place = np.uint64(i), np.uint64(written)
+            candidate = np.uint64(i)
+            place = np.uint64(written)
             parent = np.uint64(read_32(batch.parents, candidate))
             target = _row_of(table, rows, batch, candidate, width)
             write_32(links.targets, place, target)
@@ -110,31 +115,32 @@ def choose_edges(choice: Any, nodes: Any) -> Any:
 
 
 @kernel
-def mark_sources(ways: Any, place: Any, more: Any, count: Any) -> Any:
+def mark_sources(ways: Any, place: Any, direction: Any, count: Any) -> Any:
     """Mark each source that has an edge to a marked state, and return how many were marked.
 
-    It visits `count` rows from `place`, adding `more` (1 or -1) each time. A new mark counts for the rows that follow.
+    It visits `count` rows from `place` on, in the `direction` 1 or -1. A new mark counts for the rows that follow.
     """
     found = np.int64(0)
     for _ in range(count):
         state = np.uint64(read_32(ways.sources, np.uint64(place)))
         if _read_8(ways.marked, state) == 0:
-            edge, end = (
-                np.int64(read(ways.starts, np.uint64(place))),
-                np.int64(read(ways.starts, np.uint64(place + 1))),
-            )
+            edge = np.int64(read(ways.starts, np.uint64(place)))
+            end = np.int64(read(ways.starts, np.uint64(place + 1)))
+            # Skip to its first edge that leads to a marked state.
             while edge < end and _read_8(ways.marked, np.uint64(read_32(ways.targets, np.uint64(edge)))) == 0:
                 edge += 1
             if edge < end:
                 _write_8(ways.marked, state, np.uint8(1))
                 found += 1
-        place += more
+        place += direction
     return found
 
 
 def source(words: int) -> str:
     """The kernel in LLVM IR, for states of this many words."""
     functions, table, rows, batch, _ = examples(words)
-    links, choice, ways = Links(0, 0, 0, 0), Choice(*[0] * len(Choice._fields)), Ways(0, 0, 0, 0)
+    links = Links(0, 0, 0, 0)
+    choice = Choice(*[0] * len(Choice._fields))
+    ways = Ways(0, 0, 0, 0)
     finding = {find_edges: (functions, table, rows, batch, 0, links, 0, 0, 0)}
     return text_of({**finding, choose_edges: (choice, 0), mark_sources: (ways, 0, 0, 0)})

@@ -2,6 +2,9 @@
 
 They are access to memory, calls of compiled functions, prefetching, a comparison of a whole line of slots, and locks.
 An array is passed as its address, which is an int64.
+
+A function with `@as_intrinsic` runs while a kernel is translated, and emits LLVM instructions with its `builder`. The
+kernel leaves that argument out: it writes `read(words, i)` for `words[i]`.
 """
 
 from __future__ import annotations
@@ -47,6 +50,7 @@ def _call(builder: Any, result: ir.Type, function: Any, *pointers: Any) -> Any:
 
 @as_intrinsic(signed=True)
 def call_expand(builder: Any, expand: Any, state: Any, successors: Any, steps: Any) -> Any:
+    """Call the protocol's `expand`, and return the number of successors. That is negative for a faulty step."""
     return _call(builder, _WORD, expand, state, successors, steps)
 
 
@@ -91,10 +95,14 @@ prefetch_to_write = _prefetching(1)
 
 @as_intrinsic()
 def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
-    """Compare a line of slots with a hash: bits 0 to 7 mark which have its tag, bits 8 to 15 which are empty."""
+    """Compare a line of slots with a hash: bits 0 to 7 mark which have its tag, bits 8 to 15 which are empty.
+
+    `kernels.py` describes the table, with its lines of eight slots and their tags.
+    """
     vector = ir.VectorType(_WORD, 8)
     number = ir.IntType(32)
     loaded = builder.load(_pointer(builder, slots, line, vector), align=64)
+    # Copy the hash to all eight lanes.
     first = builder.insert_element(vector(ir.Undefined), hashed, number(0))
     hashes = builder.shuffle_vector(first, vector(ir.Undefined), ir.VectorType(number, 8)([0] * 8))
     empty = builder.icmp_unsigned("==", loaded, vector([0] * 8))

@@ -5,6 +5,16 @@ caller has to act. `arrays.py` describes their arguments `functions`, `table`, `
 The tally's registers have the number of stored states (`COUNT`), the next row to expand (`CURSOR`), the mask of the
 predicates not yet met (`UNSEEN`) and the step that left a domain (`FAULTY`).
 
+`advance` is the whole search. It repeats these for one batch of successors after another:
+
+    fill         expand the next stored states
+    _generate    canonicalise and hash the successors, and drop the recent ones
+    _settle      look the others up, store the new ones, and test the predicates on those
+
+This is Python only in form: `compile/translator` turns each `@kernel` into machine code, and inlines each `@part`. An
+array is an address, which `read` and `write` index. `EMPTY` and `ONE` are the unsigned 0 and 1. A `width` is a tuple
+with an item for each word of a state, so that `len(width)` is a constant of the compiled code.
+
 *The table.* A state's hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
 
     slot   63 ........ 32 | 31 ........ 0
@@ -71,8 +81,8 @@ ONE: Final = np.uint64(1)
 HALF: Final = np.uint64(32)  # the bits in half a word
 INDEX: Final = np.uint64(2**32 - 1)  # the mask of the lower half
 _SLOTS: Final = np.uint64(8)  # in a line, and so also the bits in each half of the result of `compare`
-_TOGETHER: Final = np.uint64(8)  # rows checked by `violated_by_any`
-_BYTE: Final = np.uint64(2**8 - 1)
+_ROWS_AT_ONCE: Final = np.uint64(8)  # rows checked by `violated_by_any`
+_BYTE_MASK: Final = np.uint64(2**8 - 1)
 _LAST_SLOT: Final = np.uint64(2**7)  # its bit in the result of `compare`
 _RECENT: Final = np.uint64(64 - RECENT_BITS)  # the shift from a hash to its entry among the recent states
 NONE: Final = np.int64(0)  # in place of `AHEAD`, if the home lines are already prefetched
@@ -162,7 +172,9 @@ def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
 
     Each is canonicalised and hashed, and its home line is prefetched. A recent one is overwritten by the next.
     """
-    width, words, candidates = functions.width, np.uint64(len(functions.width)), EMPTY
+    width = functions.width
+    words = np.uint64(len(functions.width))
+    candidates = EMPTY
     canonicalise(functions, batch, count)
     for i in range(count):
         target = candidates * words
@@ -171,6 +183,7 @@ def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
         write(batch.hashes, candidates, hashed)
         write(batch.places, candidates, i)
         ask_for_home(table, hashed)
+        # Adds 1 unless it is recent, without a branch.
         candidates += ONE - np.uint64(seen_recently(batch, hashed, target, width))
     return np.int64(candidates)
 
@@ -182,10 +195,12 @@ def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: A
     Without `expand`, each state is its own successor. Returns the new count, the next state to expand, and the faulty
     step in that state or -1.
     """
-    width, generated = functions.width, 1
+    width = functions.width
+    generated = 1
     while first < end and count < most:
         # These are addresses: a word has 8 bytes, and the number of a step 2.
-        state, place = states + first * len(width) * 8, batch.words + count * len(width) * 8
+        state = states + first * len(width) * 8
+        place = batch.words + count * len(width) * 8
         prefetch(state, SOON)
         if functions.expand == 0:
             copy_state(state, EMPTY, place, EMPTY, width)
@@ -229,7 +244,7 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
         hashed = read(batch.hashes, i)
         line = hashed >> table.shift
         found = compare(table.slots, line, hashed)
-        tags = found & _BYTE
+        tags = found & _BYTE_MASK
         tagged = np.uint64(tags != EMPTY)
         # The first slot with the tag, or the last slot if there is none.
         slot = read(table.slots, line * _SLOTS + lowest(tags | _LAST_SLOT))
@@ -247,11 +262,13 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
 @part
 def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
     """List in `fresh` the candidates that differ from the rows found for them, and return their number."""
-    words, fresh = np.uint64(len(width)), EMPTY
+    words = np.uint64(len(width))
+    fresh = EMPTY
     for i in range(size):
         candidate = np.uint64(i)
         same = are_equal(rows.words, read(batch.rows, i) * words, batch.words, candidate * words, width)
         write(batch.fresh, fresh, candidate)
+        # Adds 1 unless its row has both its tag and its words, without a branch.
         fresh += ONE - (read(batch.tagged, i) & np.uint64(same))
     return np.int64(fresh)
 
@@ -259,10 +276,12 @@ def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
 @part
 def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
     """The slot that holds a candidate, or the empty slot where it belongs."""
-    line, hashed, words = read(batch.lines, candidate), read(batch.hashes, candidate), np.uint64(len(width))
+    line = read(batch.lines, candidate)
+    hashed = read(batch.hashes, candidate)
+    words = np.uint64(len(width))
     while True:
         found = compare(table.slots, line, hashed)
-        tagged = found & _BYTE
+        tagged = found & _BYTE_MASK
         while tagged != EMPTY:
             place = line * _SLOTS + lowest(tagged)
             row = (read(table.slots, place) & INDEX) - ONE
@@ -282,7 +301,8 @@ def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: An
     `ahead`, see `prefetch_rows`.
     """
     prefetch_rows(table, rows, batch, size, width, ahead)
-    words, count = np.uint64(len(width)), read(tally.registers, COUNT)
+    words = np.uint64(len(width))
+    count = read(tally.registers, COUNT)
     first = count
     for i in range(_keep_unknown(rows, batch, size, width)):
         candidate = read(batch.fresh, i)
@@ -293,6 +313,7 @@ def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: An
             copy_state(batch.words, candidate * words, rows.words, count * words, width)
             write(batch.fresh, count - first, candidate)
             count += ONE
+            # The slot gets the tag and the row plus one, which `count` now is.
             write(table.slots, place, (read(batch.hashes, candidate) & ~INDEX) | count)
             write(tally.registers, COUNT, count)
     return -1
@@ -313,13 +334,14 @@ def judge_states(functions: Any, rows: Any, first: Any, end: Any, tally: Any) ->
 
     Rows are tested eight at a time, as long as there is nothing to record.
     """
-    unseen, words = read(tally.registers, UNSEEN), np.uint64(len(functions.width))
+    unseen = read(tally.registers, UNSEEN)
+    words = np.uint64(len(functions.width))
     if unseen == EMPTY:
         return
     while first < end:
-        together = functions.violated_by_any != 0 and end - first >= _TOGETHER
+        together = functions.violated_by_any != 0 and end - first >= _ROWS_AT_ONCE
         if together and (call_violated(functions.violated_by_any, rows.words, first * words) & unseen) == EMPTY:
-            first += _TOGETHER
+            first += _ROWS_AT_ONCE
             continue
         found = call_violated(functions.violated, rows.words, first * words) & unseen
         unseen ^= found
@@ -339,8 +361,8 @@ def count_steps(batch: Any, successors: Any, tally: Any) -> None:
 
 
 @part
-def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, place: Any, tally: Any) -> Any:
-    """Look up and store `size` candidates, which came from `place` successors. Returns False if the rows run out.
+def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, successors: Any, tally: Any) -> Any:
+    """Look up and store `size` candidates, which came from so many `successors`. Returns False if the rows run out.
 
     Every successor up to that point counts for its step, new or not.
     """
@@ -350,8 +372,8 @@ def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, place:
     _note_origins(rows, batch, first, end)
     judge_states(functions, rows, first, end, tally)
     if failed >= 0:
-        place = np.int64(read(batch.places, failed))
-    count_steps(batch, place, tally)
+        successors = np.int64(read(batch.places, failed))
+    count_steps(batch, successors, tally)
     return failed < 0
 
 
@@ -385,7 +407,7 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
 def _taken(slots: Any, line: Any) -> Any:
     """How many slots of a line are taken; they are filled in order."""
     empty_slots = compare(slots, line, EMPTY) >> _SLOTS
-    return lowest(empty_slots | (_BYTE + ONE))  # the added bit gives 8 for a full line
+    return lowest(empty_slots | (_BYTE_MASK + ONE))  # the added bit gives 8 for a full line
 
 
 @part
@@ -420,15 +442,17 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
     Only the new lines of this range are written, so that threads can share the work. Slots that belong elsewhere are
     gathered at the start of the old lines, and their number is returned.
     """
-    not_moved, start, lines = EMPTY, np.uint64(first), np.uint64(end - first)
+    not_moved = EMPTY
+    start = np.uint64(first)
+    lines = np.uint64(end - first)
     for i in range(first, end):
         line = np.uint64(i)
-        home = line + line
+        home = line + line  # the slots of old line n belong in new lines 2n and 2n + 1
         taken = _taken_in_pair(table, home)
         for j in range(np.int64(_taken(old, line))):
             slot = read(old, line * _SLOTS + np.uint64(j))
             side = (slot >> table.shift) - home  # 0 or 1, unless the slot had overflowed
-            used = (taken >> (side * _SLOTS)) & _BYTE
+            used = (taken >> (side * _SLOTS)) & _BYTE_MASK
             if side > ONE or used == _SLOTS:
                 if not enter_state(table, slot, start + start, lines + lines):
                     write(old, start * _SLOTS + not_moved, slot)
@@ -442,7 +466,9 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
 
 def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:
     """Example arguments for the kernels, for states of this many words. Only their types matter."""
-    functions, table, rows = Functions(0, 0, 0, 0, (0,) * words), Table(0, EMPTY, EMPTY, 0), Rows(0, 0, 0, EMPTY)
+    functions = Functions(0, 0, 0, 0, (0,) * words)
+    table = Table(0, EMPTY, EMPTY, 0)
+    rows = Rows(0, 0, 0, EMPTY)
     return functions, table, rows, Batch(*[0] * len(Batch._fields)), Counters(0, 0, 0)
 
 

@@ -4,6 +4,8 @@
     insert     a piece's bucket, once its shard has finished all earlier pieces
     arrange    a piece's new states, once all shards have responded; rows are handed out in the order of the pieces
 
+`threads/shards.py` defines rounds, pieces, outboxes and buckets, and `shard_kernels.py` does the work of each task.
+
 A thread finds its task under a lock, by reading a few numbers. So no thread waits for all the others, as it would at a
 barrier, and a piece's successors are still in the processor's cache when they are inserted and arranged.
 
@@ -28,7 +30,7 @@ from tidegauge.checker._core.explore.kernels.intrinsics import lock, read, unloc
 from tidegauge.checker._core.explore.kernels.kernels import EMPTY, ONE, examples, move
 from tidegauge.checker._core.explore.kernels.shard_kernels import arrange, expand, index, insert, note_origins
 
-_PATIENCE: Final = 100
+_MOST_IDLE_TRIES: Final = 100
 """How often a thread looks for something to do before it lets the system run another one."""
 
 # The kinds of task.
@@ -37,14 +39,17 @@ _EXPAND: Final = 1
 _INSERT: Final = 2
 _ARRANGE: Final = 3
 
-_BYTES: Final = np.int64(8)
+_WORD_BYTES: Final = np.int64(8)
 
-# Words of what a round has for each slot, for each bucket, and for each shard.
-_OF_SLOT: Final = np.int64(len(Outbox._fields) + 1)
-_OF_BUCKET: Final = np.int64(len(Bucket._fields) + 1)
-_TABLE: Final = len(Table._fields)
-_ROWS: Final = _TABLE + len(Rows._fields)
-_OF_SHARD: Final = np.int64(_ROWS + len(Counters._fields))
+# `shared.outboxes`, `shared.buckets` and `shared.shards` are flat arrays, with a record of words for each item:
+#   a slot     the fields of its `Outbox`, and the address of its counts of steps
+#   a bucket   the fields of `Bucket`, and the number of its new states
+#   a shard    the fields of its `Table`, then those of its `Rows`, then those of its `Counters`
+_SLOT_WORDS: Final = np.int64(len(Outbox._fields) + 1)
+_BUCKET_WORDS: Final = np.int64(len(Bucket._fields) + 1)
+_ROWS_OFFSET: Final = len(Table._fields)
+_COUNTERS_OFFSET: Final = _ROWS_OFFSET + len(Rows._fields)
+_SHARD_WORDS: Final = np.int64(_COUNTERS_OFFSET + len(Counters._fields))
 
 _END_OF_BUCKET: Final = np.uint64(Bucket._fields.index("end"))
 
@@ -71,10 +76,17 @@ def _number(words: Any, place: Any) -> Any:
 
 @part
 def _outbox(given: Any) -> Any:
-    words, filled, origins, news = _number(given, 0), _number(given, 1), _number(given, 2), _number(given, 3)
-    new_count, taken, registers = _number(given, 4), _number(given, 5), _number(given, 6)
-    shards, room, most = read(given, np.uint64(7)), read(given, np.uint64(8)), _number(given, 9)
-    return Outbox(words, filled, origins, news, new_count, taken, registers, shards, room, most)
+    words = _number(given, 0)
+    filled = _number(given, 1)
+    origins = _number(given, 2)
+    news = _number(given, 3)
+    new_count = _number(given, 4)
+    counts_read = _number(given, 5)
+    registers = _number(given, 6)
+    shards = read(given, np.uint64(7))
+    room = read(given, np.uint64(8))
+    most = _number(given, 9)
+    return Outbox(words, filled, origins, news, new_count, counts_read, registers, shards, room, most)
 
 
 @part
@@ -102,7 +114,7 @@ def _to_arrange(shared: Any, shards: Any) -> Any:
     for shard in range(shards):
         if read(shared.next, np.uint64(shard)) <= piece:
             return _NOTHING, piece, EMPTY
-    outbox = _outbox(shared.outboxes + np.int64(piece % shared.slots) * _OF_SLOT * _BYTES)
+    outbox = _outbox(shared.outboxes + np.int64(piece % shared.slots) * _SLOT_WORDS * _WORD_BYTES)
     row = read(shared.registers, arrays.ROW)
     for shard in range(shards):
         _add(shared.registers, arrays.ROW, read(outbox.new_count, np.uint64(shard)))
@@ -134,7 +146,8 @@ def _to_expand(shared: Any, shards: Any, room: Any) -> Any:
     ended = piece >= read(shared.registers, arrays.PIECES)
     if ended or read(shared.stages, piece % shared.slots) != piece + piece:
         return _NOTHING, piece, EMPTY
-    fullest, expanders = EMPTY, read(shared.registers, arrays.EXPANDERS)
+    fullest = EMPTY
+    expanders = read(shared.registers, arrays.EXPANDERS)
     for shard in range(shards):
         fullest = max(fullest, read(shared.posted, np.uint64(shard)))
     # At worst, each piece that is being expanded, and this one, adds a whole bucket to the fullest shard.
@@ -166,7 +179,8 @@ def _expand(
     functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, most: Any, piece: Any, given: Any
 ) -> None:
     """Expand a piece into the outbox that is described at `given`, and offer its buckets to the shards."""
-    outbox, steps = _outbox(given), _number(given, _OF_SLOT - 1)
+    outbox = _outbox(given)
+    steps = _number(given, _SLOT_WORDS - 1)
     _clear(outbox.filled, outbox.shards)
     _clear(outbox.new_count, outbox.shards)
     _clear(outbox.read, outbox.shards + outbox.shards)
@@ -176,25 +190,27 @@ def _expand(
     end = min(first + pieces.each, pieces.end)
     expand(functions, frontier, first, end, first, batch, most, outbox, Counters(steps, 0, 0))
     lock(shared.registers)
-    buckets = shared.buckets + np.int64(piece % shared.slots * outbox.shards) * _OF_BUCKET * _BYTES
-    for i in range(outbox.shards):
+    buckets = shared.buckets + np.int64(piece % shared.slots * outbox.shards) * _BUCKET_WORDS * _WORD_BYTES
+    for i in range(outbox.shards):  # tell each shard how full its bucket is
         shard = np.uint64(i)
         filled = read(outbox.filled, shard)
         _add(shared.posted, shard, filled)
-        write(buckets + np.int64(i) * _OF_BUCKET * _BYTES, _END_OF_BUCKET, filled)
+        write(buckets + np.int64(i) * _BUCKET_WORDS * _WORD_BYTES, _END_OF_BUCKET, filled)
     # A faulty step or a full outbox stopped the piece early, so it is the last one of the round.
     if _number(outbox.registers, arrays.CURSOR) != end:
         write(shared.registers, arrays.PIECES, min(read(shared.registers, arrays.PIECES), piece + ONE))
     write(shared.registers, arrays.EXPANDERS, read(shared.registers, arrays.EXPANDERS) - ONE)
-    write(shared.stages, piece % shared.slots, piece + piece + ONE)
+    write(shared.stages, piece % shared.slots, piece + piece + ONE)  # stage 2p + 1: it is expanded
 
 
 @part
 def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shard: Any, shards: Any) -> None:
     """Insert a piece's bucket into its shard."""
-    bucket = shared.buckets + np.int64(piece % shared.slots * shards + shard) * _OF_BUCKET * _BYTES
-    of_shard = shared.shards + np.int64(shard) * _OF_SHARD * _BYTES
-    table, rows, tally = _table(of_shard), _rows(of_shard + _TABLE * _BYTES), _counters(of_shard + _ROWS * _BYTES)
+    bucket = shared.buckets + np.int64(piece % shared.slots * shards + shard) * _BUCKET_WORDS * _WORD_BYTES
+    of_shard = shared.shards + np.int64(shard) * _SHARD_WORDS * _WORD_BYTES
+    table = _table(of_shard)
+    rows = _rows(of_shard + _ROWS_OFFSET * _WORD_BYTES)
+    tally = _counters(of_shard + _COUNTERS_OFFSET * _WORD_BYTES)
     insert(functions, table, rows, batch, bucket, 1, most, tally)
     lock(shared.registers)
     write(shared.next, shard, piece + ONE)
@@ -204,7 +220,9 @@ def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shar
 @part
 def _arrange(functions: Any, pieces: Any, shared: Any, rows: Any, taken: Any, piece: Any, row: Any, given: Any) -> None:
     """Write a piece's new states from `row` on, count its steps in `taken`, and free its outbox."""
-    outbox, steps, end = _outbox(given), _number(given, _OF_SLOT - 1), row
+    outbox = _outbox(given)
+    steps = _number(given, _SLOT_WORDS - 1)
+    end = row
     for shard in range(outbox.shards):
         end += read(outbox.new_count, np.uint64(shard))
     if outbox.shards == ONE:
@@ -227,8 +245,10 @@ def share(
     It inserts `most` states at a time, and prefers the shards from `start` on. The successors of each piece that it
     arranges are counted, by step, in `taken`.
     """
-    shards, tries, done = _outbox(shared.outboxes).shards, 0, 0
-    while tries < _PATIENCE:
+    shards = _outbox(shared.outboxes).shards
+    tries = 0
+    done = 0
+    while tries < _MOST_IDLE_TRIES:
         if done == pieces.at_a_time:
             return arrays.MORE
         lock(shared.registers)
@@ -245,13 +265,14 @@ def share(
             continue
         tries = 0
         done += 1
-        of_slot = shared.outboxes + np.int64(piece % shared.slots) * _OF_SLOT * _BYTES
+        of_slot = shared.outboxes + np.int64(piece % shared.slots) * _SLOT_WORDS * _WORD_BYTES
         if task == _EXPAND:
             _expand(functions, frontier, pieces, shared, batch, most, piece, of_slot)
         elif task == _INSERT:
             _insert(functions, shared, batch, most, piece, shard_or_row, shards)
         else:
             _arrange(functions, pieces, shared, rows, taken, piece, shard_or_row, of_slot)
+        # The task has returned with the lock held.
         write(shared.registers, arrays.AT_WORK, read(shared.registers, arrays.AT_WORK) - ONE)
         unlock(shared.registers)
     return arrays.WAIT
@@ -261,7 +282,8 @@ def source(words: int) -> str:
     """The kernels of a search over shards in LLVM IR, for states of this many words."""
     functions, table, rows, batch, tally = examples(words)
     outbox = Outbox(0, 0, 0, 0, 0, 0, 0, EMPTY, EMPTY, 0)
-    pieces, shared = Pieces(0, 0, 0, 0, 0, 0), Round(0, 0, 0, 0, 0, 0, 0, 0, EMPTY)
+    pieces = Pieces(0, 0, 0, 0, 0, 0)
+    shared = Round(0, 0, 0, 0, 0, 0, 0, 0, EMPTY)
     return text_of(
         {
             expand: (functions, 0, 0, 0, 0, batch, 0, outbox, tally),

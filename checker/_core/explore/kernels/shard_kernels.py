@@ -5,7 +5,16 @@
     arrange    buckets and responses -> the new states in the order in which they were generated, with their origins
     index      states that a shard holds -> its table, made anew
 
-`arrays.py` describes the layout of the arguments, and `kernels.py` the lookup in a shard.
+A *shard* is a part of the visited states, and a state's hash says which shard *owns* it. A worker's *outbox* has a
+*bucket* of successors for each shard. It also has the *origin* of each successor, in the order of their generation:
+
+    origin   63 .. 48 | 47 .. 32 | 31 .. 0
+              shard      step      parent
+
+A shard's *response* (`news`) lists the indices in the bucket that were new to it. So `arrange` can go through the
+origins, take each state from its bucket, and keep it if its index is the next one in that response.
+
+`arrays.py` describes the layout of the arguments. `kernels.py` says how to read a kernel, and how a state is looked up.
 """
 
 from __future__ import annotations
@@ -45,20 +54,21 @@ from tidegauge.checker._core.explore.kernels.kernels import (
     seen_recently,
 )
 
-_LAST_OF_ALL: Final = np.uint32(NO_PARENT)  # ends a response, and equals no index
+_END_OF_RESPONSE: Final = np.uint32(NO_PARENT)  # it equals no index
 # Where an origin has the step and the shard, above the parent.
-_STEP: Final = np.uint64(32)
-_OWNER: Final = np.uint64(48)
-_SIXTEEN: Final = np.uint64(2**16 - 1)  # the mask of a step
+_STEP_SHIFT: Final = np.uint64(32)
+_OWNER_SHIFT: Final = np.uint64(48)
+_STEP_MASK: Final = np.uint64(2**16 - 1)
 
-# Each bucket that `insert` is given has the fields of `Bucket`, and a slot for the number of new states.
+# `insert` gets each bucket as `_FIELDS` words: the fields of `Bucket`, and one in which it returns the number of new
+# states. These are their indices, after `words` at 0.
 _FIRST: Final = np.uint64(1)
 _END: Final = np.uint64(2)
 _NEWS: Final = np.uint64(3)
 _NEW_COUNT: Final = np.uint64(4)
 _NEW: Final = np.uint64(5)
 _FIELDS: Final = np.uint64(6)
-_HALF_WORD: Final = np.uint64(4)  # bytes of a response
+_INDEX_BYTES: Final = np.uint64(4)  # of one entry in a response
 
 
 @part
@@ -67,7 +77,8 @@ def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, coun
 
     Row 0 of the frontier is state number `before`. Returns the number of states in all buckets, and in the fullest.
     """
-    width, words = functions.width, np.uint64(len(functions.width))
+    width = functions.width
+    words = np.uint64(len(functions.width))
     total = np.uint64(size)
     for i in range(count):
         start = np.uint64(i) * words
@@ -79,7 +90,8 @@ def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, coun
         copy_state(batch.words, start, outbox.words, target, width)
         prefetch_to_write(outbox.words, target + SOON)
         parent = np.uint64(before) + np.uint64(read_32(batch.parents, i))
-        write(outbox.origins, total, parent | (np.uint64(read_16(batch.steps, i)) << _STEP) | (owner << _OWNER))
+        step = np.uint64(read_16(batch.steps, i))
+        write(outbox.origins, total, parent | (step << _STEP_SHIFT) | (owner << _OWNER_SHIFT))
         # A recent state is not counted, so the next one overwrites it. That needs no branch.
         is_kept = ONE - np.uint64(seen_recently(batch, hashed, start, width))
         write(outbox.filled, owner, place + is_kept)
@@ -97,7 +109,10 @@ def expand(
     It takes about `most` successors at a time. The outbox's registers have the number of states in its buckets, the row
     at which it stopped, and the faulty step plus one, or 0.
     """
-    before, size, fullest, faulty = parent - first, np.int64(read(outbox.registers, COUNT)), EMPTY, -1
+    before = parent - first  # the number of the state in row 0
+    size = np.int64(read(outbox.registers, COUNT))
+    fullest = EMPTY
+    faulty = -1
     for shard in range(outbox.shards):
         fullest = max(fullest, read(outbox.filled, shard))
     # All of the next batch may go to one bucket, so the fullest must have room for it.
@@ -114,9 +129,12 @@ def expand(
 
 @part
 def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news: Any, most: Any, tally: Any) -> Any:
-    """Store the new states of one bucket, list their indices in `news`, and return their number."""
-    width, listed = functions.width, EMPTY
-    words, place, end = np.int64(read(bucket, EMPTY)), np.int64(read(bucket, _FIRST)), np.int64(read(bucket, _END))
+    """Store the new states of one bucket, `most` at a time, list their indices in `news`, and return their number."""
+    width = functions.width
+    listed = EMPTY
+    words = np.int64(read(bucket, EMPTY))
+    place = np.int64(read(bucket, _FIRST))
+    end = np.int64(read(bucket, _END))
     while place < end:
         given = min(most, end - place)
         candidates = as_candidates(batch, words + place * len(width) * 8, given, width)
@@ -128,7 +146,7 @@ def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news
             write_32(news, listed + i, read(batch.fresh, i) + np.uint64(place))
         listed += last - first
         place += given
-    write_32(news, listed, _LAST_OF_ALL)
+    write_32(news, listed, _END_OF_RESPONSE)
     return listed
 
 
@@ -139,10 +157,11 @@ def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, coun
     It takes `most` states at a time. The table and the rows must have room for all of them.
     """
     for i in range(count):
-        bucket = buckets + i * np.int64(_FIELDS) * 8
-        new_count = np.int64(read(bucket, _NEW_COUNT))
+        bucket = buckets + i * np.int64(_FIELDS) * 8  # a word has 8 bytes
+        # A bucket may come in several parts, so append to the response that it has so far.
+        new_count = np.int64(read(bucket, _NEW_COUNT))  # an address
         before = read(new_count, EMPTY)
-        news = np.int64(read(bucket, _NEWS) + _HALF_WORD * before)
+        news = np.int64(read(bucket, _NEWS) + _INDEX_BYTES * before)
         added = _insert(functions, table, rows, batch, bucket, news, most, tally)
         write(new_count, EMPTY, before + added)
         write(bucket, _NEW, added)
@@ -155,17 +174,21 @@ def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any
 
     To avoid a branch, a duplicate is written too, and then overwritten by the next state.
     """
-    width, words = functions.width, np.uint64(len(functions.width))
-    response_length, row, i = outbox.room + ONE, np.uint64(first), EMPTY
+    width = functions.width
+    words = np.uint64(len(functions.width))
+    response_length = outbox.room + ONE
+    row = np.uint64(first)
+    i = EMPTY
     while row < np.uint64(end):
         origin = read(outbox.origins, i)
-        owner = origin >> _OWNER
+        owner = origin >> _OWNER_SHIFT
         # Each bucket has two counters: how many of its states were read, and how many of those were new.
         counters = owner + owner
-        place, new_so_far = read(outbox.read, counters), read(outbox.read, counters + ONE)
+        place = read(outbox.read, counters)
+        new_so_far = read(outbox.read, counters + ONE)
         copy_state(outbox.words, (owner * outbox.room + place) * words, rows.words, row * words, width)
         write_32(rows.parents, row, origin & INDEX)
-        write_16(rows.steps, row, (origin >> _STEP) & _SIXTEEN)
+        write_16(rows.steps, row, (origin >> _STEP_SHIFT) & _STEP_MASK)
         # The state is new if it is the next one that the shard's response lists.
         is_new = np.uint64(read_32(outbox.news, owner * response_length + new_so_far) == place)
         write(outbox.read, counters, place + ONE)
@@ -179,17 +202,20 @@ def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any
 def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
     """Do the work of `arrange` for a single shard. It already has the states in order, so only origins are written."""
     for i in range(end - first):
-        origin, row = read(outbox.origins, np.uint64(read_32(outbox.news, i))), first + i
+        origin = read(outbox.origins, np.uint64(read_32(outbox.news, i)))
+        row = first + i
         write_32(rows.parents, row, origin & INDEX)
-        write_16(rows.steps, row, (origin >> _STEP) & _SIXTEEN)
+        write_16(rows.steps, row, (origin >> _STEP_SHIFT) & _STEP_MASK)
 
 
 @kernel
 def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
     """Enter the rows from `first` up to `end` into a table. They must be distinct, and not yet in it."""
-    width, size = functions.width, np.uint64(len(functions.width))
+    width = functions.width
+    size = np.uint64(len(functions.width))
     for i in range(first, end):
         row = np.uint64(i)
+        # Prefetch for a later row, so that its line has arrived by the time it is entered.
         later_row = min(row + np.uint64(AHEAD), np.uint64(end) - ONE)
         ask_for_home(table, hash_of(words, later_row * size, width))
         tag = hash_of(words, row * size, width) & ~INDEX

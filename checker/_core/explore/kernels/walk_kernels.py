@@ -5,6 +5,8 @@ compiled code tries steps. So a walk is the same on every host and worker, and c
 
 An action is chosen first, and then its parameters. Otherwise an action with few steps, such as a crash, would hardly
 ever happen.
+
+`arrays.py` describes the arguments `walks` and `track`, and `kernels.py` says how to read a kernel.
 """
 
 from __future__ import annotations
@@ -27,25 +29,25 @@ from tidegauge.checker._core.explore.kernels.intrinsics import (
 from tidegauge.checker._core.explore.kernels.kernels import EMPTY, HALF, INDEX, ONE, copy_state, examples
 
 # splitmix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014).
-_NEXT: Final = np.uint64(0x9E3779B97F4A7C15)
-_FIRST: Final = np.uint64(0xBF58476D1CE4E5B9)
-_SECOND: Final = np.uint64(0x94D049BB133111EB)
+_INCREMENT: Final = np.uint64(0x9E3779B97F4A7C15)
+_FIRST_FACTOR: Final = np.uint64(0xBF58476D1CE4E5B9)
+_SECOND_FACTOR: Final = np.uint64(0x94D049BB133111EB)
 _FIRST_SHIFT: Final = np.uint64(30)
 _SECOND_SHIFT: Final = np.uint64(27)
 _LAST_SHIFT: Final = np.uint64(31)
 
-# Each draw has a salt of its own: steps use 1 to 2**16, and actions the larger multiples of 2**16.
-_ACTION: Final = np.uint64(2**16)
-_TWO: Final = np.uint64(2)
+# Each draw has a salt of its own. That of step n is n + 1, at most 2**16. That of action n is (n + 2) * 2**16.
+_ACTION_STRIDE: Final = np.uint64(2**16)
+_ACTION_OFFSET: Final = np.uint64(2)
 _ALL_ONES: Final = np.uint64(2**64 - 1)
 
 
 @part
 def _rolled(dice: Any) -> Any:
     """The next pseudorandom number."""
-    mixed = dice + _NEXT
-    mixed = (mixed ^ (mixed >> _FIRST_SHIFT)) * _FIRST
-    mixed = (mixed ^ (mixed >> _SECOND_SHIFT)) * _SECOND
+    mixed = dice + _INCREMENT
+    mixed = (mixed ^ (mixed >> _FIRST_SHIFT)) * _FIRST_FACTOR
+    mixed = (mixed ^ (mixed >> _SECOND_SHIFT)) * _SECOND_FACTOR
     return mixed ^ (mixed >> _LAST_SHIFT)
 
 
@@ -53,18 +55,23 @@ def _rolled(dice: Any) -> Any:
 def _chosen(walks: Any, track: Any, count: Any, dice: Any) -> Any:
     """The index of a random one of `count` successors.
 
-    Each action draws the high half of a random number, and each step the low half. The lowest number wins.
+    Each action draws the high half of a random number, and each step the low half. The lowest number wins, so all
+    enabled actions are equally likely, and so are the winner's enabled steps.
     `dice` is the state of the random number generator.
     """
-    lowest_draw, place, winning_step = _ALL_ONES, EMPTY, _ALL_ONES
+    lowest_draw = _ALL_ONES
+    place = EMPTY
+    winning_step = _ALL_ONES
     for i in range(count):
         step = np.uint64(read_16(track.steps, i))
         action = np.uint64(read_16(walks.actions, step))
-        high_half = _rolled(dice ^ ((action + _TWO) * _ACTION)) & ~INDEX
+        high_half = _rolled(dice ^ ((action + _ACTION_OFFSET) * _ACTION_STRIDE)) & ~INDEX
         low_half = _rolled(dice ^ (step + ONE)) >> HALF
         draw = high_half | low_half
         if draw < lowest_draw or (draw == lowest_draw and step < winning_step):
-            lowest_draw, place, winning_step = draw, np.uint64(i), step
+            lowest_draw = draw
+            place = np.uint64(i)
+            winning_step = step
     return place
 
 
@@ -92,9 +99,11 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
     `START` is the initial state of the last walk. After a model error, `AT_FAULT` is the faulty step plus one, and
     `BEFORE` the number of steps before it.
     """
-    words, most = np.uint64(len(functions.width)), np.uint64(walks.most)
+    words = np.uint64(len(functions.width))
+    most = np.uint64(walks.most)
     for walk_number in range(first, end):
-        number, taken = np.uint64(walk_number), EMPTY
+        number = np.uint64(walk_number)
+        taken = EMPTY  # steps of this walk
         dice = _rolled(_rolled(np.uint64(walks.seed)) ^ number)
         # 32 random bits, scaled to the number of initial states.
         start = ((dice >> HALF) * np.uint64(walks.starts)) >> HALF

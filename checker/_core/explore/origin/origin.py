@@ -1,6 +1,10 @@
 """The `origin` in a checkpoint's identity. It says how to rebuild what was searched, and explains a refusal to resume.
 
-The releases before 0.3.0 write none, and ignore it.
+A checkpoint's *identity* is a JSON file with the hash of the model, its symmetry and its packing. A search resumes only
+if those are the same. If the hash differs, `explained` compares the two origins to say why: other options, other
+reductions, or a correction of the model in a later release.
+
+The releases before 0.3.0 write no origin, and ignore it.
 """
 
 from __future__ import annotations

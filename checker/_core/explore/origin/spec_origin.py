@@ -1,6 +1,10 @@
 """Makes the origin of a search from its spec, and gives a spec the rules with which a stored search began.
 
 This is apart from `origin.py`, so that the engines do not import specs.
+
+The *origin* is a JSON object in a checkpoint, with the release, its corrections (`corrections.py`) and what the user
+chose (`subject.py`). A search can resume only on the very model that it began with. So `as_begun` undoes some changes
+that later releases have made to the model.
 """
 
 from __future__ import annotations

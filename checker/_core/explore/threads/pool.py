@@ -69,6 +69,7 @@ class WorkerPool:
         longest = self._batches[0].longest
         self._outboxes = [empty_outbox(functions.words, shards, 2 * piece, longest) for _ in range(threads * SLOTS)]
         self._taken_by_piece = [self._no_steps() for _ in self._outboxes]
+        # The kernel reads the outboxes and their buckets as flat arrays of words; see `round_kernels.py`.
         self._given = _flat(
             zip(map(addresses, self._outboxes), map(ctypes.addressof, self._taken_by_piece), strict=True)
         )
@@ -91,7 +92,7 @@ class WorkerPool:
         """Run one round on these states of the frontier. It ends early if a shard might get more than it can hold.
 
         `frontier` is the address that state 0 would have. New states are numbered from `first`, and go to the rows that
-        `room_for` returns when it is told how many there may be.
+        `room_for(n)` returns, where n is the most that there may be.
         """
         threads = len(self._batches)
         shard_count = len(shards.each)
@@ -165,6 +166,7 @@ class WorkerPool:
         batch = addresses(self._batches[thread])
         taken = ctypes.addressof(self._taken[thread])
         start = thread * len(shared.next) // len(self._batches)
+        # The kernel returns `OVER`, which is 0, once this thread has nothing left to do.
         while stopped := self._loop.share(
             functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start
         ):

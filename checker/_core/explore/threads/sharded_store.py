@@ -1,6 +1,15 @@
-"""The visited store for several workers, for rows on a disk, and for more states than memory can hold: see `shards.py`.
+"""The visited store for several workers, for rows on a disk, and for more states than memory can hold.
 
-It does in rounds what `VisitedStore` does in one go, and answers the same questions.
+It does in rounds what `VisitedStore` does in one go, and answers the same questions. `shards.py` defines its terms. It
+has these parts:
+
+    _shards            the words of all states, divided by hash, each shard with its table
+    _parents, _steps   how each state was first reached, by the state's number
+    _levels            the frontier that is being expanded, and the next one
+    _pool              the threads that run a round
+    _at                the `Mark` after the last round, from which every question is answered
+
+A round cannot stop at an exact number of states. If it passes the limit, `_cut` takes the excess back from the counts.
 """
 
 from __future__ import annotations
@@ -283,6 +292,8 @@ class ShardedStore:
         Nothing counts that was generated from the first state beyond the limit on.
         """
         at = self._at
+        # Count the steps again: those of all states before the parent of the first state that does not fit, and then
+        # the parent's own, up to the step that led there.
         first_beyond = self.capacity
         parent, step = self._stored_origin(first_beyond)
         steps = at.steps_taken
