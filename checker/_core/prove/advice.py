@@ -1,6 +1,10 @@
 """Explains reductions that were not proved, and suggests a declaration that restores late steps.
 
 Nothing here decides what a search skips. A declaration takes effect only once it is pasted and proved again.
+
+A reduced search skips a *late* step, which could as well have come earlier. The proof of that swaps it with the
+*timely* step before it (`reductions/late_steps.py`). A user's new action may not allow the swap, until it too has a
+`@late` declaration. So this tries the declarations of other actions on it (`late_candidates.py`).
 """
 
 from __future__ import annotations

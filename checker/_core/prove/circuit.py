@@ -3,6 +3,9 @@
 A literal is a signed gate number, as in DIMACS: `-x` is the negation of `x`. Equal gates get the same number, so many
 claims are `TRUE` before any solver sees them.
 
+In the *order encoding*, a number x in 0..3 is three literals, its *thresholds*: x >= 1, x >= 2 and x >= 3. To compare x
+with a constant then needs no gate, and to add a constant only relabels the values.
+
     >>> circuit = Circuit()
     >>> x = circuit.integer(0, 3)
     >>> circuit.equal(circuit.add(x, constant(0)), x) == TRUE
@@ -76,7 +79,8 @@ def zero_or_one(literal: Literal) -> Integer:
 
 def _integer(values: list[int], thresholds: list[Literal]) -> Integer:
     """Make a number without its impossible values: those whose threshold is also that of the next value."""
-    kept = [*map(ne, thresholds, [*thresholds[1:], FALSE])]
+    following = [*thresholds[1:], FALSE]
+    kept = [*map(ne, thresholds, following)]
     return Integer(tuple(compress(values, kept)), tuple(compress(thresholds, kept)))
 
 

@@ -1,4 +1,9 @@
-"""Translates the gates of a circuit to clauses, for either SAT solver."""
+"""Translates the gates of a circuit to clauses, for either SAT solver.
+
+A clause is a tuple of literals, one of which must be true. For the gate `g = a AND b`, `Clauses` gives all of (-g, a),
+(-g, b) and (g, -a, -b), so that a model has the right value for every gate. `implied` gives only the first two where g
+must be true, and the third where it must be false. That is enough to show that there is no model.
+"""
 
 from __future__ import annotations
 

@@ -1,8 +1,11 @@
 """Carries a proof from a protocol with history to the *plain* protocol without it. This code is trusted.
 
-The history is whatever the plain protocol lacks. If each plain step has a twin with the same guard and the same effect
-on the plain variables, and each plain initial state has one too, then each plain run is a run with history. That also
-needs the history to stay in its domain, which the proof itself must have shown. Only staged forms are compared.
+The *history* is further variables that record the past, so that lemmas can speak of it. Here it is whatever the *rich*
+protocol has and the plain one lacks.
+
+If each plain step has a twin with the same guard and the same effect on the plain variables, and each plain initial
+state has one too, then each plain run is a run with history. That also needs the history to stay in its domain, which
+the proof itself must have shown. Only staged forms are compared.
 """
 
 from __future__ import annotations

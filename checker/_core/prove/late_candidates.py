@@ -1,4 +1,9 @@
-"""Guesses `@late` declarations for an action that has none, by giving it the conditions of other actions."""
+"""Guesses `@late` declarations for an action that has none, by giving it the conditions of other actions.
+
+Such a declaration is a function that says where a step could as well have come earlier, so that a reduced search may
+skip it. A guess is a copy of that function's source, with its parameters renamed to those of the new action.
+`advice.py` tries to prove each, and shows the user the source to paste.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The normal form of sequences: every place beyond the length holds the lowest value."""
+"""The normal form of sequences: every place beyond the length holds the lowest value.
+
+A sequence has cells for its whole capacity. With a capacity of 3, the log [7] is stored as length 1 and the places 7,
+0, 0. Every state of a search should be like that, but a proof starts from any state. So it assumes the normal form,
+once that is shown to be inductive.
+"""
 
 from __future__ import annotations
 

@@ -4,6 +4,10 @@ The goal is a list of *milestones*. A state is on *rung* n if it satisfies the f
 *plan* is a list of benign steps, each skipped where it is disabled. If every state of an inductive invariant has a plan
 that takes it to a higher rung, then each reaches the goal.
 
+`Recoverability` has several *clauses*, each with its own milestones and the states that *qualify* for it. The plans
+come from a heuristic, and `certify` checks them with one SAT question for each rung: does every state on it reach a
+higher rung by one of the plans?
+
 Recovery may need further epochs, so the proof is about a *roomy* protocol: the spec's own with spare bounds. It must
 contain every run of the spec's own protocol.
 """
@@ -163,6 +167,7 @@ def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate)
         return "spare epochs change the initial state"
 
     def embedded(state: Symbolic) -> Symbolic:
+        """Return the roomy state that stands for a state of the protocol."""
         values = (constant(idle) if at is None else state.values[at] for at, idle in sources)
         return Symbolic(state.circuit, roomy.cells, tuple(values))
 
@@ -175,6 +180,7 @@ def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate)
         solver.assume(large.holds(lemmas.invariant))
         if solver.prove(large.holds(recovery_of(roomy).has_room)) != Proved():
             return "some states have too few spare epochs to recover in"
+        # Each step must have a twin in the roomy protocol that is enabled too, and leads to the same state.
         for step in protocol.steps:
             after = small.after(step.updates)
             same = FALSE

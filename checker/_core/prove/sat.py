@@ -1,4 +1,8 @@
-"""Incremental SAT solvers over a circuit. The only importer of python-sat, which provides CaDiCaL and MiniSat."""
+"""Incremental SAT solvers over a circuit. The only importer of python-sat, which provides CaDiCaL and MiniSat.
+
+To prove a claim is to show that its negation is unsatisfiable together with the assumptions. A `Literal` is the
+circuit's, and the plain `int` that `_loaded` returns is the solver's own name for it.
+"""
 
 from __future__ import annotations
 

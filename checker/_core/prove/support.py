@@ -1,6 +1,10 @@
 """Finds the unproved claims that the goals rest on, and the steps that break those claims.
 
 This only explains a failed proof. It proves nothing.
+
+When induction fails, many lemmas are dropped, and most of them do not matter. So this starts from the goals, and asks
+SAT which claims they need. Then it asks which claims each step needs to preserve those, and so on. A step that breaks a
+needed claim even if all claims hold before it is what the user has to look at.
 """
 
 from __future__ import annotations

@@ -1,6 +1,14 @@
 """Symbolic states for SAT, whose cells are integers of a circuit.
 
 To *lower* an expression is to make its literal or integer in such a state.
+
+For example, this is the literal that says that a step preserves an invariant:
+
+    now = arbitrary(protocol.cells)
+    before = now.circuit.both(now.holds(invariant), now.holds(step.enabled))
+    now.circuit.implies(before, now.after(step.updates).holds(invariant))
+
+A step changes few cells, so most of the invariant is the same literal in both states, and is lowered only once.
 """
 
 from __future__ import annotations
@@ -18,6 +26,8 @@ from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell, Update
 
+_MOST_SUMMANDS = 9
+
 
 def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic:
     """Return a state that stands for any in which each cell is within its domain. Raises `TooWide`."""
@@ -27,13 +37,13 @@ def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic
 
 
 def _summands(total: Expr) -> list[Expr]:
-    """Return the terms of a sum. One with more than nine is split only into its two arguments.
+    """Return the terms of a sum. One with more than `_MOST_SUMMANDS` is split only into its two arguments.
 
     The caller adds them in sorted order, so that a count of replicas has the same gates under any renaming.
     """
     parts: list[Expr] = []
     rest = total
-    while rest.op is Op.ADD and len(parts) < 8:
+    while rest.op is Op.ADD and len(parts) < _MOST_SUMMANDS - 1:
         rest, last = rest.args
         parts.append(last)
     if rest.op is Op.ADD:
@@ -131,6 +141,7 @@ class Symbolic:
         parent = self._parent
         reads = self._reads
         if parent and root not in reads:
+            # Find the cells that each new node reads.
             for node in walk([root], _known=reads):
                 if node.op is Op.READ:
                     reads[node] = 1 << node.value

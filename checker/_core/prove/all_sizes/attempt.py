@@ -1,4 +1,13 @@
-"""A whole proof for all sizes: one at small bounds selects the lemmas, which are then proved without bounds."""
+"""A whole proof for all sizes: one at small bounds selects the lemmas, which are then proved without bounds.
+
+A *claim* is a lemma or an invariant, and the *goals* are the invariants that the user has selected. Each claim is
+staged twice: as an expression at small bounds (`Staged`), and with unknown bounds (`Predicate`, its *symbolic form*).
+
+1. `audit` checks that the two stagings agree at small bounds.
+2. `at_small_bounds` finds by SAT which claims are inductive there. They become the induction hypothesis.
+3. `failed_steps` asks z3 whether each step preserves the hypothesis for all sizes. If one claim fails, it is *given
+   up*, and steps 2 and 3 are repeated without it.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +61,7 @@ def _redundant(
         solver.assume(now.holds(first.invariant))
         for claim in later:
             others = [each for each in later if each is not claim and each.name not in found and each not in goals]
+            # A goal may follow from any of the lemmas, but a reading only from those of its own lemma.
             if claim not in goals:
                 others = [each for each in others if _lemma_of(each) == _lemma_of(claim)]
             premises = (now.holds(each.expr) for each in others)
@@ -129,6 +139,7 @@ class Attempt:
         claims = (each for each in form.functions if each.role is not Role.WITNESS)
         marked = next((each for each in claims if each.name == ordinary.name), None)
         if marked is None and ordinary.name in (readings := form.readings()):
+            # A reading, which is a variant of a lemma, comes with the mechanisms to stage it with.
             marked, mechanisms = readings[ordinary.name]
             form = replace(form, mechanisms=mechanisms)
         if marked is None or isinstance(ordinary, StepInvariant):
@@ -140,6 +151,8 @@ class Attempt:
 
     def audit(self, above: Audit, has_code: bool, with_lemmas: bool = True) -> None:
         """Check that the symbolic form agrees with ordinary staging, and for a user's code at larger bounds too.
+
+        `above` makes the audits at larger bounds, and `has_code` says that the user has written some of the rules.
 
         A lemma that differs is given up. Anything else that does raises `ModelError`. A lemma that is not audited still
         serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.
@@ -244,6 +257,7 @@ class Attempt:
             self.failures[failure.name] = f"not shown for all sizes after {step}"
             self.failure = failure
             yield step
+            # Other claims may have needed the one that was given up, so choose the hypothesis again.
             if failure.name != IN_DOMAINS:
                 self.at_small_bounds()
                 small = self.small[0]

@@ -54,6 +54,7 @@ class Audit:
         skipped = {*without, *self.unreached}
         if self.stops:
             skipped.update(each.name for each in self._system.actions if each.largest[0] > LARGEST_CONSTANT)
+        # Actions that need the same size are staged and audited together. Size 0 needs no audit.
         sizes = {each.name: 0 if each.name in skipped else _size(each) for each in self._system.actions}
         for size in sorted({each for each in sizes.values() if each > self._done}):
             actions = tuple(name for name in sizes if sizes[name] == size)

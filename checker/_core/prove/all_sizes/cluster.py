@@ -1,6 +1,7 @@
 """Encodes formulas about a crowd as circuits, for one number of replicas and every min ISR.
 
-This only gives advice, and proves nothing.
+A *crowd* has an unknown number of replicas, which SAT cannot handle. But the premises that imply a goal with three or
+four replicas are a good guess at those that z3 needs for any number. This only gives such advice, and proves nothing.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ class Cluster(Circuits):
     def __init__(self, limits: Mapping[Cell, tuple[Formula, Formula]], sizes: Mapping[str, int]) -> None:
         super().__init__({}, (), sizes)
         self._quorum = self._circuit.integer(1, sizes[CROWD])
+        # Each unknown function gets a free integer for each tuple of indices, over the widest range that it can have.
         for cell, (low, high) in limits.items():
             least = self(low).values[0]
             most = self(high).values[-1] - 1
@@ -36,7 +38,7 @@ class Cluster(Circuits):
         if formula.kind is f.BOUND and formula.value.name == QUORUM:
             return self._quorum
         if f.is_name(formula):
-            return c.constant(formula.value.path[1])
+            return c.constant(formula.value.path[1])  # the name's number
         return super()._plain(formula, given)
 
     def least_quorum(self, assumed: Iterable[Formula], goal: Formula) -> int | None:

@@ -1,4 +1,13 @@
-"""The one rule by which the prover compares the sizes of sets of replicas. This code is trusted."""
+"""The one rule by which the prover compares the sizes of sets of replicas. This code is trusted.
+
+The solver sees the size of a set as an unknown number. The rule relates two such numbers: a subset is no larger than
+its superset, also if a few listed members are left out of both. For example, if the ISR before a step is within the ISR
+after it, except perhaps for replica x, then
+
+    |old ISR - {x}| <= |new ISR - {x}|
+
+So the ISR has shrunk by one at most. The sets are of integers in a range, since that is what a crowd's replicas are.
+"""
 
 from __future__ import annotations
 

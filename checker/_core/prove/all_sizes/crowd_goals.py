@@ -1,7 +1,14 @@
-"""Proves the goals of one step for any number of replicas.
+"""Proves the goals of one step for any number of replicas. Read `goals.py` and `naming.py` first.
 
-Each claim is split into cases about named replicas (see `naming`). Goals that use the same number of names share their
-solvers.
+Each claim is split into *cases* about named replicas. Say that a step is taken by replica 0, and a claim is about every
+replica r. Then one case has r = 0, and another has r = 1, which stands for any other replica. Each case is a goal.
+`named` is always the number of names that are in use, and goals with the same number share their solvers.
+
+The *adviser* is a SAT solver for a small cluster, which picks the premises that z3 gets. The cluster may have more
+replicas than the goal has names. A premise about such a further replica goes to z3 in its *general* form, in which that
+replica is quantified again.
+
+A formula's `height` is how deeply its quantifiers nest, so `not each.height` says that it has none.
 """
 
 from __future__ import annotations
@@ -41,7 +48,7 @@ class CrowdGoals(Goals):
         cases_of = self._shared.split.goals
         named = self._situation.named
         # A case that is also a case of something assumed before the step needs no proof.
-        default = self._shared.in_domains if self._claims else f.TRUE
+        default = self._shared.in_domains if self._claims else f.TRUE  # for what is no claim, such as the domains
         known = cases_of(self._claims.get(name, default), named)
         groups = defaultdict(list)
         for part in f.conjuncts(claim):

@@ -1,4 +1,17 @@
-"""Chooses instances and comparisons of sets where the number of replicas is unknown. Any choice is sound."""
+"""Chooses instances and comparisons of sets where the number of replicas is unknown. Any choice is sound.
+
+This adds two heuristics to `instances.py` and `solver.py`, which define witnesses, rounds and moves.
+
+*Twins.* To show that a step preserves `forall r: P(r)`, the solver assumes it before the step, and assumes that it is
+false after the step at some witness w. The instance that helps is nearly always P(w). So a true quantifier is first
+tried at the witnesses of its twins, which are the false quantifiers that look like it.
+
+*Sizes.* The solver sees the size of a set as an unknown number, and may give a subset a larger one than its superset.
+`_with_counts` then adds a `Comparison` that the model does not yet satisfy (`counting.py`).
+
+A witness's *generation* counts the replicas that had to be found, one after the other, to state it. Later generations
+cost more, since such a chain need never end.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +28,7 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
 from tidegauge.checker._core.prove.all_sizes.trees import HOLE
 from tidegauge.model.language._symbolic.terms import CROWD
 
-#: The bounds whose quantifiers have *twins*. The twins of a true quantifier are the false ones over the same bound and
-#: of the same `Axioms.rank`, and it is first tried at their witnesses. Most often, it is part of a lemma before the
-#: step, and its twin is the same part after the step.
+#: The bounds whose quantifiers have twins. Two quantifiers look alike if they have the same bound and `Axioms.rank`.
 _TWINNED: Final = ("epochs", CROWD)
 #: Instances at twins are added in advance for this many levels of quantifiers.
 _NESTING: Final = 3
@@ -42,6 +53,7 @@ class CrowdRound(Round):
         return self._axioms.rank(quantifier) == 1 and super()._has_exception(quantifier)  # others take too long
 
     def _behind(self, binder: Formula) -> list[Formula]:
+        """As in `Round`, and note each count and each false quantifier's witness on the way."""
         if binder.kind is f.COUNT:
             self._tallies.append(binder)
             return []
@@ -52,6 +64,7 @@ class CrowdRound(Round):
         return super()._behind(binder)
 
     def _priced(self, quantifier: Formula, done: Mapping[int, Formula]) -> Iterator[tuple[int, Formula]]:
+        """Yield the witnesses of the quantifier's twins, and then the usual candidates, each with its cost."""
         twins = self._twins[sort_of(quantifier), self._axioms.rank(quantifier)]
         for value, witness in twins.items():
             if value not in done:
@@ -60,6 +73,7 @@ class CrowdRound(Round):
         yield from super()._priced(quantifier, {**done, **twins})
 
     def _breeds(self, quantifier: Formula, index: Formula) -> bool:
+        """As in `Round`. A nested quantifier that is not over replicas also breeds at a found replica's indices."""
         is_nested = self._axioms.rank(quantifier) > 1 and sort_of(quantifier) != CROWD
         return super()._breeds(quantifier, index) or (is_nested and self._axioms.generation(index) > 0)
 
@@ -141,6 +155,7 @@ class CrowdSolver(Solver):
             self._make([each for each in twins if each not in self.moves])
 
     def _round(self, unfolds: bool, is_deep: bool, /) -> Round:
+        """Return a `CrowdRound` for z3's latest model."""
         usual = self._axioms, self._unknowns, self._model(), self._used, unfolds
         return CrowdRound(*usual, names=self._names, made=self.moves, is_deep=is_deep)
 

@@ -3,7 +3,12 @@
 That serves two purposes. The *audit* proves by SAT that the symbolic form means the same as ordinary staging at those
 bounds. And SAT can advise which premises a goal needs.
 
-In this file, `ours` is from the symbolic form, and `theirs` from ordinary staging.
+The symbolic form has a function for a variable, such as the id at each offset of a log (`trees.py`). Ordinary staging
+has a cell for each offset. So with `log_size = 2`, a read at offset i becomes a choice between two cells, and a
+quantifier over the offsets a conjunction of two parts.
+
+In this file, `ours` is from the symbolic form, and `theirs` from ordinary staging. A *binder* is a formula with a bound
+variable, such as a quantifier (`formulas.py`).
 """
 
 from __future__ import annotations
@@ -87,7 +92,7 @@ class Circuits:
 
     def __call__(self, formula: Formula, given: Mapping[Formula, int] | None = None) -> Any:
         """Return the literal or the integer of a formula. `given` has the values of its free variables."""
-        key: object = formula
+        key: object = formula  # for the memo
         if given and formula.free:
             key = (formula, *[given[each] for each in formula.free])
         if (found := self._memo.get(key)) is None:
@@ -153,6 +158,7 @@ class Circuits:
         if binder.kind is f.COUNT:
             ones = (c.zero_or_one(make.both(inside[index], body)) for index, body in bodies.items())
             return reduce(make.add, ones)
+        # `LEAST` or `BEST`. The result is low - 1 if no index fits.
         found = make.add(low, c.constant(-1))
         for index, body in bodies.items():  # descending, so the least index that fits wins
             if binder.kind is f.LEAST:
@@ -183,8 +189,9 @@ class Finite(Circuits):
         super().__init__(system.before, protocol.cells, sizes)
         self.system = system
         self.protocol = protocol
-        # The numbers that are tried as stray members of a set: a range that extends past the bounds on both sides
+        # The numbers that are tried as members of a set outside its domain. They extend past the bounds on both sides.
         self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
+        # A digest of the state in both stagings, which is part of every cache key.
         cells = [(str(each.path), each.domain.low, each.domain.high) for each in protocol.cells]
         self._state = system.stored.key(dict(sizes), cells, system.before, system.in_domains(system.before))
 

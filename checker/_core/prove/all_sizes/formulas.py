@@ -1,7 +1,12 @@
 """Formulas over integers and functions of integers, with four binders over `low <= i < high`.
 
-They are hash-consed: equal formulas are one object, and are compared with `is`. The functions that build them simplify
-as they go.
+A *binder* has a bound variable: it is a universal quantifier, a count, or a choice of an index. The state is a set of
+unknown functions, the *cells*. For example, this says that no record of a log has an epoch above e:
+
+    for_all("log_size", ZERO, length, lambda i: at_most(node(CELL, INT, (i,), epoch), e))
+
+There is no OR and no "exists": both are written with NOT. Formulas are hash-consed: equal ones are one object, and are
+compared with `is`. The functions that build them simplify as they go.
 """
 
 from __future__ import annotations

@@ -2,6 +2,15 @@
 
 A *claim* is a lemma or an invariant, and a *goal* is one part of what a claim says after the step. SAT at small bounds
 advises which premises a goal needs, but only z3's `unsat` proves it.
+
+`Goals.follow` tries these for each goal, the cheapest first:
+
+1. the premises and instances that the proof of a similar protocol has recorded (`recorded.py`);
+2. what the same claim says before the step;
+3. a search for instances (`solver.py`) of the premises that SAT has picked, which are called `near`;
+4. the same search, with every claim as a further premise.
+
+A formula's `height` is how deeply its quantifiers nest, so `not each.height` says that it has none.
 """
 
 from __future__ import annotations
@@ -168,6 +177,7 @@ class Goals(ExitStack):
             return True
 
         own = self._own(goal, name)
+        # The premises that this claim has needed so far, also in other steps, are tried first.
         usual = self._shared.premises.setdefault(name, set())
         usual.update(f.conjuncts(own))
         if (near := self._premises(goal, usual)) is None:

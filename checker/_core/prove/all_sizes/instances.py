@@ -1,10 +1,20 @@
 """Chooses which instances of the quantifiers to give the solver next.
 
-Any choice is sound, and a good one ends in `unsat`. Each `Round` looks at one model of the instances so far, and asks
-for those that the model violates, the nearest to the goal first.
+To z3, `forall i: P(i)` is only a Boolean constant. It learns what that means one *instance* at a time, such as "if the
+quantifier holds, so does P(end - 1)". Until it has the right ones, it finds a model. Any choice of instances is sound,
+and a good one ends in `unsat`.
+
+A `Round` looks at one model, and chooses in two passes:
+
+1. `justify` walks down the parts of the asserted formulas that give them their values. It collects the true
+   quantifiers, and *offers* the indices that it meets, such as the offset at which a log is read.
+2. `wanted` tries each of those quantifiers at each offered index, and returns instances that the model violates.
+
+Both are limited by *cost*, a rough count of the lookups between a formula and the goal, so that the nearest instances
+come first. The small numbers that are added to costs are heuristic.
 
 The *witness* of a quantifier is its Skolem constant: an index at which its body is false, if there is any. A *fold* is
-a `LEAST` or a `BEST`.
+a `LEAST` or a `BEST`. A `sort` is the name of the bound that an index ranges up to, such as `epochs`.
 """
 
 from __future__ import annotations
@@ -89,6 +99,7 @@ class Axioms:
         if choice.kind is f.BEST:
             is_best = f.for_all(sort, low, high, lambda i: f.at_most(f.body_at(choice, i), there))
             return f.implies(f.less(low, high), f.both(inside, is_best))
+        # `LEAST`: no index before it has the property, and it has the property itself unless it is low - 1.
         is_first = f.for_all(
             sort, low, high, lambda i: f.implies(f.body_at(choice, i), f.within(choice, low, f.add(i, f.ONE)))
         )
@@ -109,6 +120,7 @@ class Axioms:
             role = "found"
             distance = 2 * self.generation(quantifier)  # the first one found is as near to the goal as a named replica
         else:
+            # `_breeds` reads the role. An inner witness is that of a quantifier over epochs with none inside it.
             role = "inner" if quantifier.height == 1 and sort == "epochs" else "outer"
             distance = self.depth(quantifier) + 1
         return f.unknown(Cell((role, quantifier), up_to=sort, distance=distance))
@@ -364,6 +376,7 @@ class Round:
         false: list[Move] = []
         undecided: dict[int, list[Move]] = {}  # by cost
         for cost, pairs in sorted(by_cost.items()):
+            # Costs up to 1 are always tried. Beyond them, stop once one is false, or well past the first open one.
             has_enough = false and cost > 1
             is_too_far = cost > min(undecided, default=cost) + 1
             if has_enough or is_too_far:

@@ -1,6 +1,14 @@
-"""Translates terms of the symbolic form to formulas, and containers to `trees` of formulas.
+"""Translates terms of the symbolic form to formulas, and containers to `trees` of formulas. Read `trees.py` first.
 
-What it cannot translate exactly, it refuses with a `ModelError`.
+A term may be a record, a map, a set or a sequence, but a formula is only a number or a condition. So a container
+becomes a tree with a formula at each leaf, in which the variable `HOLE` stands for any key:
+
+    log                 {LENGTH: n, HOLE: {"id": id(HOLE)}}
+    log[i].id           id(i) if 0 <= i < n, and else the lowest value
+    log with r added    {LENGTH: n + 1, HOLE: {"id": r.id if HOLE == n else id(HOLE)}}
+
+A quantifier or a loop over a fixed number of members is unrolled. One that ranges up to a bound becomes a binder. What
+cannot be translated exactly is refused with a `ModelError`.
 """
 
 from __future__ import annotations
@@ -26,6 +34,9 @@ from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, term_of
 from tidegauge.model.language._symbolic.terms import CROWD
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Scalar, Sequence, Set
+
+#: A product becomes a sum with as many terms as its constant factor says, so that must be small.
+_LARGEST_FACTOR: Final = 64
 
 
 def unsupported(what: str) -> ModelError:
@@ -341,6 +352,7 @@ class Lowering:
         variable = term.value
 
         def at(key: Key, arg: int = 1, so_far: Tree = None) -> Tree:
+            """Translate one argument of the binder, by default its body, with the key as the variable's value."""
             return self(term.args[arg], {**given, variable: key.formula, (variable,): so_far})
 
         if op is Op.FOLD:
@@ -368,8 +380,7 @@ class Lowering:
 def _product(one: Formula, other: Formula) -> Formula:
     """Return a product as a repeated sum, since the solver knows only linear arithmetic."""
     factor, rest = (one, other) if one.kind is f.CONSTANT else (other, one)
-    # The sum has as many terms as the factor says, so that must be small.
-    if factor.kind is not f.CONSTANT or abs(factor.value) > 64:
+    if factor.kind is not f.CONSTANT or abs(factor.value) > _LARGEST_FACTOR:
         raise unsupported("a product, unless one factor is a small constant")
     summand = rest if factor.value > 0 else f.negative(rest)
     return reduce(f.add, [summand] * abs(factor.value), f.ZERO)

@@ -1,4 +1,8 @@
-"""Digests by which the symbolic forms of two protocols are compared. This code is trusted."""
+"""Digests by which the symbolic forms of two protocols are compared. This code is trusted.
+
+`sizes/reach.py` compares a user's machine with its original, to find the actions that need no audit of their own.
+`erasure.py` compares the variables of a machine with and without history.
+"""
 
 from __future__ import annotations
 

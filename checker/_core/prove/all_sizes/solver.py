@@ -2,6 +2,14 @@
 
 To z3 a binder is a constant. Besides the given formulas it gets only the `Axioms` and comparisons of sets, so
 `unsat` is sound whichever are picked. z3 is called through its C interface, several times faster than its classes.
+
+A *question* is a step's guard with the negation of a goal, so to refute it is to prove the goal. `Solver.refutes`
+loops:
+
+1. Ask z3. If the answer is `unsat`, the question is refuted.
+2. Otherwise, find instances of the quantifiers that z3's model violates (`instances.py`), and assert them.
+
+Such an instance, or a comparison of two sets, is called a *move*.
 """
 
 from __future__ import annotations
@@ -162,7 +170,7 @@ class Solver:
             self._unknowns[formula] = None
         if kind is f.BOUND:  # not by `f.less`, which would simplify this very fact to true
             self._state(f.node(f.LESS, BOOL, (f.constant(formula.value.least - 1), formula)))
-        elif kind > ALL:
+        elif kind > ALL:  # a binder whose value is a number
             self._state(self._axioms.definition(formula))
         elif kind is ALL:
             if not sign:
@@ -177,7 +185,7 @@ class Solver:
                 self._note(formula.args[0], False)
             for arg in formula.args:
                 self._note(arg, True)
-            if kind is CELL:
+            if kind is CELL:  # the value that is read is within its domain
                 for quantifier in self._ranges.get(formula.value, ()):
                     self._state(self._axioms.nested_instance(quantifier, formula.args))
 
@@ -198,6 +206,7 @@ class Solver:
                 if rounds == 0 or left <= 0:
                     break
                 found = self._round(needs_folds, unfolds)
+                # The greater a formula's distance, the later its quantifiers get instances.
                 for root in (question, *near):
                     found.justify(root, distance=0)
                 found.justify(far, distance=1)

@@ -1,4 +1,8 @@
-"""Obligations that earlier runs have proved, named by a digest of all that they state. This code is trusted."""
+"""Obligations that earlier runs have proved, named by a digest of all that they state. This code is trusted.
+
+A digest is built from the bottom up: that of a node covers its operation, sort and value, and the digests of its
+arguments. So an edit changes only the keys of the obligations that it reaches, and the others need no new proof.
+"""
 
 from __future__ import annotations
 

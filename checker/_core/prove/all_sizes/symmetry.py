@@ -2,6 +2,9 @@
 
 An *individual* is a member of a scalarset, such as a replica. No solver is needed, and a symmetry that is missed only
 costs time.
+
+For example, `fetch(follower=B, leader=A)` with B and C swapped has the formulas of `fetch(follower=C, leader=A)`, up to
+the order of operands. If that swap also leaves every claim as it is, only one of the two steps needs a proof.
 """
 
 from __future__ import annotations

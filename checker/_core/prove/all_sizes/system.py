@@ -1,4 +1,11 @@
-"""A symbolic form as a transition system over formulas: an unknown state, steps from it, and claims about states."""
+"""A symbolic form as a transition system over formulas: an unknown state, steps from it, and claims about states.
+
+It is the usual form for induction. `before` is any state, as a tree of unknown functions (`trees.py`). Each `Step` has
+a guard and the state `after` it, both in terms of `before`. `lowering.py` makes the formulas.
+
+A parameter with a fixed number of values, such as one of three replicas, gives a step for each. One that ranges up to a
+bound, such as an offset, stays a variable.
+"""
 
 from __future__ import annotations
 
@@ -150,6 +157,7 @@ class System:
         guard = f.both(in_range, *(now(each, given) for each in case.guard))
 
         def passes(checks: Iterable[Check]) -> Formula:
+            """Return the formula that these checks hold if the arguments are in their ranges."""
             return f.implies(in_range, f.both(*(now(each.holds, given) for each in checks)))
 
         is_safe = passes(case.checks)

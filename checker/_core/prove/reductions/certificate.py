@@ -1,4 +1,13 @@
-"""What was proved of a protocol's reductions, and the reduced protocol that follows from it."""
+"""What was proved of a protocol's reductions, and the reduced protocol that follows from it.
+
+A *reduction* makes a search smaller, and changes no verdict. A model declares them, each with a `Kind`:
+
+    late steps   steps that could as well have come earlier, and are skipped (`late_steps.py`)
+    normaliser   resets values that nothing will read (`normalisers.py`)
+    refund       gives back an unused unit of a bound (`refunds.py`)
+    lemma        an invariant that those proofs assume
+    renaming     a change of the state that no step can notice, which the proof of late steps may use
+"""
 
 from __future__ import annotations
 

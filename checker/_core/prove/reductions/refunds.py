@@ -2,7 +2,11 @@
 
 A refund frees one unit: it closes one gap between epochs, say. While no lifted bound is used up, it commutes with every
 step and every normaliser, and no target notices it. So a state and its refunded copy have the same future.
-The *window* is the finite range in which such a search keeps a lifted bound.
+For example, if a state uses only epochs 0 and 2, a refund renames 2 to 1, and one more election fits. A step's epoch
+parameter is renamed in the same way, which gives its *twin*.
+
+A *lifted* bound is one for which any number is to be covered, and a `Budget` has its refunds. The *window* is the
+finite range in which the search keeps such a bound.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Proves a protocol's reductions in order: lemmas, late steps, normalisers, refunds. What fails is dropped."""
+"""Proves a protocol's reductions in order: lemmas, late steps, normalisers, refunds. What fails is dropped.
+
+`certificate.py` says what each kind is. The order matters, since each proof is about the search that the earlier ones
+leave: a normaliser must preserve which steps are late, and a refund must commute with the normalisers.
+"""
 
 from __future__ import annotations
 

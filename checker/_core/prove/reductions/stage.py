@@ -1,4 +1,9 @@
-"""Turns a staged protocol into a reduced one with its certificate, before it is compiled."""
+"""Turns a staged protocol into a reduced one with its certificate, before it is compiled.
+
+`selection.py` proves the declared reductions, and this applies those that are proved. A late step gets a further
+condition in its guard. Normalisers and refunds become the protocol's `rewrites`, which the search applies to each state
+before it stores it. `certificate.py` says what these words mean.
+"""
 
 from __future__ import annotations
 
