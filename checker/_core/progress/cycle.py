@@ -2,6 +2,10 @@
 
 The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: a shortest path to where the fairness
 condition of a neglected step can be satisfied, and so on, and then a shortest path back.
+
+A run *neglects* a step if it never takes it, although the step is awaited in all its states (weak fairness) or in some
+(strong fairness). A path is a list of edges, by their indices. Here a "step" is the number of a fairness condition,
+which several steps may share.
 """
 
 from __future__ import annotations

@@ -6,6 +6,9 @@ the component (weak fairness), or in some state (strong fairness).
 
 No fair run can keep returning to a state in which a neglected step is awaited. So those states are removed, and the
 rest is split into components again.
+
+A `Region` is the graph to search (`region.py`). All work is on whole numpy arrays. `Marks` has a Boolean for each node
+or edge, and `labels` has each node's component. So `flags[labels]` gives each node the flag of its component.
 """
 
 from __future__ import annotations
@@ -56,6 +59,7 @@ def _unfair_nodes(region: Region, labels: Nodes, alive: Marks) -> Nodes:
     """The nodes in which a step is awaited that every run within the node's component neglects."""
     sources = region.whole.sources
     targets = region.whole.targets
+    # From here on, the arrays have an entry for each awaited edge that starts at a node that is alive.
     waiting = np.flatnonzero((region.awaited != OUTSIDE) & alive[sources])
     nodes = sources[waiting]
     steps = region.awaited[waiting]

@@ -1,4 +1,9 @@
-"""Checks liveness properties on the graph of a finished search. The evaluator replays every counterexample."""
+"""Checks liveness properties on the graph of a finished search. The evaluator replays every counterexample.
+
+There are two kinds. One that does not depend on fairness asks that its goal stays reachable (`reaching.py`). Its
+counterexample ends in a *trap*, a set of states that cannot be left and lacks the goal. Any other asks about all fair
+runs, and its counterexample is a lasso (`lasso.py`).
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,10 @@
 
 The stem is a shortest path to such a cycle. In a state where no fair step is enabled, the cycle is empty, since the
 system may simply stop there.
+
+The `Region` (`region.py`) has the states in which the goal is *pending*, as nodes. For `leads_to(P, Q)`, the stem must
+pass through a state with the premise P, and have no Q from there on. `fair.py` finds the components in which a fair run
+can stay, and `cycle.py` a cycle in one of them.
 """
 
 from __future__ import annotations
@@ -96,6 +100,7 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
     starts_by_depth = {int(depth): starts[depths[starts] == depth] for depth in np.unique(depths[starts])}
     level: Nodes = starts[:0]
     while starts_by_depth or len(level):
+        # Add the nodes with the premise at this depth, unless they have a stem already. Then take one step.
         joining = starts_by_depth.pop(distance, starts[:0])
         joining = joining[distances[joining] == OUTSIDE]
         distances[joining] = distance

@@ -52,6 +52,7 @@ def _mark_ancestors(graph: StoredGraph, good: Marks) -> None:
     parents = graph.store.parents
     # Deepest level first, so that marks travel all the way up. The first level has no parents.
     for start, end in reversed(list(pairwise(graph.levels))[1:]):
+        # Mark the parents of this level's good states.
         good[parents[start:end][good[start:end]]] = True
 
 
@@ -60,6 +61,7 @@ def _without_path(graph: StoredGraph, left: Some, good: Marks) -> Marks:
     edges = graph.edges(left)
     is_good = good[edges.targets]
     whole = _graph_of(edges, len(graph))
+    # Begin with the states that have an edge to a good one, and follow the other edges backwards from those.
     is_leading = np.zeros(len(left), np.bool_)
     is_leading[whole.sources[is_good]] = True
     return ~whole.keeping(~is_good).reversed().ahead(np.flatnonzero(is_leading).astype(np.int32))

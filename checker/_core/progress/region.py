@@ -1,8 +1,13 @@
 """The states in which a property's goal is pending, with their steps. A fair run that stays there violates it.
 
-always_eventually(Q)     states without Q
-eventually_always(Q)     all states; a run that breaks it comes through one without Q again and again
-leads_to(P, Q)           states without Q that can be reached, without Q, from one with P
+The *region* is a graph of these states, renumbered from 0 as its *nodes*. Which states they are depends on the
+property:
+
+    always_eventually(Q)     states without Q
+    eventually_always(Q)     all states; a run that breaks it comes through one without Q again and again
+    leads_to(P, Q)           states without Q that can be reached, without Q, from one with P
+
+Q is the *goal*, and P the *premise*. `region_of` takes every state without Q, and `lasso.py` finds those that follow P.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Searches a reduced protocol, and presents the result as a search of the original."""
+"""Searches a reduced protocol, and presents the result as a search of the original.
+
+Proving reductions takes time, so `best_search` begins with the *probe*, a short search without them. That finishes a
+small protocol. In a large one, what it has found is *settled*, and the reduced search looks only for the rest.
+"""
 
 from __future__ import annotations
 
@@ -127,6 +131,7 @@ def search_reduced(
     invariants = len(reduced.protocol.invariants)
     # With budgets, the last invariant says that the window is not full.
     window_full = 1 << (invariants - 1) if reduced.budgets else 0
+    # A mask has a bit for each invariant, and then one for each witness.
     witnesses = ((1 << len(protocol.witnesses)) - 1) << invariants
     ends = Ends(
         stop_mask=(1 << invariants) - 1 if options.fail_fast else window_full,

@@ -62,6 +62,7 @@ def unbounded_search(
             "an unbounded search needs reductions, and checks only invariants and witnesses",
             instead="Give a number, or leave out liveness properties, --coverage, --no-reductions and symmetry options",
         )
+    # The reason, if one is known in advance, why this search can find a trace but never be complete.
     obstacle = None
     if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
         obstacle = _announced(Stopped.CUSTOM_CODE, spec, clock)
@@ -82,6 +83,7 @@ def unbounded_search(
     if not reduced.budgets:
         options = replace(options, max_states=options.max_states or _UNPROVED_STATES)
     search = search_reduced(protocol, reduced, options, clock, cluster)
+    # Even a search that ran to its end is complete only if all is proved, and the window never filled.
     stopped = search.exploration.stopped
     if not reduced.budgets:
         stopped = Stopped.UNPROVED if stopped in (None, Stopped.MAX_STATES) else stopped

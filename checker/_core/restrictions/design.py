@@ -1,4 +1,10 @@
-"""The findings that qualify a verdict, and the comparison of a spec with the same spec without its custom code."""
+"""The findings that qualify a verdict, and the comparison of a spec with the same spec without its custom code.
+
+Custom code can make an invariant hold by taking behaviour away, for example with a guard that disables elections.
+`design_of` finds each such *restriction*, as a `Difference` from the shipped protocol. A spec *declares* those that it
+means under the key `restricts`, and the others get a warning. A `Caveat` is any other sentence that qualifies a
+verdict, such as an assumption. `Findings` holds both, and words them for the reports.
+"""
 
 from __future__ import annotations
 
@@ -200,10 +206,10 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
 
 
 def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
-    """Say in a sentence each what a machine restricts, and what it takes a crash to keep or drop. A sentence on a
-    blocked or removed action has that action as its value.
+    """Say in a sentence each what a machine restricts, and what it takes a crash to keep or drop.
 
-    The sentences name no bounds, so those for two sizes can be compared. The actions in `without` are left out.
+    The sentences are the keys. One on a blocked or removed action has that action as its value, and any other has "".
+    They name no bounds, so those for two sizes can be compared. The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = traits_of(spec.protocol_source).edits()
@@ -239,7 +245,7 @@ def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
     except (ModelError, UsageError):  # then nothing holds beyond these bounds either
         return spec
     largest = max((each.largest[0] for each in actions), default=0)
-    least = min(largest, LARGEST_CONSTANT) + 2
+    least = min(largest, LARGEST_CONSTANT) + 2  # `offset > 4` first holds in a log of 6
     return spec._resized({name: max(spec.all_bounds()[name], least) for name in names})
 
 

@@ -1,4 +1,9 @@
-"""Compares each step of a base protocol with a design's, by SAT over all states, reachable or not."""
+"""Compares each step of a base protocol with a design's, by SAT over all states, reachable or not.
+
+The *design* has the user's code, and the *base* is the same protocol without it. For each step of the base, the solver
+is asked for a state in which the design cannot take that step, or takes it with another effect. Each one that it does
+not rule out is a `Difference`.
+"""
 
 from __future__ import annotations
 

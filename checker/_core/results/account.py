@@ -1,5 +1,7 @@
-"""How a verdict was reached, or why it was not. Reports print this, and plans and caches read whether lemmas were
-learned."""
+"""How a verdict was reached, or why it was not.
+
+Reports print this, and plans and caches read whether lemmas were learned.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +13,7 @@ from tidegauge.checker._base.sliced import Sliced
 from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker.spec._internal.guesses import Aids
 
+#: Where a counterexample that needed no search came from.
 LISTED: Final = "the steps that the spec lists"
 LAST: Final = "the last counterexample, which still fails"
 KNOWN: Final = "a known counterexample"
@@ -35,7 +38,7 @@ class Account:
     """The details behind an outcome, beyond its verdicts."""
 
     replayed: str = ""  # `LISTED`, `LAST`, `KNOWN` or `SCENARIO`, if the counterexample needed no search
-    sliced: Sliced | None = None
+    sliced: Sliced | None = None  # how many states were sampled, and at which smaller bounds
     learned: int = 0  # the number of learned lemmas that the proof has
     guesses: str = ""  # their source, if they were guessed
     has_history: bool = False  # whether the proof has the history of epochs

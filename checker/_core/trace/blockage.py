@@ -1,8 +1,12 @@
-"""Explains why a run makes no progress, by finding a guard or effect without which it would. No verdict depends on
-this.
+"""Explains why a run makes no progress, by finding a guard or an effect without which it would.
 
-`stuck.py` defines benign runs, milestones and heights. A step is *futile* if it assigns what the next milestone needs,
-but changes nothing.
+`stuck.py` defines benign runs, milestones, heights and stalls. No verdict depends on this file.
+
+It works by experiment. A *suspect* is a step in a state of the stall or of the trace. It is tried with its false
+conditions ignored, or with the effect that it has in Kafka. If a short search then gets above the stall's height, the
+suspect is to blame. `usual` compares the user's design with Kafka (`own_lines.py`).
+
+A step is *futile* if it assigns what the next milestone needs, but changes nothing.
 """
 
 from __future__ import annotations
@@ -28,15 +32,18 @@ from tidegauge.model.language.show import sentence, show_state
 _EXAMINED: Final = 60  # states whose guards are examined
 _TRIED: Final = 60  # suspects of one rank that are tried
 _EACH_TRY: Final = 150  # states that are visited in each try
-_MOST_VALUES: Final = 4
+_MOST_VALUES: Final = 4  # values, or lines, that a sentence lists
+_MOST_UNMET: Final = 2  # false conditions of a suspect's guard
 #: A guard that is registered as a lambda is quoted by its body.
 _HANDLER = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$"
 _BODY = r"\1"
 
 
 class _Suspect(NamedTuple):
-    """A step in a state, which may be to blame. If it is disabled, `unmet` has its false conditions, written at
-    `place`."""
+    """A step in a state, which may be to blame.
+
+    If it is disabled, `unmet` has its false conditions, which are written at `place`.
+    """
 
     step: Step
     state: State
@@ -116,9 +123,12 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
 
 
 def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual, is_stuck: bool) -> Obstacle:
-    """The likeliest obstacle to progress. Its text is empty if none is found."""
+    """Return the likeliest obstacle to progress. Its text is empty if none is found.
+
+    `steps` and `history` are those of the trace. It ends in a stuck state if `is_stuck`, and otherwise in a cycle.
+    """
     found = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
-    is_ahead = found and found.state in stall.states
+    is_ahead = found and found.state in stall.states  # and not only in the trace before the stall
     goal = found.state if found and is_ahead else _furthest(stall)[0]
     attempt: tuple[Step, ...] = ()
     if is_stuck:
@@ -168,9 +178,10 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
     if height == len(runs.clause.milestones) - 1:
         refused = _suspects(runs, states[:1], runs.clause.writes, usual)
         yield from sorted(refused, key=lambda each: (not is_users(each), len(each.unmet)))
-    states = states[:: 1 + len(states) // _EXAMINED]
+    states = states[:: 1 + len(states) // _EXAMINED]  # an even sample
     futile = _futile(stall)
     enabled = (_Suspect(step, state) for state in states for step in runs.enabled(state))
+    # An effect is to blame if it differs from Kafka's, and the step is futile or only Kafka's leads higher.
     for each in (*futile, *enabled, *taken[::-1]):
         own = runs.after(each.step, each.state)
         kafkas = usual.after(each.step, each.state, own) or own
@@ -193,6 +204,7 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
     is_detour = futile or usual.other.action_named.keys() - usual.own.action_named.keys()
     suspects = (each for each in _suspects(runs, states, runs.clause.benign, usual) if not is_detour or is_users(each))
+    # Among the suspects of one rank, prefer those after which the search gets higher soonest.
     for _, alike in groupby(sorted(suspects, key=rank), rank):
         tried = ((_distance(runs, each.state, height, each), each) for each in islice(alike, _TRIED))
         yield from (each for distance, each in sorted(tried, key=lambda pair: pair[0]) if distance)
@@ -211,7 +223,7 @@ def _suspects(runs: Runs, states: list[State], steps: Sequence[tuple[Step, Expr]
         parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
         for state in filter(runs.value(is_benign), states):
             unmet = tuple(part for part in parts if not runs.value(part)(state))
-            if 0 < len(unmet) <= 2 and (step.number, unmet) not in seen:
+            if 0 < len(unmet) <= _MOST_UNMET and (step.number, unmet) not in seen:
                 seen.add((step.number, unmet))
                 places = [_custom_line(parts[each].formula, state, usual) or parts[each].place for each in unmet]
                 yield _Suspect(step, state, unmet, min(places, key=usual.is_users))

@@ -13,6 +13,7 @@ def completed(trace: Trace) -> Trace:
     """Add the step that violates a step invariant, or that takes the wanted action. Other traces stay as they are."""
     invariant = trace.predicate
     if isinstance(invariant, Taken) and trace.is_counterexample:
+        # The goal is that an action is taken, so add its first enabled step.
         last = [
             each for each in trace.protocol.steps if each.action == invariant.name and enabled(each, trace.states[-1])
         ]

@@ -31,6 +31,7 @@ def refutes(
         return loop is None and stall_at(protocol, liveness, states[-1]) is not None
     if loop is None:
         return not liveness.wants_fairness and _is_trap(protocol, liveness, states[-1])
+    # The loop must close and be fair, and then the goal must be missed as the property forbids.
     missed = [not evaluate(liveness.expr, state) for state in states]
     if states[-1] != states[loop] or not _is_fair(protocol, steps[loop:], states[loop:]):
         return False

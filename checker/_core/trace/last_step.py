@@ -18,6 +18,7 @@ def holds_on_arrival(predicate: Predicate, before: State | None, state: State, m
     """
     if isinstance(predicate, StepInvariant):
         return before is None or bool(evaluate(predicate.relation.expr, predicate.pair(before, state)))
+    # The goal that an action is taken. Its formula is the action's guard, so it is about the state before.
     if isinstance(predicate, Taken):
         return before is not None and bool(evaluate(predicate.expr, before))
     return bool(evaluate(predicate.expr, state, memo))

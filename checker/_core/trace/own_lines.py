@@ -1,5 +1,10 @@
-"""Compares what the user's lines do in one step with what Kafka does there. The step is staged again to watch its
-calls."""
+"""Compares what the user's lines do in one step with what Kafka does there.
+
+A staged step is only expressions, and does not say which function returned what. So the step is staged again, with
+Python's profiler watching its calls, and each result is evaluated in the state at hand (`Calls`). The same is done for
+Kafka's step. A rule's result is compared with the one that the same *call site*, the line that called it, received
+there. That gives sentences such as "elect (mine.py:9) returns B; Kafka's rule returns C."
+"""
 
 from __future__ import annotations
 
@@ -89,6 +94,7 @@ class Calls:
         caller = frame.f_back
         if code is step_of.__code__:  # a second run may follow, on values that no state has
             sys.setprofile(None)
+        # Note the line of the `return` that this state takes.
         if code is Flow.end.__code__ and caller and frame.f_locals["kind"] == "Return" and self._is_reached():
             self._returns.setdefault(frame.f_locals["self"], caller.f_lineno)
         if event != "return" or not caller:
@@ -96,6 +102,7 @@ class Calls:
         if is_language(code.co_filename) or is_language(caller.f_code.co_filename):
             return
         value = self._shown(result)
+        # A user's function returns. It counts only if no other one of the user's has called it.
         if self._is_users(code.co_filename) and self._is_reached():
             sites = [(each.f_code, each.f_lineno) for each, _ in walk_stack(caller)]
             if not any(self._is_users(each.co_filename) for each, _ in sites):
@@ -126,7 +133,11 @@ class Calls:
 
 
 def edit_behind(edits: Edits, found: Sequence[Deviation], details: Sequence[Deviation]) -> tuple[list[str], list[str]]:
-    """Return the lines and the diff of a step's deviations. Of a new action, those of some `details` stand for it."""
+    """Return the edited lines by which a step departs from the original, and their diff.
+
+    `found` are the step's deviations. For a new action, `details` has one for each line that matters, and those are
+    quoted instead.
+    """
     places = [each.place for each in details or found]
     if details:
         diff = edits.quote(places)
@@ -136,8 +147,10 @@ def edit_behind(edits: Edits, found: Sequence[Deviation], details: Sequence[Devi
 
 
 class Beside:
-    """Two protocols to compare. `shared` maps the cells of `own` to the cells of `other` with the same path and
-    domain."""
+    """Two protocols to compare.
+
+    `shared` maps the cells of `own` to the cells of `other` with the same path and domain.
+    """
 
     def __init__(self, own: Protocol, other: Protocol) -> None:
         self.own = own
@@ -162,8 +175,10 @@ class Beside:
 
 
 class Usual(Beside):
-    """A user's design, compared with Kafka. A protocol without user's code is compared with itself, so nothing
-    differs."""
+    """A user's design, compared with Kafka.
+
+    A protocol without user's code is compared with itself, so nothing differs.
+    """
 
     def __init__(self, own: Protocol, spec: Spec | None = None) -> None:
         other = own
@@ -180,8 +195,10 @@ class Usual(Beside):
         super().__init__(own, other)
 
     def after(self, step: Step, state: State, own: State) -> State | None:
-        """The state after Kafka's version of the step, with the custom variables of `own`. None if Kafka disables
-        it."""
+        """Return the state after Kafka's version of the step, or None if Kafka disables it.
+
+        The custom variables, which Kafka lacks, have their values from `own`.
+        """
         twin = self.twin(step)
         before = self.as_theirs(state, self.other.initial[0])
         if twin and enabled(twin, before):

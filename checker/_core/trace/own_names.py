@@ -1,4 +1,8 @@
-"""A guard's values in the file's own names, such as `own.leader`. The step is staged again to see its locals."""
+"""A guard's values in the file's own names, such as `own.leader`.
+
+A staged guard knows only paths, such as `replicas[B].leader`. So the step is staged again, with Python's profiler
+watching. At each call of `require`, the caller's locals show that `own` stands for `replicas[B]`.
+"""
 
 from __future__ import annotations
 

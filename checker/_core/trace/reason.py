@@ -285,8 +285,10 @@ def _written_at(text: str, line: int) -> str:
 
 
 def _expressions_at(text: str, line: int) -> Iterator[ast.expr]:
-    """Yield the expressions that begin a line, the outermost first. For an assignment or `return`, that is its
-    value."""
+    """Yield the expressions that begin a line, the outermost first.
+
+    For an assignment or a `return`, that is its value.
+    """
     indent = [len(each.encode()) - len(each.lstrip().encode()) for each in text.split("\n")]
     for node in ast.walk(ast.parse(text)):  # breadth first, hence the outermost first
         if isinstance(node, ast.Return | ast.Assign | ast.AnnAssign) and node.lineno == line and node.value:

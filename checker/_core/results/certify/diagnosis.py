@@ -61,8 +61,10 @@ def root_cause(
 def counterexample(
     protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False, _preferring: Sequence[Expr] = ()
 ) -> InductionCounterexample | None:
-    """A minimised counterexample to induction, confirmed by the evaluator. None if no step is known to break the
-    claim."""
+    """Return a minimised counterexample to induction, which the evaluator has confirmed.
+
+    Return None if no step is known to break the claim. With `_as_it_is`, the solver's state is not minimised.
+    """
     if cause.state is None or cause.step is None:
         return None
     step = protocol.steps[cause.step]
