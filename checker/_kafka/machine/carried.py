@@ -9,6 +9,10 @@ watermark. The original's fetch copies both. A *guess* says which facts the mess
 makes it state a fact that no broker holds and no kept guess has stated. By induction, whatever a kept guess states was
 once held by a broker, whoever has sent or relayed it. A new variable states nothing, so no fact passes through one.
 
+For example, take a fetch response with the fields `offset` and `id`, which a leader fills from its log. The guess
+"record `id` is at `offset`" is kept, and the one with the two fields exchanged is dropped. So a follower that appends
+the record at that offset invents nothing.
+
 Other guesses state the fact `_IMPOSSIBLE`, which no broker holds. Those that are kept describe unreachable states.
 """
 
@@ -38,6 +42,8 @@ COMMIT: Final = "acknowledged"
 
 
 class _Fact(NamedTuple):
+    """That the `record` is at the `offset`, or for `COMMIT` that the offset is below a high watermark."""
+
     sort: str
     offset: int = 0
     record: int = 0
@@ -79,6 +85,7 @@ class Carried:
         self._records = range(len(cells_of(pair.copy, COMMIT)))
         #: By a broker's number, the facts that it holds.
         self._held = [*self._held_by_brokers()]
+        # The numbers of the cells on which those facts depend, and of the cells of new messages.
         self._of_brokers = read_by(condition for _, condition in chain(*self._held))
         self._of_messages = {cell.number for place in chain(*self._kinds) for cell in place.cells}
 
@@ -141,15 +148,18 @@ class Carried:
     # Who states which facts
 
     def _record(self, is_there: ex.Expr, offset: ex.Expr, record: ex.Expr) -> _Stated:
+        """Return what is stated by "this record is at this offset", wherever `is_there` holds."""
         return [
             (_Fact(RECORD, at, each), ex.conjunction((is_there, _is(offset, at), _is(record, each))))
             for at, each in product(self._offsets, self._records)
         ]
 
     def _commits(self, is_there: ex.Expr, end: ex.Expr) -> _Stated:
+        """Return what is stated by "the offsets below `end` are committed", wherever `is_there` holds."""
         return [(_Fact(COMMIT, at), ex.conjunction((is_there, ex.less(ex.constant(at), end)))) for at in self._offsets]
 
     def _held_by_brokers(self) -> Iterator[_Stated]:
+        """Yield for each broker the facts that its high watermark and its log state."""
         copy = self._pair.copy
         ids = iter(cells_of(copy, "replicas.log.id"))
         for length, mark in zip(cells_of(copy, "replicas.log"), cells_of(copy, "replicas.high_watermark"), strict=True):
@@ -176,6 +186,8 @@ class Carried:
             yield [(_IMPOSSIBLE, ex.conjunction((is_set([leader]), ex.negate(ex.disjunction(is_elected)))))]
 
         for places in self._kinds:
+            # For one kind of message: it is never sent to its sender; a field is an epoch that one of its ends does
+            # not lead; a field is a high watermark; or two fields are an offset and its record.
             fields = places[0].numbers
             yield [(_IMPOSSIBLE, self._is_to_itself(each)) for each in places]
             for epoch_field, end in product(fields, (SENDER, RECEIVER)):
@@ -236,6 +248,7 @@ class Carried:
                 after = now.after(step.updates).holds
                 changed = effect(step).keys()
                 given = [now.holds(step.enabled), now.holds(has_no_error(step))]
+                # What a guess states after the step must have been known before it, or be held by a broker after it.
                 claims = [
                     circuit.all_of(
                         circuit.any_of((-after(condition), now.holds(known[fact]), after(held[fact])))

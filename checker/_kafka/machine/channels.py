@@ -1,8 +1,13 @@
 """What a step may do to the messages of one pair, under `per_pair`. This is trusted code.
 
+A *pair* is a sender and a receiver, and its messages of one kind are a list of *slots*, the oldest first. A `Place`
+(`in_flight.py`) is one slot, and a step's *parties* are the actors that take it.
+
 A send or a receipt moves the pair's other messages, so the rule is about the whole list. A sender appends, and cannot
 know what the list holds: it must append to every list what it would append to an empty one. A receiver removes only
-messages that its guard needs.
+messages that its guard needs. So `may_change_pair` demands that
+
+    the list after the step == the list before it - some needed messages + what the step leaves in an empty list
 """
 
 from __future__ import annotations

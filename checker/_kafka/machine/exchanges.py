@@ -1,8 +1,12 @@
 """The original's steps that merge a request with its handling, as a model for new ones. This is trusted code.
 
-A new action has one party, so if it calls `serve_fetch`, `locality.py` finds each variable of the leader that it uses.
-Those findings have one cause, and one name declares them. The name admits a further exchange like the original's, and
-no more: the partner must be ready to serve, and only what the original uses of it is covered, and its new variables.
+For example, one step of the original is a follower's fetch, the leader's handling of it, and the response. The follower
+is its *actor*, and the leader its *partner*.
+
+A new action has only an actor. So if it calls `serve_fetch`, `locality.py` finds each variable of the leader that it
+uses. Those findings have one cause, and `ACTION:merged-request` under `restricts` declares them all. That admits a
+further exchange like the original's, and no more. The partner must be ready to serve, and only two sorts of its
+variables are covered: those that the original's exchange uses, and those that the copy adds.
 """
 
 from __future__ import annotations
@@ -37,6 +41,7 @@ def exchanges(pair: Pair, owners: Mapping[int, str | None]) -> Iterator[Exchange
 
     for (actor, partner), steps in by_parties.items():
         cells = {at for at in owners if owners[at] == partner}
+        # The conditions on the partner that the guards of all these steps have in common.
         conditions = [each for each in conjuncts(steps[0].enabled) if cells & read_by([each])]
         for step in steps:
             conditions = [each for each in conditions if each in conjuncts(step.enabled)]

@@ -1,4 +1,9 @@
-"""Adds the history of epochs to a copy, for its proofs. None of this is trusted: `prove/erasure.py` checks it."""
+"""Adds the history of epochs to a copy, for its proofs. None of this is trusted: `prove/erasure.py` checks it.
+
+The *history* is further variables that no guard reads, so that lemmas can speak of earlier epochs.
+`model/kafka/_proofs/history.py` defines them, with `note_step`, which updates them at the end of a step. This file
+appends that call to the copy's steps: `with_history` at fixed bounds, and `noting_history` for all sizes.
+"""
 
 from __future__ import annotations
 
@@ -69,12 +74,14 @@ def with_history(copy: Protocol) -> Protocol:
     blank = [*map(lowest, cells)]
 
     def noted(before: Sequence[ex.Expr], after: Sequence[ex.Expr]) -> Draft:
+        """Stage `note_step` between two states. The draft has the cells of `after`, and then those of `before`."""
         draft = Draft([*after, *before], False)
         with being_staged(draft):
             note_step(view(record, draft, 0), view(record, draft, len(cells)).replicas)
         return draft
 
     def extended(step: Step) -> Step:
+        """Return the step with the updates of the history. One that changes no broker needs none."""
         if all(cells[each.cell].path.names[0] != "replicas" for each in step.updates):
             return step
         draft = noted(reads, [value_after(step, each) for each in cells])
@@ -83,6 +90,7 @@ def with_history(copy: Protocol) -> Protocol:
         return replace(step, guard=(*step.guard, *draft.guard), updates=(*step.updates, *updates))
 
     def started(state: State) -> State:
+        """Return an initial state with its history, as if a step had led there from the lowest values."""
         own = [ex.constant(code, cell.domain.sort) for code, cell in zip(state, copy.cells, strict=True)]
         return tuple(int(each.value) for each in noted(blank, own + blank[len(own) :]).cells[: len(cells)])
 

@@ -6,7 +6,8 @@ A *place* is the cells that can hold one message. There are two sorts:
   controller. Such a place has *shipped* cells, and a copy may add fields to them.
 - A copy's own `Messages` variable has one place for each kind and key. Its first cell counts the copies.
 
-Most functions here return a condition on the state before a step, which `locality.py` gives to SAT.
+A step's *parties* are the actors that take it (`actors.py`). Most functions here return a condition on the state before
+a step, which `locality.py` gives to SAT.
 """
 
 from __future__ import annotations

@@ -1,10 +1,11 @@
 """Finds the custom steps of a typed machine that use what their parties cannot know. This is trusted code.
 
-There are four checks. SAT decides each for all states, reachable or not, and what it cannot decide is reported.
+There are five checks. SAT decides each for all states, reachable or not, and what it cannot decide is reported.
 
 - `reads`: the step depends only on what its parties can see.
 - `writes`: it changes only their variables, and only sends or consumes their messages.
 - `while_down`: it does not run while its broker is down.
+- `floods`: it does not send so many messages to one pair that all older ones are pushed out.
 - `on_timely_fetches`: a leader treats a fetch that comes at once like one that comes late.
 
 For `reads`, take two states that agree on the parties' variables. The second has the parties' messages of the first,
@@ -85,7 +86,7 @@ def _relevant_cells(pair: Pair) -> set[int]:
 
 
 class _Locality:
-    """The four checks, on one solver. `_one` and `_other` are the two states, and `at` is always a cell's number."""
+    """The five checks, on one solver. `_one` and `_other` are the two states, and `at` is always a cell's number."""
 
     def __init__(self, pair: Pair, lines: Lines, one: Symbolic, solver: SatSolver) -> None:
         self._pair = pair

@@ -1,4 +1,8 @@
-"""Code as text in which the names of local variables do not count. This is trusted: it decides what is no edit."""
+"""Code as text in which the names of local variables do not count. This is trusted: it decides what is no edit.
+
+A copy's function is compared with the original's, statement by statement (`lines.py`). If the user has only renamed
+`own` to `broker`, `renamed_locals` finds that pair, and `comparable` then gives both functions the same text.
+"""
 
 from __future__ import annotations
 

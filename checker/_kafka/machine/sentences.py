@@ -1,4 +1,8 @@
-"""How a step of a copy differs from the original's, for its sentence and its picture."""
+"""How a step of a copy differs from the original's, for its sentence and its picture.
+
+A report tells an edited step by the original's sentence for it, and adds what the edit does besides. For example: "This
+sets B's flushed to 1."
+"""
 
 from __future__ import annotations
 

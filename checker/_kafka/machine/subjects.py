@@ -4,6 +4,9 @@ An *atom* is one comparison, such as `m.epoch < state.quorum.leader_epoch`. It i
 and as an expression, for the prover. A *subject* is what one guessed lemma is about: every broker, every pair of
 brokers, or every message of one kind. It has an *instance* for each of those, and all instances have the same atoms.
 
+This file only lists the atoms. `_heuristics/learn/guesses.py` combines them into clauses, and keeps those that no
+sampled state refutes. Those must then be proved like any lemma.
+
 Throughout, `path` is the names that lead to a cell, such as `("replicas", "A", "up")`, and `text` is the Python for it,
 such as `state.replicas[replica].up`.
 """

@@ -1,4 +1,9 @@
-"""What a copy assumes of the disk and the network, which a design cannot choose. This is trusted code."""
+"""What a copy assumes of the disk and the network, which a design cannot choose. This is trusted code.
+
+A copy makes such assumptions without saying so. A new variable that a crash does not reset behaves as if it were on
+disk, and a message that no step can lose always arrives. `World` reads these off the staged steps, so that the verdict
+can state them: "assuming that a crash keeps replicas.flushed".
+"""
 
 from __future__ import annotations
 
@@ -167,6 +172,7 @@ class World:
         """
         kinds = new_kinds(self._pair).values()
         for step, effect in self._crashes:
+            # The brokers that it stops. Such a path is `("replicas", broker, "up")`.
             for broker in (path[1] for path in effect if path[::2] == ("replicas", "up") and effect[path] is ex.FALSE):
                 for places in kinds:
                     own = [each for each in places if _is_only(each, RECEIVER, broker)]
