@@ -1,4 +1,8 @@
-"""A second worker, which begins at once the work that a check needs last. It saves time, and changes no result."""
+"""A second worker, which begins at once the work that a check needs last. It saves time, and changes no result.
+
+That work is either the proof of `Recoverability`, whose result it hands over, or what `warm_cache` leaves in the cache.
+A `Team` is a set of worker processes, and here it has at most one.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +37,9 @@ def background_worker(
 ) -> Iterator[Team]:
     """Start the work in a second process, which is killed on exit.
 
-    None starts if the spec expects a violation, or if it would have to share a core or scarce memory."""
+    None starts unless the caller says that it `helps`. Nor does one if the spec expects a violation, or if it would
+    have to share a core or scarce memory.
+    """
     team = Team(work, inf)
     is_wanted = helps and spec._is_hopeful and not options.memory_limit
     try:

@@ -1,4 +1,9 @@
-"""Runs the plan of a spec that leaves its bounds to the checker, and makes its `Outcome`."""
+"""Runs the plan of a spec that leaves its bounds to the checker, and makes its `Outcome`.
+
+`choice.sizes_for` has said which `Sizes` to check. The functions here build the group for each of those cases, run its
+plan, and join the outcomes if there are several. `safety` is the names of the invariants, as opposed to the temporal
+properties. `recovery` is the group of `Recoverability`, in which a plan may look for a stall early.
+"""
 
 from __future__ import annotations
 
@@ -99,10 +104,12 @@ def _with_own_liveness(
         if not is_stored:
             raise
         return first._noting(Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {fault.what}"))
+    # An older project keeps the verdict of its first bounds, if larger sizes would only make it weaker.
     is_weaker = sized.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in sized.invariants)
     is_cut_short = any(each.stopped in LIMITS for each in sized.reasons)  # a pass must not depend on a limit
     if is_stored and is_weaker and not is_cut_short and sized.verdict is not Verdict.VIOLATED:
         return first._noting(*sized._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+    # Otherwise join the invariants of the larger sizes with the temporal properties of the first bounds.
     first_bounds = tuple(spec.used_bounds().items())
     live = (replace(each, _bounds=first_bounds) for each in first.invariants if each.name not in safety)
     invariants = (*sized.invariants, *live)

@@ -1,4 +1,9 @@
-"""Splits a spec's properties into groups, and runs the plan of each."""
+"""Splits a spec's properties into groups, and runs the plan of each.
+
+`Recoverability` is decided apart from the other properties, and after them. `end` is the `Conclusion`, which collects
+the results: that of the other properties in `first`, and that of `Recoverability` in `on_recovery`. The plan `FINDINGS`
+then adds what qualifies them.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +49,7 @@ def _with_recovery(end: Conclusion) -> None:
     rest = _without_recovery(end)
     recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command)
     recovery.with_losses = with_losses(recovery)
+    # If some messages always arrive without being declared reliable, the second worker takes them as lossy.
     hardest = recovery.with_losses or recovery
     with background_worker(prove_recovery, hardest.spec, end.options, helps=len(end.spec.invariants) > 1) as team:
         if team.busy:

@@ -155,6 +155,7 @@ class _ShortestTraces:
         """Count the traces that end in a state and that the element fixes. `known` has the counts so far."""
         if state not in known:
             arrivals = self._arrivals[state]
+            # It fixes a trace if it fixes every state and step on it. An initial state has no arrivals, and one trace.
             same = (before for before, step in arrivals if self._is_the_same(before, step, element))
             known[state] = sum(self._unchanged(before, element, known) for before in same) if arrivals else 1
         return known[state]

@@ -112,8 +112,10 @@ class RecoveryCheck(Group):
             roomy = self.roomy
             prove = partial(prove_as_asked, roomy, options=self.options, observer=self.clock.observer)
             given = None if self.aids == NO_AIDS else self._by_aids()
-            proved = given.names if given else ()
-            first = prove([each for each in roomy.lemmas if each.name not in proved], given=given)
+            unproved = list(roomy.lemmas)
+            if given:
+                unproved = [each for each in unproved if each.name not in given.names]
+            first = prove(unproved, given=given)
             lost = [each for each in roomy.lemmas if each.name not in first.names]
             if lost and roomy._readings():
                 return prove([*lost, *roomy._readings()], given=first)

@@ -2,6 +2,9 @@
 
 A proof of the invariants does not show that, and a rule that disables an action even makes the proof easier. Searches
 see most actions run. Induction is asked to show that the others never do.
+
+An action is *seen* once some state enables it, *idle* if it is shown to be never enabled, and *unseen* if neither is
+known.
 """
 
 from __future__ import annotations
@@ -161,6 +164,7 @@ def _walked(check: BoundedCheck, wanted: set[str], steps: int) -> Evidence:
                 if wanted <= seen or not (moves := [*successors(protocol, state)]):
                     break
                 seen |= {step.action for step, _ in moves}
+                # The lowest random number wins, and it is scaled up by how often the action was taken.
                 step, state = min(moves, key=lambda move: dice.random() * (1 + uses[move[0].action]))
                 uses[step.action] += 1
     return check.ran(seen)

@@ -1,4 +1,9 @@
-"""Methods that explain a failed induction. They yield no evidence."""
+"""Methods that explain a failed induction. They yield no evidence.
+
+They note on the check's account which step breaks which claim, with a *counterexample to induction*: a state that
+satisfies the hypothesis but may be unreachable, and a step from it that breaks the claim. A lemma is *lost* if the
+induction has dropped it. A machine gets the fuller account of `review.py`.
+"""
 
 from __future__ import annotations
 

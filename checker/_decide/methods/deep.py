@@ -1,4 +1,9 @@
-"""Methods for what lies too deep for a breadth-first search. They sample, so they never support `holds`."""
+"""Methods for what lies too deep for a breadth-first search. They sample, so they never support `holds`.
+
+The *width search* (`_heuristics/width/`) keeps only a sample of the states, and so gets much deeper. It also runs at
+smaller bounds, where states are cheaper. A trace from there counts only if it *carries over*, that is, if it can be
+replayed at the spec's own bounds.
+"""
 
 from __future__ import annotations
 

@@ -86,7 +86,7 @@ class LemmaLearning:
     ) -> Iterator[Evidence]:
         """Have the induction checker prove the lemmas, and store them.
 
-        They count only if they prove `enough` of the goals: `any` or `all`. `source` is their code, if guessed."""
+        They count only if they prove `enough` of the goals: `any` or `all`."""
         from tidegauge.checker._core.prove.circuit import TooWide
         from tidegauge.checker._core.prove.rounds import confirmed
 

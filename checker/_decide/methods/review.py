@@ -1,4 +1,13 @@
-"""Reviews a failed induction. Nothing here is evidence."""
+"""Reviews a failed induction. Nothing here is evidence.
+
+A failed induction drops many lemmas, the *lost* ones, and most of them only because others were dropped. So a review:
+
+1. searches for runs that refute a lost lemma or an invariant, which is then *false*;
+2. assumes all the others, and finds those that the invariants need (`prove/support.py`);
+3. reports each needed claim that a step breaks even so, which calls for a further lemma.
+
+Each claim that it reports is a `Setback`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,16 @@
-"""The breadth-first methods. Their traces are shortest ones, and a search that is complete decides everything."""
+"""The breadth-first methods. Their traces are shortest ones, and a search that is complete decides everything.
+
+They differ in what they look for, and in when they stop:
+
+    first_states       the short search: counterexamples among the first states, without reductions
+    first_look         a counterexample for every invariant, in a model that is known to be large
+    if_complete        every state, if there are few enough
+    full_search        every state
+    remaining_search   only what induction has not proved, and the witnesses that have no trace
+    trial_search       the same within a budget, so that other methods may follow
+
+Each yields a `Counted`, which says how much it has explored, beside its evidence on the goals.
+"""
 
 from __future__ import annotations
 

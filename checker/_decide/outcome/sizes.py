@@ -1,4 +1,11 @@
-"""The outcome of a check that has chosen its own bounds."""
+"""The outcome of a check that has chosen its own bounds.
+
+Such a group has run several checks at fixed bounds, and perhaps a proof for all sizes. Its verdicts come from all their
+evidence. But a report also shows counts, witnesses and idle actions, and those come from one of the checks.
+
+A machine has three cases. It is proved for all sizes, or refuted. Or it is proved only within bounds: at its first ones
+(`own`), or at `wider` ones that are above every number in the edit. A note then says why there is no more.
+"""
 
 from __future__ import annotations
 
@@ -45,6 +52,7 @@ def all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     safety = check.verdicts
     known().note((*safety, *live.invariants))
     verdicts = {each.verdict for each in (*safety, *live.invariants)}
+    # `extent` is the outcome whose counts are shown. After a proof, it is that of the small bounds.
     last = check.last if check.is_refuted or check.is_open else check.small
     extent = live if live.verdict is Verdict.VIOLATED or not last else outcome_of(last, AUTO)
     exercises = {each.name: each.exercise for each in extent.invariants if not check.is_open}

@@ -1,4 +1,10 @@
-"""Thresholds out of reach: comparisons in a user's code that the bounds make constant, leaving one side unchecked."""
+"""Thresholds out of reach: comparisons in a user's code that the bounds make constant, leaving one side unchecked.
+
+A guard such as `offset > 4000` is always false in short logs, so `holds` says nothing about what it guards. But many
+comparisons are constant for good reasons, at any bounds. To tell them apart, the code is staged again at slightly
+larger bounds. A comparison's *margin* is how far it is from its other result, and it is a *threshold* if a larger bound
+makes the margin smaller.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +31,8 @@ _Comparison: TypeAlias = tuple[str, Site]
 def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, Exercise]:
     """Return, for each property, the first threshold that the bounds keep out of reach. `among` selects the bounds.
 
-    A comparison's *margin* is how far it is from its other result. `offset > 4000` is always false in short logs, and
-    logs of that length cannot be staged. So it counts as a threshold if a larger bound makes its margin smaller."""
+    All bounds are raised together to find the thresholds, and then one at a time to find which to name in the advice.
+    """
     if not spec.code:
         return {}
     traits = traits_of(spec.protocol_source)
@@ -42,11 +48,13 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     lowered = {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
     sizes = used | lowered
     margins, step = _margins(spec, lowered) or _margins(spec, {}) or ({}, 1)
+    # A margin of 0 means that both results are in reach.
     constant = {comparison: distance for comparison, distance in margins.items() if distance}
 
     @cache
     def nearer(*names: str, at: Site | None = None) -> Collection[_Comparison] | None:
         """Return the comparisons whose margins shrink if these bounds rise. None if the code refuses that."""
+        # A partner that is at the same value must rise too, or the bound would have no effect.
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for more in (step, step + 1):  # a bound may have to stay odd
             raised = {name: sizes[name] + (1 if is_kafka and name == CROWD else more) for name in names}

@@ -1,4 +1,8 @@
-"""A proof for all sizes of a spec, as a `Certification`."""
+"""A proof for all sizes of a spec, as a `Certification`.
+
+This is `certify --all-sizes`. It proves the invariants at small bounds, and then with the *lifted* bounds unknown
+(`_core/prove/all_sizes/attempt.py`). If the first proof fails, it is diagnosed like one at fixed bounds (`claims.py`).
+"""
 
 from __future__ import annotations
 
@@ -58,7 +62,7 @@ def certify_all_sizes(
             what = f"a proof for all sizes takes no number for {name}"
             raise UsageError(what, instead=f"Leave out {option_of(name)}")
     clock = options.clock(observer)
-    widest = lifted_bounds(spec, kept)
+    widest = lifted_bounds(spec, kept)  # all that could be lifted; the inherited `limits` stay fixed at first
     limits = tuple(name for name in COUNTS if name in inherited and name in widest and name not in spec.unbounded)
     lifted = tuple(name for name in widest if name not in limits)
     spec = spec.window()

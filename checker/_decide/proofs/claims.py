@@ -1,4 +1,8 @@
-"""Runs a proof at fixed bounds, and makes its `Certification`. A proof for all sizes shares the parts."""
+"""Runs a proof at fixed bounds, and makes its `Certification`. A proof for all sizes shares the parts.
+
+A *claim* is an invariant or a lemma. `found` is always the `Certification` so far, and most functions here return it
+with more added. So a limit or Ctrl-C at any point still gives what is known by then.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The search for a violation that needs one more message in flight than a machine's `per_pair` allows."""
+"""The search for a violation that needs one more message in flight than a machine's `per_pair` allows.
+
+`per_pair` limits how many messages of a kind are in flight from one actor to another. A design may be safe only because
+of that limit, which a real network does not have.
+"""
 
 from __future__ import annotations
 

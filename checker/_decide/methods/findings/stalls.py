@@ -1,4 +1,9 @@
-"""Methods that decide `Recoverability` after the other properties, and further searches for a stuck state."""
+"""Methods that decide `Recoverability` after the other properties, and further searches for a stuck state.
+
+A state is *stuck* if no run without faults recovers from it, and a *stall* is a violation of `Recoverability` that ends
+in one. `check` is the `Conclusion`: `first` has the outcome of the other properties, and `on_recovery` gets this
+verdict.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Warnings about the runs under `violated_by` that a check has not used. They change no verdict."""
+"""Warnings about the runs under `violated_by` that a check has not used. They change no verdict.
+
+A spec may list the steps of the counterexample that it expects, so that they are replayed and no search is needed. If
+the check has found another one, or none, this says why.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds what a good verdict may hide: a broker that cannot crash, and how custom code differs from the original."""
+"""Finds what a good verdict may hide: a broker that cannot crash, and how custom code differs from the original.
+
+Each method adds its findings to the `Conclusion`. A user's machine can pass by assuming too much. For example,
+`require(kept >= own.on_disk)` in `lose_power` rules out every crash once `on_disk` is beyond the log's end.
+"""
 
 from __future__ import annotations
 
