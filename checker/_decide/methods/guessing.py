@@ -41,7 +41,7 @@ class Guessed(NamedTuple):
 
 
 def reads_history(check: BoundedCheck) -> bool:
-    """The machine's own lemmas or terms use a fact about the history."""
+    """Whether the machine's own lemmas or terms use a fact about the history."""
     edits = check.edits
     return edits is not None and edits.reads_history()
 
@@ -155,6 +155,7 @@ def _selected(check: BoundedCheck, goals: Sequence[Predicate], has_history: bool
     edited = edits.actions() if has_history and not check.whole._terms else None
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
         found = selected_guesses(check.whole, edits.subjects(), open_goals, given, check.cache, charge, edited)
-        if found and (guesses := found[1]):
+        _lemmas, guesses = found or ([], [])
+        if guesses:
             return Guessed(as_source(guesses), len(guesses), spent)
     return Guessed(work=spent, gave_up=spent > work)

@@ -47,12 +47,13 @@ LAST_LESSON: Final = Fixed(120_000)
 IDLE_LESSON: Final = Fixed(6_000)
 
 # The guesses' work, in the same unit
-FEW_GUESSES: Final = Fixed(1_200)
+FEW_GUESSES: Final = Fixed(2_500)
 GUESSES: Final = Fixed(20_000)
 
 # The work of a machine's proof for all sizes, for one step. `Context` has the unit. The hardest step
 # that the designs of the tests prove takes under 3,000,000.
 ONE_STEP: Final = Fixed(5_000_000)
+ONE_STEP_IN_A_CROWD: Final = Fixed(1_000_000)  # less, since the proof for one cluster follows
 
 # Batches of samples, in the search for a stuck state
 FIRST_BATCHES: Final = Fixed(3)

@@ -38,6 +38,8 @@ EDITS = {
     "claim": (X + "action a: size == 5 -> s.x = True\ninvariant safe: ~s.{}", "y", "x"),
     "hypothesis": (SAFE + "action a: s.x = s.y\n{}", "lemma off: ~s.y", ""),
     "domain": (SAFE + "var k: Range(0, {})\naction a: s.k == 2 -> s.x = True", "1", "2"),
+    "assigned cell": (SAFE + "action a: size == 5 -> s.{} = True", "y", "x"),
+    "domain of an assigned cell": (SAFE + "var k: Range(0, {})\naction a: size == 5 -> s.k = s.n", "size", "3"),
     "error": (SAFE + "var q: Sequence(Bool(), size)\naction a: size == 5 -> {}s.q = []", "", "s.q.pop(0); "),
 }
 
@@ -68,6 +70,14 @@ def test_only_the_edited_step_is_proved_again(tmp_path, asked):
     asked.clear()
     assert failures(TWO, Cache(tmp_path)) == failures(TWO.replace("5", "6"), Cache(tmp_path)) == []
     assert asked == ["rest()"]
+
+
+def test_a_new_variable_spares_the_steps_that_do_not_use_it(tmp_path, asked):
+    failures(TWO, Cache(tmp_path))
+    asked.clear()
+    edited = "var first: Slot\n" + TWO.replace("s.n = 0", "s.first = s.n")
+    assert failures(edited, Cache(tmp_path)) == []
+    assert asked == ["_lowest_state()", "rest()"]
 
 
 def test_a_step_that_needs_the_skipped_questions_is_still_proved(tmp_path, monkeypatch):
@@ -121,6 +131,14 @@ def test_an_edit_to_either_staging_is_audited(name, tmp_path):
     for pair in [(old, new), (new, old)] * 2:
         with pytest.raises(ModelError, match="mean the same"):
             audit(*pair, Cache(tmp_path))
+
+
+def test_an_audit_that_assumed_no_error_is_not_used_without_it(tmp_path):
+    head = "var x: Bool()\nvar q: Sequence(Bool(), 2)\naction a: "
+    theirs = head + "s.x = s.q.length > 0"
+    audit(head + "s.q[0]; s.x = True", theirs, Cache(tmp_path))
+    with pytest.raises(ModelError, match="mean the same"):
+        audit(head + "s.x = True", theirs, Cache(tmp_path))
 
 
 def test_an_audit_is_for_one_size(tmp_path):

@@ -260,6 +260,7 @@ class Induction:
         leading = {}  # for each batch that has been tried, how many of its tasks are proved
         if can_share and not is_recorded and processes_for(len(batches), workers) > 1:
             leading = self._from_workers(batches, observer, workers)
+        # The task `at` is at the place `at % size` in the batch `at // size`.
         left = [at for at in range(len(tasks)) if at % size >= leading.get(at // size, 0)]
         # Every task up to the last one left is asked, even if it is proved, so that z3 has the same earlier questions.
         for done, task in enumerate(tasks[: max(left, default=-1) + 1]):

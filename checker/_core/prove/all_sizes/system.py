@@ -69,7 +69,7 @@ class Step:
 
     @property
     def meaning(self) -> list[Tree]:
-        """Everything about the step that a proof depends on, for cache keys."""
+        """Everything about the step that an audit depends on, for its cache key."""
         return [self.guard, self.is_safe, self.after, self.has_no_error]
 
     def given(self, values: Mapping[Formula, Formula]) -> Step:

@@ -45,7 +45,9 @@ def any_cluster_induction(check: MachineCheck, work: int | None = None) -> Itera
         with tuned():
             general = replace(spec, protocol_source=crowd)
             context = Context(budget=work)
-            attempt = attempt_at(general, check.lifted, check.options, check.clock, context, False, check.aids)
+            attempt = attempt_at(
+                general, check.lifted, check.options, check.clock, context, with_lemmas=False, aids=check.aids
+            )
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return

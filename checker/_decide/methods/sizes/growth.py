@@ -31,7 +31,9 @@ def all_sizes_induction(check: AllSizesCheck, work: int | None, plan: Plan = ())
     try:
         with tuned():
             context = Context(budget=work)
-            attempt = attempt_at(spec, check.lifted, check.options, check.clock, context, False, check.aids)
+            attempt = attempt_at(
+                spec, check.lifted, check.options, check.clock, context, with_lemmas=False, aids=check.aids
+            )
             for step in attempt.failed_steps():
                 action = step.partition("(")[0]
                 if attempt.failure.is_over_budget:
@@ -63,7 +65,7 @@ def not_inductive(check: AllSizesCheck, searched: Callable[[Spec], Spec]) -> Ite
     # Bounds that differ only in a number that the spec fixes, such as its crashes, are tried once.
     distinct = {tuple(bounds[name] for name in check.lifted): bounds for bounds in check.table.growing()}
     specs = [check.searched_at(bounds) for bounds in distinct.values()]
-    actions = [check.failed_action]
+    actions = [check.failed_action] if check.failed_action else []
     has_failed = check.failed_action or (check.small and check.small.unproved)
     if not has_failed and fails(check, searched(specs[-1]), actions) is False:
         return  # what is inductive at the largest bounds is not tried at the others
@@ -89,7 +91,7 @@ def fails(check: AllSizesCheck, spec: Spec, actions: Collection[str]) -> bool | 
     from tidegauge.checker._core.prove.first_failure import first_failure
 
     with suppress(*TOO_LARGE), check.clock.phase("trying larger bounds"), prints_aside():
-        whole = for_induction(spec, actions if all(actions) else None)
+        whole = for_induction(spec, actions or None)
         if whole.action_named.keys().isdisjoint(actions):
             whole = for_induction(spec)
         names = whole.action_named.keys() & actions or custom_actions(whole) or whole.action_named
