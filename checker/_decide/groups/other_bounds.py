@@ -39,3 +39,8 @@ def with_aids(spec: Spec, aids: Aids) -> Spec:
 
 def with_fewest_replicas(spec: Spec) -> Spec:
     return spec._resized(table_of(spec).fewest_replicas(spec.all_bounds()))
+
+
+def without_report(spec: Spec) -> Spec:
+    """Return the spec for a search whose trace is not shown. A machine then needs no staged original."""
+    return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(None), reachable=())

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any, cast
 
 from tidegauge.checker._core.trace.reason import quoted
@@ -245,6 +246,9 @@ class MachineEdits:
         return names | VARIABLES if self._source.aids.has_history else names
 
     def weakenings(self) -> Iterator[Weakening]:
+        return iter(_weakenings_of(self._source, self._pair))
+
+    def _found_weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses
 
         yield from weakenings(self._pair, self._lines)
@@ -306,6 +310,12 @@ class MachineEdits:
         pair = self._pair
         removed = (each for each in pair.twins() if each.action not in pair.copy.action_named)
         return [*dict.fromkeys(each.action for each in removed if evaluate(each.enabled, state))]
+
+
+@lru_cache(maxsize=4)
+def _weakenings_of(source: MachineSource, _pair: Pair) -> list[Weakening]:
+    """Find them once, since both a proof and the report ask. `_pair` is part of the key: an edit gives another."""
+    return [*MachineEdits(source)._found_weakenings()]
 
 
 def _undone_by_line(

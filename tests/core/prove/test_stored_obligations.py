@@ -40,6 +40,11 @@ EDITS = {
     "domain": (SAFE + "var k: Range(0, {})\naction a: s.k == 2 -> s.x = True", "1", "2"),
     "assigned cell": (SAFE + "action a: size == 5 -> s.{} = True", "y", "x"),
     "domain of an assigned cell": (SAFE + "var k: Range(0, {})\naction a: size == 5 -> s.k = s.n", "size", "3"),
+    "member": (
+        SAFE + "var o: Option(Node)\nvar m: Set({})\naction a: size == 5 -> s.m.add(s.o)",
+        "Option(Node)",
+        "Node",
+    ),
     "error": (SAFE + "var q: Sequence(Bool(), size)\naction a: size == 5 -> {}s.q = []", "", "s.q.pop(0); "),
 }
 
@@ -135,10 +140,10 @@ def test_an_edit_to_either_staging_is_audited(name, tmp_path):
 
 def test_an_audit_that_assumed_no_error_is_not_used_without_it(tmp_path):
     head = "var x: Bool()\nvar q: Sequence(Bool(), 2)\naction a: "
-    theirs = head + "s.x = s.q.length > 0"
-    audit(head + "s.q[0]; s.x = True", theirs, Cache(tmp_path))
+    theirs = head + "s.x = s.q.length > 0; s.q = []"
+    audit(head + "s.q.pop(0); s.q = []; s.x = True", theirs, Cache(tmp_path))
     with pytest.raises(ModelError, match="mean the same"):
-        audit(head + "s.x = True", theirs, Cache(tmp_path))
+        audit(head + "s.q = []; s.x = True", theirs, Cache(tmp_path))
 
 
 def test_an_audit_is_for_one_size(tmp_path):

@@ -11,7 +11,7 @@ from tidegauge.checker._base.sliced import flags_text
 from tidegauge.checker._base.text import steps_text
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized, with_aids
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized, with_aids, without_report
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.sizes import growth
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
@@ -111,8 +111,7 @@ def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
 def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: Plan) -> bool:
     """Run the plan in another cluster. A counterexample there is no evidence, and gives a warning."""
     spec = resized(check.spec, bounds, check.safety)
-    bare = traits_of(spec.protocol_source).for_induction(None)  # no trace is shown, so the original is not needed
-    other = check.bounded(replace(spec, protocol_source=bare, reachable=())).run_plan(plan)
+    other = check.bounded(without_report(spec)).run_plan(plan)
     if trace := next(map(other.trace_to, other.refuted), None):
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"

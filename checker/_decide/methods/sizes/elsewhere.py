@@ -12,7 +12,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
-from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_fewest_replicas
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_fewest_replicas, without_report
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.actions import ActionCoverage
 from tidegauge.checker._decide.methods.replayer import Replayer
@@ -27,14 +27,19 @@ def with_all_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[
 
 def search_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
     """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
-    few = check.bounded(replace(with_fewest_replicas(spec), reachable=()), method, reductions=False).run_plan(plan)
-    if traces := list(filter(None, map(few.trace_to, few.refuted))):
+    few = check.bounded(without_report(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
+    yield from _replayed(check, spec, few)
+    check.pass_on_end(few)
+
+
+def _replayed(check: AllSizesCheck, spec: Spec, cheaper: BoundedCheck) -> Iterator[Evidence]:
+    """Take those counterexamples of a cheaper check that replay on the spec."""
+    if traces := list(filter(None, map(cheaper.trace_to, cheaper.refuted))):
         whole = check.bounded(spec)
-        whole.account = few.account
+        whole.account = cheaper.account
         for trace in filter(None, map(Replayer(whole.protocol).lifted, traces)):
             whole.add(whole.reached(trace, QUICK))
         yield from check.take(whole)
-    check.pass_on_end(few)
 
 
 def sample_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
@@ -79,9 +84,8 @@ def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
 def sample_aside(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
     """Run the plan at these bounds for a counterexample alone. Anything else is left to later methods."""
     with suppress(*TOO_LARGE):
-        aside = check.bounded(spec).run_plan(plan)
-        if aside.refuted:
-            yield from check.take(aside)
+        aside = check.bounded(without_report(spec)).run_plan(plan)
+        yield from _replayed(check, spec, aside)
         aside.raise_limit()
 
 
