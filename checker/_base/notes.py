@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final
 
@@ -18,6 +19,11 @@ def warn_cannot_hold(observer: object, message: str) -> None:
 def tell_so_far(observer: object, message: str) -> None:
     """A result that a longer attempt may improve on."""
     getattr(observer, "_so_far", lambda _: None)(message)
+
+
+def tell_properties(observer: object, results: Mapping[str, str]) -> None:
+    """What is now known of these properties, in a few words each."""
+    getattr(observer, "_properties", lambda _: None)(results)
 
 
 def tell_plan(observer: object, checklist: str) -> None:

@@ -26,7 +26,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     """Check a spec, and finish its outcome so that no report has to stage or solve. Raises what `run.check` raises.
 
     Wherever Ctrl-C or a limit ends the check, the outcome has what was known by then."""
-    end = Conclusion(spec, options, options.clock(observer), command)
+    end = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
     with switched(IN_USE, options.kept()), switched(KNOWN, Known()):
         try:
             run_groups(end)

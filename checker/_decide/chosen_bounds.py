@@ -44,7 +44,7 @@ def at_chosen_bounds(
         return _with_own_liveness(spec, safety, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
         return _of_a_machine(spec, options, clock, command, recovery)
-    check = AllSizesCheck(spec, safety, options, clock, command, recovery=recovery)
+    check = AllSizesCheck(spec, safety, options, clock, command, recovery=recovery, is_announced=True)
     if sizes is Sizes.LIVENESS:
         return liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
@@ -74,7 +74,9 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
     try:
         own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
         own.stages = checklist(clock, recovery, *STAGES, "Larger sizes")
-        check = MachineCheck(spec, spec.invariants, options, clock, command, own=own, recovery=recovery)
+        check = MachineCheck(
+            spec, spec.invariants, options, clock, command, own=own, recovery=recovery, is_announced=True
+        )
         check.run_plan(MACHINE)
         if not check.is_refuted:
             own.run_plan(AFTER_A_STALL, to_the_end=True)

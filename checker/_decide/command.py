@@ -30,6 +30,8 @@ class Command:
     has_searched: bool = False
     #: Whether to try the project's last counterexample first.
     replays_last: bool = False
+    #: Whether to tell the observer each result when it is known.
+    announces: bool = False
     #: `--threats`: find which invariants a mutant violates.
     finds_threats: bool = False
     #: `--all`: find all shortest counterexamples.
@@ -38,7 +40,7 @@ class Command:
     stalls: Stalls | None = None
 
 
-CHECK: Final = Command(may_stop_early=True, replays_last=True)
+CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True)
 GATE: Final = Command(judges_idle=True)
 EXACT: Final = Command(compares_lengths=True)  # `compare`, `overview`, `diff` and `shrink`
 STRETCH: Final = Command(tests_vacuity=False)

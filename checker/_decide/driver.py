@@ -13,6 +13,7 @@ from functools import partial
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._decide.choice import Sizes, needing_search, sizes_for
+from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.recovery import RecoveryCheck, with_chosen_bounds
 from tidegauge.checker._decide.known import known
@@ -47,7 +48,7 @@ def _with_recovery(end: Conclusion) -> None:
     from tidegauge.checker._decide.background import background_worker, prove_recovery, teams_proof
 
     rest = _without_recovery(end)
-    recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command)
+    recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command, is_announced=True)
     recovery.with_losses = with_losses(recovery)
     # If some messages always arrive without being declared reliable, the second worker takes them as lossy.
     hardest = recovery.with_losses or recovery
@@ -77,6 +78,8 @@ def _decide_others(end: Conclusion, spec: Spec, options: Options) -> None:
     """Decide the properties of this spec, at the sizes that it calls for."""
     recovery = end.recovery
     sizes = sizes_for(spec, options, end.command)
+    if end.command.announces:
+        known().announcer = Announcer(end.clock.observer, end.spec.invariants, sizes.is_sizeless)
     if sizes is Sizes.FIRST:
         outcome = at_own_bounds(replace(spec, method=QUICK), options, end.clock, end.command, recovery)
     elif sizes is Sizes.OWN:

@@ -9,6 +9,7 @@ from typing import Final
 
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, unfinished
+from tidegauge.checker._decide.groups.announcer import Announcer
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec import Spec
 
@@ -20,6 +21,8 @@ class Known:
     verdicts: dict[str, InvariantOutcome] = field(default_factory=dict)
     #: Whether Ctrl-C has ended any plan, even one whose result is optional. No further plan starts then.
     is_interrupted: bool = False
+    #: None unless a user waits for this check's results.
+    announcer: Announcer | None = None
 
     def note(self, verdicts: Iterable[InvariantOutcome]) -> None:
         self.verdicts |= {each.name: each for each in verdicts}

@@ -75,7 +75,8 @@ def run_bounded_plan(check: BoundedCheck, recovery: LaterGroup | None = None) ->
     method = fitting_method(check)
     options = _for_liveness(check.protocol, check.options)
     check = replace(check, options=replace(options, method=method), recovery=recovery)
-    if method != SEARCH:
+    if method != SEARCH:  # a complete search has no result before its end
+        check.is_announced = True
         check.stages = checklist(check.clock, recovery, *STAGES)
     check.run_plan(BOUNDED).run_plan(AFTER_A_STALL, to_the_end=True)
     known().note(map(check.verdict, check.properties))

@@ -7,7 +7,7 @@ import os
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TextIO
 
 from tidegauge.checker._base.observer import Forecast, Observer, Progress
@@ -138,6 +138,8 @@ _PLAINLY = {
     "comparing stagings": "checking the model's translation",
     "shrinking": "shortening the counterexample",
 }
+#: How the stages of a plan begin that have passed, have failed or wait.
+_NOT_RUNNING = ("✓", "✗", "·")
 
 
 class ProgressLine(Observer):
@@ -149,6 +151,7 @@ class ProgressLine(Observer):
         self._spec = ""
         self._phase = "starting"
         self._done = self._plan = ""
+        self._results: dict[str, str] = {}
         self._progress: Progress | None = None
         self._expected: int | None = None
         #: Takes the progress off the terminal while results are printed.
@@ -181,6 +184,9 @@ class ProgressLine(Observer):
     def _planned(self, checklist: str) -> None:
         self._plan = checklist
 
+    def _properties(self, results: Mapping[str, str]) -> None:
+        self._results = {**self._results, **results}  # a new one, since another thread draws it
+
     def _cannot_hold(self, message: str) -> None:
         """Warn on the error stream, even if no progress is shown."""
         with self._hidden():
@@ -211,9 +217,14 @@ class ProgressLine(Observer):
         )
 
     def lines(self, width: int) -> list[str]:
-        """The same for a terminal with so many columns."""
+        """The same for a terminal with so many columns. A row for each property replaces the stages that do not run."""
         first, *others = self.parts
-        return [*wrap(first, width), *(each for part in others for each in wrap(part, width, margin="  "))]
+        rows = []
+        if self._plan and self._results:
+            others = [each for each in others if not each.startswith(_NOT_RUNNING)]
+            longest = max(map(len, self._results))
+            rows = [f"  {one_line(name):{longest}}  {result}" for name, result in self._results.items()]
+        return [*wrap(first, width), *(each for part in others for each in wrap(part, width, margin="  ")), *rows]
 
     def _share(self, found: Progress) -> str:
         """`57 %` if the number of states is known, else a range. The total is at least the number stored, and once
@@ -296,7 +307,7 @@ def _heartbeat(shown: ProgressLine) -> Iterator[None]:
         printed: Sequence[str] = ()
         while not ended.wait(HEARTBEAT_SECONDS):
             parts = [each for each in shown.parts if each not in printed]
-            printed = [each for each in shown.parts if each.lstrip().startswith(("✓", "✗", "·"))]
+            printed = [each for each in shown.parts if each.lstrip().startswith(_NOT_RUNNING)]
             with contextlib.suppress(OSError, ValueError):
                 sys.stderr.write("tidegauge: " + "\ntidegauge:   ".join(parts) + "\n")
                 sys.stderr.flush()

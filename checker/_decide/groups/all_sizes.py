@@ -144,6 +144,9 @@ class AllSizesCheck(Group):
     def is_open(self) -> bool:
         return not self.is_refuted and any(each.verdict is Verdict.INCONCLUSIVE for each in self.verdicts)
 
+    def so_far(self) -> list[InvariantOutcome]:
+        return self.verdicts
+
     def covered(self) -> str:
         """Say what is known within bounds."""
         names: dict[str, list[str]] = {}
@@ -167,7 +170,8 @@ class AllSizesCheck(Group):
         """Stage a check at the bounds of this spec."""
         command = replace(self.command, compares_lengths=False, has_searched=False)
         check = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
-        return replace(check, limiting=self.fixed)
+        has_own_rules = spec.protocol_source == self.at(spec.all_bounds()).protocol_source  # and its own cluster
+        return replace(check, limiting=self.fixed, is_announced=self.is_announced and has_own_rules)
 
     def take(self, check: BoundedCheck) -> Iterator[Evidence]:
         """Yield the evidence of a check whose plan has run, and then raise what has ended it."""

@@ -214,6 +214,9 @@ class BoundedCheck(Group):
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)
 
+    def so_far(self) -> list[InvariantOutcome]:
+        return [*map(self.verdict, self.properties)]
+
     def trace_to(self, goal: Predicate) -> Trace | None:
         """Return the best trace so far. If the checker has chosen the bounds, the trace names them."""
         found = best_trace(goal, self.evidence)

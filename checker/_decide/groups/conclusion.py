@@ -48,6 +48,12 @@ class Conclusion(Group):
     def is_refuted(self) -> bool:
         return False  # so that the plan of the findings runs after a counterexample too
 
+    def so_far(self) -> tuple[InvariantOutcome, ...]:
+        """Give the verdicts once there is a turn of recovery. Without one, the report follows them soon."""
+        if self.on_recovery is None:
+            return ()
+        return self.outcome().invariants
+
     def outcome(self) -> Outcome:
         """Build the outcome of what is known now. After a limit it is never `holds`, so no gate reuses it."""
         first = self.first or known().outcome(self.spec, reason_of(self.limit or KeyboardInterrupt()))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol, Self
 
@@ -38,6 +38,8 @@ class LaterGroup(Protocol):
 
     def early(self, plan: Plan) -> Iterator[Evidence]: ...
 
+    def announce(self) -> None: ...
+
 
 @dataclass
 class Group:
@@ -45,6 +47,8 @@ class Group:
 
     #: The group of `Recoverability`, in which this one's plan may look for a stall early.
     recovery: LaterGroup | None = field(default=None, kw_only=True)
+    #: Whether its verdicts are the user's. Those of a side check, such as one in another cluster, are not.
+    is_announced: bool = field(default=False, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
     #: What has ended its plan: a limit, or Ctrl-C.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
@@ -77,6 +81,15 @@ class Group:
     def add(self, found: Evidence) -> None:
         self.evidence.append(found)
 
+    def so_far(self) -> Sequence[InvariantOutcome]:
+        """Give the verdicts that may be announced now."""
+        raise NotImplementedError
+
+    def announce(self) -> None:
+        """Tell a waiting user what is new in those verdicts."""
+        if self.is_announced and (announcer := known().announcer):
+            announcer.tell(self.so_far())
+
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
         """Run the rows in turn, until the group is over. A limit or Ctrl-C ends that, and leaves the evidence."""
         rows = self._due(plan)
@@ -88,6 +101,8 @@ class Group:
                     raise KeyboardInterrupt
                 for each in self._run(row):
                     self.add(each)
+                    self.announce()  # before the method goes on, perhaps to shorten a trace
+                self.announce()
         except KeyboardInterrupt as interruption:
             self.limit = interruption
             known().is_interrupted |= reason_of(interruption) is Stopped.INTERRUPTED

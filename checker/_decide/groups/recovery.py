@@ -203,6 +203,11 @@ class RecoveryCheck(Group):
         found = self._settled
         return found if isinstance(found, InvariantOutcome) and found.verdict is Verdict.HOLDS else None
 
+    def so_far(self) -> list[InvariantOutcome]:
+        if self.proof or self.is_refuted:
+            return [self._verdict()]
+        return []
+
     def early(self, plan: Plan) -> Iterator[Evidence]:
         """Run a plan as a method of the invariants. Any failure is left for the group's own turn."""
         try:

@@ -12,7 +12,7 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._base.limits import reason_of
-from tidegauge.checker._base.notes import tell_decided, tell_so_far
+from tidegauge.checker._base.notes import tell_decided
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed, steps_text
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
@@ -61,8 +61,7 @@ def decide_recovery(check: Conclusion, plan: Plan) -> None:
 def _announce(check: Conclusion) -> None:
     assert check.first is not None
     observer = check.clock.observer
-    if so_far := [f"{each.name}: {each.verdict.value}." for each in check.first.invariants]:
-        tell_so_far(observer, " ".join((*so_far, f"Checking {RECOVERABILITY}.")))
+    check.announce()
     announce_last(RECOVERABILITY, check.first, observer)
     tell_decided(observer, check.first)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from tidegauge.checker._base.notes import tell_decided, tell_so_far
+from tidegauge.checker._base.notes import tell_decided
 from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
@@ -15,12 +15,12 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.recovery import FAILURES
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.learning import written_down
-from tidegauge.checker.spec._internal.guesses import NO_AIDS
 
 
-def announce(check: AllSizesCheck) -> None:
-    is_general = check.is_written or check.aids != NO_AIDS
-    _show(check, f"{check.covered()} Trying {'all sizes' if is_general else 'larger bounds'}.")
+def announce(check: AllSizesCheck, *further: InvariantOutcome) -> None:
+    """Hand the observer the verdicts so far, which a gate reports if it has to stop this process."""
+    so_far = unfinished((), Stopped.INTERRUPTED)
+    tell_decided(check.clock.observer, replace(so_far, invariants=(*check.verdicts, *further), _advice=check.covered()))
 
 
 def learned_source(check: MachineCheck) -> None:
@@ -35,11 +35,5 @@ def provisional_verdict(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
         check.recovery.settled(plan)
     yield from check.recovery.early(())
     if found := check.recovery.proof:
-        said = f"Provisional verdict: HOLDS. {check.covered()} So is {found.name}."
-        _show(check, f"{said} The exit code waits for larger bounds.", found)
-
-
-def _show(check: AllSizesCheck, text: str, *further: InvariantOutcome) -> None:
-    tell_so_far(check.clock.observer, text)
-    so_far = unfinished((), Stopped.INTERRUPTED)
-    tell_decided(check.clock.observer, replace(so_far, invariants=(*check.verdicts, *further), _advice=check.covered()))
+        check.recovery.announce()
+        announce(check, found)
