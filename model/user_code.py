@@ -20,7 +20,7 @@ from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
 from tidegauge.model._internal.seen import READ
-from tidegauge.model._sources import read_once
+from tidegauge.model._sources import read_once, watched
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._plain.compiling import compiled
@@ -179,7 +179,7 @@ def _local_file(path: Path, kind: Kind, module: str, level: int = 0) -> Path | N
         module in kind.standard or module.startswith(("tidegauge.", "model.language", "model.kafka"))
     )
     file = path.parent.joinpath(*[".."] * (level - 1), module.replace(".", "/") + SUFFIX)
-    return file if kind.imports_files and not is_ours and file.is_file() else None
+    return file if kind.imports_files and not is_ours and watched(file).is_file() else None
 
 
 def definition(function: Callable[..., Any]) -> SourceLocation | None:

@@ -99,7 +99,7 @@ class _Worker:
         self.number = -1
         self.connection, theirs = context.Pipe()
         self.process = context.Process(target=_serve, args=(theirs, stop, os.getpid(), work, warned_lines), daemon=True)
-        with _signals_held_back():
+        with signals_held_back():
             self.process.start()
         theirs.close()
 
@@ -174,7 +174,7 @@ class Team:
 
 
 @contextlib.contextmanager
-def _signals_held_back() -> Iterator[None]:
+def signals_held_back() -> Iterator[None]:
     """Processes started meanwhile never see the signals that are for the whole group: the flag notifies them, and none
     dies with a traceback."""
     resource_tracker.ensure_running()  # it would let the signals through again as it starts

@@ -30,8 +30,23 @@ def _machine(name: str, path: Path) -> UserSource:
     return machine_source(name, path)
 
 
+def _warm_up(text: str) -> None:
+    from tidegauge.checker._kafka.machine.original import stage_ahead
+    from tidegauge.checker._kafka.machine.source import BOUNDS
+
+    stage_ahead(text, BOUNDS)
+
+
 register(
     ShippedModel(
-        kafka_source, kafka_source_of, _traits, missing_features, POLICIES, policy_spec, other_meaning, _machine
+        kafka_source,
+        kafka_source_of,
+        _traits,
+        missing_features,
+        POLICIES,
+        policy_spec,
+        other_meaning,
+        _machine,
+        _warm_up,
     )
 )

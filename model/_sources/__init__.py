@@ -4,6 +4,7 @@ import codecs
 import io
 import os
 import tokenize
+from collections.abc import Callable
 from contextlib import suppress
 from contextvars import ContextVar
 from functools import lru_cache
@@ -12,11 +13,21 @@ from typing import Final
 
 #: What each file held when the command first read it.
 SNAPSHOT: Final[ContextVar[dict[Path, bytes]]] = ContextVar("snapshot")
+#: Under `check --watch`, it is told of each file that the command reads or looks for.
+WATCHER: Final[ContextVar[Callable[[Path], None] | None]] = ContextVar("watcher", default=None)
+
+
+def watched(path: Path) -> Path:
+    """Return the path, and note that the result depends on that file or on its absence."""
+    if watcher := WATCHER.get():
+        watcher(path)
+    return path
 
 
 def read_once(path: Path, limit: int = 2**26) -> bytes:
     """Return the content, or more than `limit` bytes of it. Raises `OSError`."""
     files = SNAPSHOT.get({})
+    watched(path)
     # Under both names: a file may have several, and an editor may replace a link.
     if (name := path.absolute()) not in files and (real := Path(os.path.realpath(path))) not in files:
         with path.open("rb") as file:

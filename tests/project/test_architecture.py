@@ -33,7 +33,7 @@ model/_machines
 checker/_base  checker/_core  checker/_core/results  checker/_heuristics  checker/_commands
 checker/_base/changes  checker/_base/files  checker/_base/stopping  checker/_base/text  checker/_base/verdict
 checker/_base/cache  checker/_base/limits  checker/_base/processes  checker/_base/shapes
-checker/_base/observer
+checker/_base/child  checker/_base/observer
 checker/options
 checker/spec/_show  checker/_core/results/mutants  checker/_core/prove
 checker/_core/results/coverage  checker/spec
@@ -82,7 +82,7 @@ DOORS: dict[str, tuple[str, ...]] = {
         "checker._heuristics.learn.*",
         "checker._heuristics.recovery.benign",
     ),
-    "psutil": ("checker._base.limits",),
+    "psutil": ("checker._base.limits", "checker._base.child"),
     "pydot": ("checker._commands.export.graph",),
     "pysat": ("checker._core.prove.sat", "checker._heuristics.learn.solver"),
     "pysolvers": ("checker._core.prove.sat", "checker._heuristics.learn.solver"),

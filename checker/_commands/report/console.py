@@ -298,6 +298,16 @@ def _live(shown: ProgressLine) -> Iterator[None]:
         yield
 
 
+def show_cursor() -> None:
+    """Show the cursor on a new line. A process that is killed during its live progress leaves it hidden."""
+    if _is_styled(sys.stderr):
+        from rich.console import Console as RichConsole
+
+        console = RichConsole(stderr=True)
+        console.show_cursor()
+        console.line()
+
+
 @contextlib.contextmanager
 def _heartbeat(shown: ProgressLine) -> Iterator[None]:
     """A thread, as some phases report nothing by themselves."""

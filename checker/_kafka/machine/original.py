@@ -12,7 +12,7 @@ from tidegauge.checker._kafka.machine.actors import parties, want_actors
 from tidegauge.checker._kafka.machine.cells import cells_of
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.staging import with_kept_steps
-from tidegauge.checker._kafka.machine.stamps import Original
+from tidegauge.checker._kafka.machine.stamps import STAMPED, Original
 from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
@@ -66,6 +66,13 @@ def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
     if base.is_typed:
         return with_kept_steps(stage, base, on_fetch, bounds)
     return cast("Protocol", stage())
+
+
+def stage_ahead(text: str, bounds: Mapping[str, int]) -> None:
+    """Stage the original whose stamp is in this text, for a later `Pair`. A wrong guess costs only time."""
+    for stamp, base in STAMPED.items():
+        if f'"{stamp}"' in text:
+            _original(base, False, **bounds)
 
 
 def truncates_on_fetch(actions: Container[str]) -> bool:

@@ -27,6 +27,7 @@ from tidegauge.checker.spec.protocol_source import (
 from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.model._internal.seen import READ, files_read, is_current, warn
 from tidegauge.model._internal.switches import AS_IN_0_4, switched
+from tidegauge.model._sources import watched
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
@@ -232,7 +233,7 @@ class KafkaSource:
                     f"{name} is a bound, not a feature", instead=f"Write {option_of(name)} {changes[name]}"
                 )
         for rule in filter(_is_own, changes.values()):
-            if not Path(_file_of(rule)).exists():
+            if not watched(Path(_file_of(rule))).exists():
                 raise UsageError(f"there is no file {_file_of(rule)!r}")
         stays = any(_is_own(rule) for name, rule in asdict(self.rules).items() if name not in changes)
         folder = self.folder if stays else Path()
@@ -338,7 +339,7 @@ def _folder(top: Table) -> Path:
     for feature, rule in table.values.items() if table else ():
         if table is not None and _is_own(rule):
             folder, file = table.folder(feature), _file_of(rule)
-            if not (folder / file).exists():
+            if not watched(folder / file).exists():
                 raise table.error(f"there is no file {shown(file)} beside this spec", feature)
     return folder
 

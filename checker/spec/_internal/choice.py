@@ -27,6 +27,7 @@ class ShippedModel(NamedTuple):
     policy_spec: Callable[[str], Any]
     other_meaning: Callable[[str, Any], str]
     machine: Callable[[str, Path], Any]  # the `UserSource` of an edited copy of the small state machine
+    warm_up: Callable[[str], None]  # prepares for checks of a file with this text, without running it
 
 
 _registered: Final[list[ShippedModel]] = []

@@ -1,0 +1,66 @@
+"""A whole command in a child process, which can be killed with its workers, and never outlives its parent."""
+
+from __future__ import annotations
+
+import multiprocessing
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from typing import Any
+
+import psutil
+
+from tidegauge.checker._base.processes import signals_held_back
+
+
+class Child:
+    """Calls `work` with a connection to this process and the arguments.
+
+    It stays in the process group, so a shell suspends both. Only the parent sees Ctrl-C."""
+
+    def __init__(self, work: Callable[..., None], *arguments: object) -> None:
+        can_fork = sys.platform == "linux" and threading.active_count() == 1  # macOS has threads of its own
+        context: Any = multiprocessing.get_context("fork" if can_fork else "spawn")
+        self._connection, theirs = context.Pipe(duplex=False)
+        self._process = context.Process(target=_run, args=(work, theirs, *arguments))
+        with signals_held_back():
+            self._process.start()
+        theirs.close()
+
+    def exit_code(self, seconds: float) -> int | None:
+        """Wait at most so long for its end. A signal gives 128 plus its number, as in a shell."""
+        self._process.join(seconds)
+        code: int | None = self._process.exitcode
+        return 128 - code if code and code < 0 else code
+
+    def received(self) -> Iterator[Any]:
+        """Yield what it has sent since the last call."""
+        with suppress(EOFError, OSError):
+            while self._connection.poll():
+                yield self._connection.recv()
+
+    def kill(self) -> None:
+        """End it and its workers at once, unless it has ended."""
+        with signals_held_back():
+            if self._process.is_alive():
+                _kill_with_workers(psutil.Process(self._process.pid))
+            self._process.join()
+
+
+def _run(work: Callable[..., None], *arguments: object) -> None:
+    threading.Thread(target=_end_with_parent, daemon=True).start()
+    work(*arguments)
+
+
+def _end_with_parent() -> None:
+    if parent := multiprocessing.parent_process():
+        parent.join()
+        _kill_with_workers(psutil.Process())
+
+
+def _kill_with_workers(process: psutil.Process) -> None:
+    """Kill the process last, since it may be this one. A worker that is just starting ends at its closed pipe."""
+    for each in (*process.children(recursive=True), process):
+        with suppress(psutil.NoSuchProcess):
+            each.kill()

@@ -1,0 +1,130 @@
+"""`tidegauge check --watch`: a resident process that runs the command in a new child at every save.
+
+It never runs a user's file, so nothing of one version can reach the check of the next. It polls, since it has only a
+few small files to compare. That needs no thread, which would make a fork unsafe, and it works across renames and
+links, and on mounted folders that send no events.
+"""
+
+from __future__ import annotations
+
+import contextvars
+import gc
+import os
+import sys
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import cache
+from importlib import import_module
+from multiprocessing.connection import Connection
+from pathlib import Path
+from typing import Final, TypeAlias
+from zlib import crc32
+
+from tidegauge.checker._base.cache import source_hash
+from tidegauge.checker._base.child import Child
+from tidegauge.checker._commands.report.console import show_cursor
+from tidegauge.checker._commands.report.error_stream import print_note
+from tidegauge.checker.cli import INTERRUPTED, main
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec._internal.choice import shipped_model
+from tidegauge.model._sources import WATCHER, source_text
+from tidegauge.model.errors import UsageError
+from tidegauge.model.text_files import DEFAULT_LIMIT
+
+#: When a file was last written, and a checksum, since clocks may be coarse. None if there is no file.
+Version: TypeAlias = tuple[int, int] | None
+
+_POLL_SECONDS: Final = 0.1
+#: Files that stay the same for so long are taken to be saved. If they are not, the check begins again.
+_REST_SECONDS: Final = 0.02
+#: Modules that a check loads late. With their imports, they are its engines.
+_ENGINES: Final = (
+    "_decide.background",
+    "_decide.chosen_bounds",
+    "_decide.methods.sizes.attempt",
+    "_core.prove.rounds",
+    "_core.restrictions.steps",
+    "_heuristics.recovery.engine",
+    "_heuristics.width.search",
+)
+
+
+def check_at_every_save(arguments: Sequence[str], spec: str, options: Options) -> int:
+    """Run the command line at every save, until Ctrl-C. Return the exit code of the last check, if that has ended."""
+    for name in ("scratch", "checkpoint", "resume", "cluster"):
+        if getattr(options, name) is not None:
+            raise UsageError(f"--{name} is for a long search, which --watch ends at a save", instead="Leave one out")
+    code = INTERRUPTED
+    with suppress(KeyboardInterrupt):
+        _warm_up(spec)
+        while True:
+            versions: dict[Path, Version] = {}
+            ended = _checked(arguments, versions)
+            if ended is not None:
+                code = ended
+                if not versions:  # the command line is wrong, and no save can change that
+                    break
+                print_note(f"Exit code {code}. Waiting for changes.")
+            saved = _next_save(versions)
+            code = INTERRUPTED
+            print_note(f"{saved.name} has changed. Checking again.")
+    return code
+
+
+def _warm_up(spec: str) -> None:
+    """Do once what each forked child would repeat. The user's file only says which shipped machine that is about."""
+    for name in _ENGINES:
+        import_module(f"tidegauge.checker.{name}")
+    source_hash()
+    shipped_model().warm_up(source_text(f"{os.path.splitext(spec)[0]}.py"))  # noqa: PTH122  # it takes any text
+    gc.freeze()  # or each child's collector would copy all these pages
+
+
+def _checked(arguments: Sequence[str], versions: dict[Path, Version]) -> int | None:
+    """Run one check, and fill in the versions of its files. Return its exit code, or None if a save has ended it."""
+    child = Child(_check_in_child, arguments)
+    try:
+        while True:
+            code = child.exit_code(_POLL_SECONDS)
+            versions.update(child.received())
+            if code is not None or _changed(versions):
+                return code
+    finally:
+        child.kill()
+        show_cursor()
+
+
+def _check_in_child(parent: Connection, arguments: Sequence[str]) -> None:
+    """Run the command, and send the version of each file before it is first looked at. So no save is missed."""
+
+    @cache
+    def send(path: Path) -> None:
+        parent.send((path, _version(path)))
+
+    context = contextvars.Context()  # without the resident process's snapshot
+    context.run(WATCHER.set, send)
+    sys.argv[1:] = arguments
+    context.run(main)
+
+
+def _next_save(versions: dict[Path, Version]) -> Path:
+    """Wait until a file has changed, and return it once all are at rest. An editor may save in several steps."""
+    while not (saved := _changed(versions)):
+        time.sleep(_POLL_SECONDS)
+    while _changed(versions):
+        versions = {path: _version(path) for path in versions}
+        time.sleep(_REST_SECONDS)
+    return saved
+
+
+def _changed(versions: dict[Path, Version]) -> Path | None:
+    return next((path for path, version in versions.items() if _version(path) != version), None)
+
+
+def _version(path: Path) -> Version:
+    with suppress(OSError, ValueError):
+        if path.is_file():
+            with path.open("rb") as file:
+                return path.stat().st_mtime_ns, crc32(file.read(DEFAULT_LIMIT))
+    return None
