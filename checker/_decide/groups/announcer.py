@@ -41,8 +41,8 @@ class Announcer:
         left = [each.name for each in latest if each.verdict is Verdict.INCONCLUSIVE]
         if any(each.verdict is Verdict.VIOLATED for each in latest):
             return [*left, "the trace to report"]
-        is_general = all(is_for_all_sizes(each._bounds) for each in latest if not each.is_about_runs)
-        if self._tries_all_sizes and not is_general:
+        scopes = [each._bounds for each in latest if each._bounds and not each.is_about_runs]
+        if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
             left.append("larger sizes")
         return [*left, "caveats"]
 

@@ -1,0 +1,97 @@
+"""A check says each result when it is known, and never that of a side check."""
+
+import re
+import sys
+from dataclasses import replace
+
+import pytest
+from command_line import HOLDS, VIOLATES, tidegauge
+from schedule import ran
+from typed_edits import JOINS, project
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.console import ProgressLine
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
+from tidegauge.checker._decide.command import CHECK
+from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
+from tidegauge.checker._decide.groups.announcer import Announcer
+from tidegauge.checker._decide.groups.checklist import Checklist
+from tidegauge.checker._decide.groups.other_bounds import resized
+from tidegauge.checker._decide.known import KNOWN, Known
+from tidegauge.checker._decide.methods import known_runs
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.spec import load_spec
+from tidegauge.model._internal.switches import switched
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+#: A shipped run refutes this edit, also with min ISR 3.
+LOSES = "len(own.log) if own.truncating else", "own.high_watermark if own.truncating else"
+
+
+def said(errors):
+    """Each line's result, without its bounds, and what it leaves open."""
+    return re.findall(r"So far: (.*?)(?: \(.*?\))?\. Still open: (.*?)\.", " ".join(errors.split()))
+
+
+def test_a_result_is_said_once_and_not_under_quiet():
+    loud = tidegauge(*HOLDS, "--method=auto")
+    assert len(said(loud.err)) == len(set(said(loud.err))) > 0
+    assert "So far" not in loud.out
+    assert tidegauge(*HOLDS, "--method=auto", "--quiet").err == ""
+
+
+def test_a_complete_search_has_only_its_report():
+    assert said(tidegauge(*VIOLATES).err) == []
+
+
+def test_a_terminal_has_a_row_for_each_property():
+    shown = ProgressLine()
+    Checklist(shown, "first", "second")
+    announcer = Announcer(shown, ["Safe", "Recoverability"], tries_all_sizes=False)
+    announcer.tell([InvariantOutcome("Safe", Verdict.HOLDS, method=PROOF, _bounds=(("records", 3),))])
+    assert shown.lines(80)[1:] == ["  … first", "  Safe            proved within bounds", "  Recoverability  open"]
+
+
+def test_a_violation_is_said_before_it_is_shortened(monkeypatch):
+    def shortened(trace):
+        sys.stderr.write("shortening")
+        return trace
+
+    monkeypatch.setattr(known_runs, "without_needless_steps", shortened)
+    ended = tidegauge("check", str(project("", LOSES)), "--no-cache", "--workers=1")
+    before, after = ended.err.split("shortening", maxsplit=1)
+    assert [result for result, _ in said(before)] == ["Durability is violated within bounds"]
+    assert said(after) == []
+
+
+@pytest.mark.parametrize(("bounds", "lines"), [({"records": 4}, 1), ({"min_insync": 3}, 0)])
+def test_a_loss_in_another_cluster_is_not_announced(bounds, lines, capsys):
+    spec = load_spec(project("", LOSES))
+    names = ["Durability"]
+    shown = ProgressLine()
+    check = AllSizesCheck(replace(spec, invariants=names), names, DEFAULTS, DEFAULTS.clock(shown), CHECK)
+    check.is_announced = True
+    with switched(KNOWN, Known(announcer=Announcer(shown, names, tries_all_sizes=True))):
+        assert ran(check.bounded(resized(spec, bounds, names)), known_runs.known_runs).refuted
+    assert len(said(capsys.readouterr().err)) == lines
+
+
+@pytest.mark.slow
+def test_a_pass_is_told_from_its_scenario_to_recovery():
+    file = project("", spec='[scenarios.write]\nsteps = ["write(leader=A)"]')
+    assert said(tidegauge("check", str(file), "--workers=1").err) == [
+        ("1 scenario passed", "all other runs"),
+        ("Durability and Agreement are proved within bounds", "Recoverability, larger sizes and caveats"),
+        ("Durability and Agreement are proved for all sizes and any cluster", "Recoverability and caveats"),
+        ("Recoverability is proved within bounds", "caveats"),
+    ]
+
+
+@pytest.mark.slow
+def test_a_stall_follows_the_invariants():
+    ended = tidegauge("check", str(project("", (JOINS, JOINS.replace(">=", ">")))), "--workers=1")
+    assert [result for result, _ in said(ended.err)] == [
+        "Durability and Agreement are proved within bounds",
+        "Recoverability is violated within bounds",
+    ]
