@@ -6,6 +6,7 @@
     <!-- not run: needs … --> skip the block
 
 In an `sh` block without a comment, each line is a `tidegauge` command that exits with 0, or as `# exit N` says.
+A command with `--watch` is run once without that flag, and again for each later console block that has no command.
 In output, a line with only … stands for any lines. `make accept` rewrites output that is shown in full.
 """
 
@@ -37,7 +38,8 @@ def at_a_desk(folder: Path, cache: Path, monkeypatch: pytest.MonkeyPatch) -> Non
 
 def do(page: Path, accept: bool) -> None:
     """Do the exercise; fails the test if the page shows anything else. `accept` writes what is shown today first."""
-    today = STEP.sub(_done, page.read_text(encoding="utf-8"))
+    watched: list[str] = []
+    today = STEP.sub(lambda step: _done(step, watched), page.read_text(encoding="utf-8"))
     if accept:
         page.write_text(today, encoding="utf-8")
     assert today == page.read_text(encoding="utf-8"), "make accept, then read the difference"
@@ -49,7 +51,7 @@ def unmarked(text: str) -> list[str]:
     return re.findall(r"(?m)^(?:\$ )?(?:tidegauge|make) .*", "\n".join(FENCED.findall(rest)))
 
 
-def _done(step: re.Match[str]) -> str:
+def _done(step: re.Match[str], watched: list[str]) -> str:
     """The step as it would have to be shown today; abridged output is left as it is, if it fits."""
     if step["script"]:
         for line in step["script"].splitlines():
@@ -67,7 +69,11 @@ def _done(step: re.Match[str]) -> str:
     if step["file"]:
         Path(step["file"]).write_text(step["text"], encoding="utf-8")
         return step[0]
-    ended = tidegauge(*shlex.split(step["command"]))
+    arguments = shlex.split(step["command"] or "") or watched
+    if "--watch" in arguments:
+        arguments.remove("--watch")
+        watched[:] = arguments
+    ended = tidegauge(*arguments)
     assert ended.code == int(step["code"]), ended.err
     printed = ended.out or ended.err  # not the progress lines of a long search
     example = Example((), step["text"], ended.code)
