@@ -41,7 +41,7 @@ EDITS = {
     "assigned cell": (SAFE + "action a: size == 5 -> s.{} = True", "y", "x"),
     "domain of an assigned cell": (SAFE + "var k: Range(0, {})\naction a: size == 5 -> s.k = s.n", "size", "3"),
     "member": (
-        SAFE + "var o: Option(Node)\nvar m: Set({})\naction a: size == 5 -> s.m.add(s.o)",
+        SAFE + "var o: Option(Node)\nvar m: Set({})\naction a: s.m.add(s.o)",
         "Option(Node)",
         "Node",
     ),
