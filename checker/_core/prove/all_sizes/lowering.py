@@ -32,7 +32,7 @@ from tidegauge.checker._core.prove.all_sizes.trees import (
 )
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, term_of
-from tidegauge.model.language._symbolic.terms import CROWD
+from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Scalar, Sequence, Set
 
 #: A product becomes a sum with as many terms as its constant factor says, so that must be small.
@@ -68,6 +68,19 @@ def sort_in(domain: Scalar) -> str:
 def bound_on(limit: Any) -> str:
     """Return the name of a bound that a limit depends on, or an empty string."""
     return next((each.value.name for each in f.walk([number(limit)]) if each.kind is f.BOUND), "")
+
+
+def _bound_behind(end: Formula) -> str:
+    """Return the name of a bound that the end of a `range` has or stays below: `log_size` for `len(log)`.
+
+    The search for instances offers a quantifier only the numbers of its own bound. A number of replicas does not count,
+    since a variable that ranges up to it is taken for a replica.
+    """
+    parts = [*f.walk([end])]
+    names = [each.value.name for each in parts if each.kind is f.BOUND]
+    names += [each.value.up_to for each in parts if each.kind is f.CELL]
+    names += [each.value[1] for each in parts if each.kind is f.VARIABLE]
+    return next((name for name in names if name not in ("", CROWD, QUORUM)), "")
 
 
 def keys_of(domain: Scalar) -> list[Any]:
@@ -321,7 +334,7 @@ class Lowering:
         if op is Op.FOLD:
             raise unsupported("a loop over a bound whose turns depend on each other")
         element = term.args[0].domain.element
-        index = f.fresh(bound_on(element.high))
+        index = f.fresh(bound_on(element.high) or _bound_behind(high))
         self.ranges[index] = low, high
         inner = {**given, term.value: index}
         body = self(term.args[1], inner)
