@@ -38,6 +38,8 @@ def all_sizes_induction(check: AllSizesCheck, work: int | None, plan: Plan = ())
                 action = step.partition("(")[0]
                 if attempt.failure.is_over_budget:
                     check.obstacle = f"The proof for all sizes ran out of its budget at {action}."
+                elif not check.failed_action:  # later failures follow from the first
+                    check.obstacle += f" At {action}, this is not shown: {attempt.failure.name}."
                 if check.aids != NO_AIDS:  # no guess can be spared, and their failure is no sign of a bug
                     return
                 check.failed_action = action

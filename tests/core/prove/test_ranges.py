@@ -1,0 +1,67 @@
+"""A lemma of a plain file may loop over `range(...)`, and the proof for all sizes can use it."""
+
+from pathlib import Path
+
+import pytest
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.proof import Induction
+from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._kafka.machine.symbolic import _unstaged
+from tidegauge.checker.spec.user_protocol import named_source
+from tidegauge.model._internal.switches import UNSTAGED, switched
+from tidegauge.model.language._symbolic import bound
+
+FILE = """
+from typing import Annotated
+
+from tidegauge.model.plain import BoundedList, Range, Struct, action, invariant, parameter, protocol, require
+
+log_size = parameter(3)
+Offset = Annotated[int, Range(0, log_size)]
+
+
+class State(Struct):
+    log: Annotated[BoundedList[bool], Range(0, log_size)]
+    has_read_true: bool
+
+
+@action
+def write(state: State) -> None:
+    require(not state.log.is_full)
+    state.log.append(False)
+
+
+@action
+def read(state: State, at: Offset) -> None:
+    require(at < len(state.log))
+    state.has_read_true = state.log[at]
+
+
+@invariant
+def all_false(state: State) -> bool:
+    return not state.has_read_true and all(at >= len(state.log) or not state.log[at] for at in range({end}))
+
+
+made = protocol("made", variables=State, actions=[write, read], invariants=[all_false])
+"""
+
+
+def failures(end):
+    Path("own.py").write_text(FILE.format(end=end), encoding="utf-8")
+    source = named_source("own.py:made")
+    with switched(UNSTAGED, _unstaged):
+        form = source._definition()(log_size=bound("log_size", 1))
+    finite = Finite(System(form), source.protocol(), {"log_size": 3})
+    claims = [*map(form.predicate, form.functions)]
+    return [each.step for each in Induction(finite, Context(), claims, symmetry=False).failures(SILENT)]
+
+
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.parametrize(
+    ("end", "expected"), [("log_size", []), ("len(state.log)", []), ("min(log_size, 9)", ["read(at=any)"])]
+)
+def test_a_lemma_over_a_range_is_used_as_far_as_it_reaches(end, expected):
+    assert failures(end) == expected
