@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from command_line import HOLDS, driven, own_cache, schema, tidegauge
+from schedule import instead_of
 from typed_edits import JOINS, WRITES, after, project
 
 from tidegauge.checker._base.observer import SILENT, Observer
@@ -13,7 +14,7 @@ from tidegauge.checker._commands.suite.unchanged import keep, recalled
 from tidegauge.checker._core.restrictions.design import COMPARING
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.command import CHECK
-from tidegauge.checker._decide.methods import known_runs
+from tidegauge.checker._decide.methods import known_runs, recovery
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import snapshot
@@ -61,6 +62,8 @@ def test_each_phase_ends_with_a_report_and_valid_json(case, monkeypatch, tmp_pat
     project("", edits)
     own_cache(tmp_path, monkeypatch)
     monkeypatch.setattr(known_runs, "stored_runs", lambda: ())
+    for method in (known_runs.mined_losses, recovery.mined_stalls):
+        instead_of(monkeypatch, method, lambda *_: ())
     codes = {}
     for phase, ended in interrupted_runs(monkeypatch):
         result = json.loads(Path("result.json").read_text())

@@ -1,4 +1,4 @@
-"""Methods without a search: the runs that a spec lists under `violated_by`, and the shipped counterexamples."""
+"""Methods that replay: the runs that a spec lists under `violated_by`, and those that are shipped."""
 
 from __future__ import annotations
 
@@ -8,11 +8,12 @@ from functools import cache
 from itertools import chain, islice
 from typing import Final
 
-from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.evidence.verdict import Evidence, Reached
 from tidegauge.checker._core.results.account import KNOWN, LISTED
 from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._core.trace.compact import in_order, run_of
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
+from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.expectations import VIOLATED_BY
@@ -72,14 +73,42 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
             replayer.traces(own + adapted, goals, skips=True),
         )
         trace = next(traces, None)
-    if trace is None:
-        return
+    if trace:
+        yield from _shortened(check, trace)
+
+
+def _shortened(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
+    """Yield a replayed counterexample as it is, and then without its needless steps, each if `--depth` allows."""
     if trace.steps and check.options.depth is None:
         yield check.reached(trace, QUICK)  # in case Ctrl-C ends the shortening
     trace = without_needless_steps(trace)
     if trace.steps and check.is_within_depth(trace):
         check.note(replayed=KNOWN)
         yield check.reached(trace, QUICK)
+
+
+def mined_losses(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
+    """Replay the runs in which mutants of a machine violate an invariant.
+
+    The plan is a breadth-first search. If that finds a counterexample, it takes the place of the replayed one."""
+    with check.clock.phase("replaying"):
+        trace = next(Replayer(check.protocol).traces(mined(check, "losses"), check.refutable, skips=True), None)
+    if trace:
+        yield from _shortened(check, trace)
+        found = list(check.evidence_of(plan))
+        if any(isinstance(each, Reached) for each in found):  # a shortest trace, perhaps to another invariant
+            check.evidence.clear()
+            check.note(replayed="")
+        yield from found
+
+
+def mined(check: BoundedCheck, kind: str) -> list[Run]:
+    """Read a machine's mined "losses" or "stalls", the shortest first.
+
+    A spec that expects a violation gets none, since they might end its check at another."""
+    if check.spec and check.spec._is_hopeful and check.edits:
+        return list(json.loads(check.edits.mined.read_bytes())[kind])
+    return []
 
 
 def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:

@@ -12,13 +12,15 @@ from tidegauge.checker._base.cache import key_of
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, Reached, Recovers
 from tidegauge.checker._core.prove.answers import Unproved
-from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._core.results.account import KNOWN
+from tidegauge.checker._core.trace import Trace, compact, replay
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.recovery import FAILURES, RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan
-from tidegauge.checker._decide.methods.known_runs import listed_runs
+from tidegauge.checker._decide.methods.known_runs import listed_runs, mined
 from tidegauge.checker._decide.methods.last_counterexample import last_counterexample
+from tidegauge.checker._decide.methods.replayer import StallProbe
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -48,6 +50,15 @@ def listed_stall(check: RecoveryCheck) -> Iterator[Evidence]:
 def last_stall(check: RecoveryCheck) -> Iterator[Evidence]:
     """Replay the run to the project's last stuck state, and decide anew whether that state is stuck."""
     return last_counterexample(check.own)
+
+
+def mined_stalls(check: RecoveryCheck) -> Iterator[Evidence]:
+    """Replay the runs after which mutants of a machine are stuck. `replay` decides whether this one is stuck too."""
+    own = check.own
+    with suppress(TraceError), check.clock.phase("replaying"):
+        if end := StallProbe(own.protocol).first(mined(own, "stalls")):
+            yield own.reached(replay(own.protocol, recovery_of(own.protocol), end.start, end.steps), QUICK)
+            own.note(replayed=KNOWN)
 
 
 def stuck_state(check: RecoveryCheck, batches: int | None = None) -> Iterator[Evidence]:

@@ -15,8 +15,10 @@ from typing import Final, NamedTuple, TypeAlias
 from tidegauge.checker._core.search import confirmed
 from tidegauge.checker._core.trace import Trace, replay
 from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._core.trace.stuck import Runs
 from tidegauge.checker._heuristics.simulate.walks import without_idle
 from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text, successors
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
@@ -24,6 +26,8 @@ Run: TypeAlias = tuple[str, ...]
 
 #: `Replayer.lifted` tries a run after each of at most so many prefixes.
 MOST_PREFIXES: Final = 300
+#: `StallProbe` gives up on a state from which benign steps reach more than so many.
+_MOST_PROBED: Final = 300
 #: Marks a step that `recast` repeats once for each replica.
 _REPEATED: Final = "*"
 #: A replica's name in the text of a step.
@@ -120,6 +124,32 @@ class Replayer:
                         seen.add(after)
                         queue.append(Point(start, (*prefix, step), after))
                         yield queue[-1]
+
+
+class StallProbe(Replayer):
+    """Looks cheaply for a run that ends in a stuck state. It only suggests one, which `replay` must confirm."""
+
+    def __init__(self, protocol: Protocol) -> None:
+        super().__init__(protocol)
+        self._benign = [Runs(protocol, clause) for clause in recovery_of(protocol).clauses]
+
+    def first(self, runs: Iterable[Run]) -> Point | None:
+        """Return the end of the first run that looks stuck, without disabled and needless steps."""
+        for run in runs:
+            *_, end = self.follow(run, skips=True)
+            if any(_looks_stuck(each, end.state) for each in self._benign):
+                without_one = (run[:at] + run[at + 1 :] for at in range(len(run)))
+                return self.first(without_one) or end
+        return None
+
+
+def _looks_stuck(benign: Runs, state: State) -> bool:
+    """Whether the clause applies, and benign steps reach only a few states, none recovered or at a bound."""
+    clause = benign.clause
+    return bool(evaluate(clause.qualifies, state)) and not any(
+        count == _MOST_PROBED or height == len(clause.milestones) or benign.value(clause.at_bound)(each)
+        for count, (each, height) in enumerate(benign.reach([state]))
+    )
 
 
 def without_needless_steps(trace: Trace) -> Trace:

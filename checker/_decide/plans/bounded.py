@@ -12,7 +12,12 @@ from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.conditions import unless
 from tidegauge.checker._decide.plans.larger_bounds import NARROW_SIZES, WITHOUT_WRITTEN_LEMMAS
-from tidegauge.checker._decide.plans.recovery import EARLY_BRIEF_STALL_SEARCH, EARLY_LAST_STALL, EARLY_STALL_SEARCH
+from tidegauge.checker._decide.plans.recovery import (
+    EARLY_BRIEF_STALL_SEARCH,
+    EARLY_LAST_STALL,
+    EARLY_MINED_STALLS,
+    EARLY_STALL_SEARCH,
+)
 from tidegauge.checker._decide.plans.shared_rows import (
     ACTIONS,
     COMPLETE_SEARCH,
@@ -49,7 +54,19 @@ HUGE_MODEL_FIRST: Final = Row(
 #: Replays, the proof of a design that is expected to hold, and brief searches for a bug.
 _CHEAP_ANSWERS: Final[Plan] = [
     Block(
-        [Row("last trace", last_counterexample, when=[c.has_last_trace]), KNOWN_RUNS, EARLY_LAST_STALL],
+        [
+            Row("last trace", last_counterexample, when=[c.has_last_trace]),
+            KNOWN_RUNS,
+            Row(
+                "mined losses",
+                known_runs.mined_losses,
+                when=[c.is_machine],
+                # It goes further than the usual short search, as it would after a sampled trace.
+                plan=[Row("short search", searches.first_states, when=[unless(c.is_huge)], budget=budgets.FIRST_TURN)],
+            ),
+            EARLY_LAST_STALL,
+            EARLY_MINED_STALLS,
+        ],
         when=[c.is_quick],
     ),
     # It has only the written lemmas, and gives up at the first step that breaks one.

@@ -8,7 +8,7 @@ from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 from tidegauge.checker._decide.groups.rows import Plan, Row
 from tidegauge.checker._decide.methods import recovery
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.conditions import can_use_history, has_last_stall, stall_ends_check
+from tidegauge.checker._decide.plans.conditions import can_use_history, has_last_stall, is_machine, stall_ends_check
 from tidegauge.checker._decide.plans.shared_rows import GUESSES, INDUCTION, MORE_GUESSES, WRITTEN_WITH_HISTORY
 from tidegauge.checker.spec._internal.guesses import NO_AIDS
 
@@ -68,6 +68,9 @@ STALL_SEARCH: Final[Plan] = [Row("stuck states", recovery.whole_search, when=[is
 
 EARLY_LAST_STALL: Final = Row(
     "last stall", recovery.early, when=[stall_ends_check, has_last_stall], plan=[Row("last trace", recovery.last_stall)]
+)
+EARLY_MINED_STALLS: Final = Row(
+    "mined stalls", recovery.early, when=[stall_ends_check, is_machine], plan=[Row("replay", recovery.mined_stalls)]
 )
 EARLY_BRIEF_STALL_SEARCH: Final = Row(
     "brief stall search", recovery.early, when=[stall_ends_check], plan=[_STORED_PROOF, _FIRST_SAMPLES]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
+from pathlib import Path
 from typing import Any, cast
 
 from tidegauge.checker._core.trace.reason import quoted
@@ -142,6 +143,7 @@ class MachineEdits:
         self.quote = self._lines.quote
         self.sketch = self._lines.original.sketch
         self.records = self._lines.original.records
+        self.mined = Path(__file__).parent / "runs" / self.sketch.name
 
     @property
     def _pair(self) -> Pair:

@@ -71,6 +71,8 @@ class Assumptions(Interface):
 class Edits(Interface):
     #: The file with the original's plans of recovery. They are checked like any others.
     sketch: Path
+    #: The file with the runs that refute the original's mutants. They are only replayed.
+    mined: Path
     #: Runs that lose a record if the leader commits without C. Any number of replicas can play B or C.
     lagging: Sequence[tuple[str, ...]]
 
