@@ -73,11 +73,11 @@ def test_a_spec_that_expects_a_violation_replays_none():
     assert loss_in(spec) is None
 
 
-def test_a_replay_finds_a_stall_before_anything_is_compiled_or_proved():
+def test_a_replay_finds_a_stall_once_the_invariants_are_proved():
     outcome = checked(NEVER_JOINS)
     assert outcome.invariants[-1].verdict is Verdict.VIOLATED
     assert outcome._account.replayed == KNOWN
-    assert outcome.phases.keys() <= {"staging", "replaying"}
+    assert [each.verdict for each in outcome.invariants[:2]] == [Verdict.HOLDS] * 2
 
 
 def test_a_stall_has_no_needless_step(monkeypatch):

@@ -12,12 +12,7 @@ from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker._decide.plans import conditions as c
 from tidegauge.checker._decide.plans.conditions import unless
 from tidegauge.checker._decide.plans.larger_bounds import NARROW_SIZES, WITHOUT_WRITTEN_LEMMAS
-from tidegauge.checker._decide.plans.recovery import (
-    EARLY_BRIEF_STALL_SEARCH,
-    EARLY_LAST_STALL,
-    EARLY_MINED_STALLS,
-    EARLY_STALL_SEARCH,
-)
+from tidegauge.checker._decide.plans.recovery import EARLY_BRIEF_STALL_SEARCH, EARLY_LAST_STALL, EARLY_STALL_SEARCH
 from tidegauge.checker._decide.plans.shared_rows import (
     ACTIONS,
     COMPLETE_SEARCH,
@@ -61,11 +56,9 @@ _CHEAP_ANSWERS: Final[Plan] = [
                 "mined losses",
                 known_runs.mined_losses,
                 when=[c.is_machine],
-                # It goes further than the usual short search, as it would after a sampled trace.
-                plan=[Row("short search", searches.first_states, when=[unless(c.is_huge)], budget=budgets.FIRST_TURN)],
+                plan=[Block([SHORT_SEARCH], when=[unless(c.is_huge)])],
             ),
             EARLY_LAST_STALL,
-            EARLY_MINED_STALLS,
         ],
         when=[c.is_quick],
     ),

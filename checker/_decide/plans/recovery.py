@@ -23,6 +23,10 @@ def has_additions(check: RecoveryCheck) -> bool:
     return can_use_history(check.own)
 
 
+def is_of_a_machine(check: RecoveryCheck) -> bool:
+    return is_machine(check.own)
+
+
 def has_aids(check: RecoveryCheck) -> bool:
     return check.aids != NO_AIDS
 
@@ -69,10 +73,10 @@ STALL_SEARCH: Final[Plan] = [Row("stuck states", recovery.whole_search, when=[is
 EARLY_LAST_STALL: Final = Row(
     "last stall", recovery.early, when=[stall_ends_check, has_last_stall], plan=[Row("last trace", recovery.last_stall)]
 )
-EARLY_MINED_STALLS: Final = Row(
-    "mined stalls", recovery.early, when=[stall_ends_check, is_machine], plan=[Row("replay", recovery.mined_stalls)]
-)
 EARLY_BRIEF_STALL_SEARCH: Final = Row(
-    "brief stall search", recovery.early, when=[stall_ends_check], plan=[_STORED_PROOF, _FIRST_SAMPLES]
+    "brief stall search",
+    recovery.early,
+    when=[stall_ends_check],
+    plan=[Row("mined stalls", recovery.mined_stalls, when=[is_of_a_machine]), _STORED_PROOF, _FIRST_SAMPLES],
 )
 EARLY_STALL_SEARCH: Final = Row("stall search", recovery.early, when=[stall_ends_check], plan=STALL_SEARCH)
