@@ -440,7 +440,8 @@ def test_a_limit_of_999_does_not_pass():
 RIGHT = dict.fromkeys(
     ["log-end", "write-below-min-isr", "controller-shrinks", "flush", "shrink-at-lag-5", "min-999"], "unbounded"
 )
-RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "commit-several": 8, "joinable": 4}
+RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "joinable": "unbounded"}
+RIGHT |= {"commit-several": 8, "joinable-apart": 4}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
 #: CI runs a cheap one of each kind.

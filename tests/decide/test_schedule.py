@@ -14,7 +14,7 @@ MACHINES = {
     "shallow-loss": (lambda: (COMMITS, COMMITS.replace("all(", "any(")), 1),
     "deep-loss": (lambda: redesign("wrong-lag-3"), 1),
     "stall": (lambda: redesign("witness-fix-stalls"), 1),
-    "learned-lemmas": (lambda: redesign("right-joinable"), 0),
+    "learned-lemmas": (lambda: redesign("right-joinable-apart"), 0),
 }
 
 

@@ -283,9 +283,9 @@ class Subjects:
                 for code in domain.without_none.codes():
                     atoms[_equality(text, f'"{domain.show(code)}"')] = ex.equal(expr, ex.constant(code, expr.sort))
 
-        # A broker's new flag may remember a comparison between two of its old values.
+        # A broker's new flag, set or name may remember a comparison between two of its old values.
         own = [each for each in values if "state.replicas[replica]" in each.text]
-        remembered = {*own} if any(each.is_new and each.domain.sort == BOOL for each in own) else set()
+        remembered = {*own} if any(each.is_new and each.domain.sort != INT for each in own) else set()
         for one, other in permutations((each for each in values if each.domain.sort == INT), 2):
             # Compare an epoch only with an epoch, an offset with an offset, and so on.
             is_new = one.is_new or other.is_new
