@@ -1,4 +1,13 @@
-"""The plan at fixed bounds. Read `BOUNDED`, near the end, first."""
+"""The plan at fixed bounds. Read `BOUNDED`, near the end, first.
+
+The cheapest means come first: stored runs, a short breadth-first search, and induction with the written lemmas. If
+induction fails, there is either a bug or a missing lemma. Searches for the one (`sampling`) and for the other (guesses,
+`learner`) then take ever longer turns. Last, a search finds the witnesses and decides whatever is left.
+
+A row runs its method if all conditions under `when` hold, and hands it the `budget` and any nested `plan`. A `Block`
+shares conditions among rows, and `EndOfStage` only shows progress. Models are *large* if the short search cannot
+finish, and *huge* or *vast* if they have very many steps and cells.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +61,7 @@ _CHEAP_ANSWERS: Final[Plan] = [
         [
             Row("last trace", last_counterexample, when=[c.has_last_trace]),
             KNOWN_RUNS,
+            # Replays the runs in which mutants of the machine lose a record, and then looks for a shortest one.
             Row(
                 "mined losses",
                 known_runs.mined_losses,
@@ -74,6 +84,7 @@ _CHEAP_ANSWERS: Final[Plan] = [
     ),
 ]
 
+#: Tells the user which step breaks which claim.
 FAILED_STEP: Final = Row("failed step", causes.failed_step, when=[c.has_failed_proof])
 
 #: Searches that come before any lemma is guessed or learned. For a machine they also come before the failed step is
@@ -102,6 +113,7 @@ SHORT_TURNS: Final[Plan] = [
     learner(budgets.FIRST_LESSON),
     sampling(budgets.SHORT_TURN),
 ]
+#: Samples at smaller bounds, where states are cheaper, and replays a counterexample at the spec's own.
 SMALLER_BOUNDS: Final = Row(
     "smaller bounds", deep.smaller_bounds, when=[c.is_large, c.is_refutable], budget=budgets.BRIEFLY
 )
@@ -120,7 +132,9 @@ LONG_TURNS: Final[Plan] = [
     sampling(budgets.MOST_SAMPLED),
     learner(budgets.LAST_LESSON),
 ]
+#: Notes a counterexample to induction for the report.
 DIAGNOSIS: Final = Row("diagnosis", causes.diagnosis, when=[c.has_failed_proof, unless(c.is_reviewed)])
+#: Learns lemmas that show why an action never runs.
 IDLE_LEARNER: Final = Row(
     "learner for actions",
     learning.idle_learning,
@@ -151,6 +165,7 @@ _AFTER_INDUCTION: Final[Plan] = [
     ),
     *LONG_TURNS,
     DIAGNOSIS,
+    # Before giving up, search smaller bounds completely, so that the report can at least rule those out.
     Row(
         "what is ruled out",
         ruled_out.smaller_search,
@@ -167,6 +182,7 @@ _AFTER_INDUCTION: Final[Plan] = [
 ]
 
 _STORED_WITNESSES: Final = Row("stored witnesses", known_runs.replayed_witnesses)
+#: Finds the witnesses without a complete search, if nothing else needs one.
 WITNESSES: Final = Block(
     [
         Block([_STORED_WITNESSES], when=[c.stored_runs_reach_the_rest]),

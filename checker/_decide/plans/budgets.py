@@ -1,4 +1,8 @@
-"""How much each method may do. A budget counts states or work, so that no result depends on the computer."""
+"""How much each method may do. A budget counts states or work, so that no result depends on the computer.
+
+A budget is a function from the check to a number. A *turn* is one row's share of the sampling, and a *lesson* one row's
+share of the learner's work. A model's *size* is its steps times its cells.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +54,7 @@ IDLE_LESSON: Final = Fixed(6_000)
 FEW_GUESSES: Final = Fixed(2_500)
 GUESSES: Final = Fixed(20_000)
 
-# The work of a machine's proof for all sizes, for one step. `Context` has the unit. The hardest step
+# The solver's work on one step of a machine, in its proof for all sizes. `Context` has the unit. The hardest step
 # that the designs of the tests prove takes under 3,000,000.
 ONE_STEP: Final = Fixed(5_000_000)
 ONE_STEP_IN_A_CROWD: Final = Fixed(1_000_000)  # less, since the proof for one cluster follows
@@ -65,7 +69,10 @@ _LESSON_SCALE: Final = 200_000_000_000
 
 
 def as_a_proof(check: BoundedCheck) -> int:
-    """The samples that take as long as a proof. If the expected proof has failed, they are at least a short turn."""
+    """Return how many states can be sampled in the time of a proof.
+
+    If a spec that is expected to hold has failed its first proof, a bug is likely. Then they are at least a short turn.
+    """
     states = int(check.size**2 / PROOF_SCALE)
     if check.provable and check.has_run(induction.expected_proof):
         return max(states, SHORT_TURN.amount)
@@ -73,7 +80,7 @@ def as_a_proof(check: BoundedCheck) -> int:
 
 
 def affordable(check: BoundedCheck) -> int:
-    """The states of a search that take as long as a long lesson."""
+    """Return how many states a breadth-first search sees in the time of a long lesson, within the limits."""
     most = MOST_AFFORDABLE.amount
     return min(_LESSON_SCALE // max(1, check.size), check.options.max_states or most, most)
 
@@ -84,6 +91,7 @@ def capped(budget: Fixed) -> Callable[[BoundedCheck], int]:
 
 
 def for_refutation(check: BoundedCheck) -> int:
+    """Return the states of the last search for a counterexample in `certify`."""
     return check.options.max_states or LAST_SEARCH.amount
 
 
@@ -93,8 +101,8 @@ def for_actions(check: BoundedCheck) -> int | None:
     A gate must decide those actions, so only `--max-states` limits it. The exception is a spec that states `quick`, and
     declares none of them never enabled."""
     assert check.spec is not None
-    is_claimed = any(name in check.spec.never_enabled for name in check.shared(ActionCoverage).unseen)
-    if check.command.judges_idle and (is_claimed or check.spec.method != QUICK):
+    is_declared_idle = any(name in check.spec.never_enabled for name in check.shared(ActionCoverage).unseen)
+    if check.command.judges_idle and (is_declared_idle or check.spec.method != QUICK):
         return check.options.max_states
     return max(1, affordable(check))
 
@@ -104,6 +112,6 @@ def for_remainder(check: BoundedCheck) -> int | None:
 
     There is a limit under `quick`. A spec that states `quick` accepts any trace, so once sampling has found one, even a
     gate does not fill the memory to shorten it."""
-    is_content = check.spec is not None and check.spec.method == QUICK and not check.needs_shortest
-    is_sampled = not check.undecided and any(check.verdict(each).method == QUICK for each in check.refuted)
-    return LAST_SEARCH.amount if check.is_quick or (is_content and is_sampled) else None
+    accepts_any_trace = check.spec is not None and check.spec.method == QUICK and not check.needs_shortest
+    has_sampled_trace = not check.undecided and any(check.verdict(each).method == QUICK for each in check.refuted)
+    return LAST_SEARCH.amount if check.is_quick or (accepts_any_trace and has_sampled_trace) else None

@@ -1,4 +1,9 @@
-"""The plans of `certify` and `lemmas`, which accept only a proof."""
+"""The plans of `certify` and `lemmas`, which accept only a proof.
+
+`certify` makes a short attempt at a proof, and then a long one. Each takes turns with a *refutation*, a search for a
+counterexample. The plans `…_TO_DIAGNOSE` are for a caller who also wants to know why a proof fails. `lemmas` runs one
+`LEMMA_ROUND`. A row such as `GUESSES` is described where it is defined.
+"""
 
 from __future__ import annotations
 
@@ -32,10 +37,12 @@ from tidegauge.checker._decide.plans.shared_rows import (
 
 
 def has_code(check: BoundedCheck) -> bool:
+    """The spec has Python files of the user's."""
     return check.has_code
 
 
 def has_certificate(check: BoundedCheck) -> bool:
+    """An induction has given its certificate, even if that leaves claims unproved."""
     return check.shared(induction.Proof).certificate is not None
 
 
@@ -45,7 +52,7 @@ _LAST_REFUTATION: Final = Row(
     "last search", searches.first_states, when=[c.is_large, c.is_undecided], budget=budgets.for_refutation
 )
 
-#: The attempt that comes before the diagnosis.
+#: Induction, cheap searches for a bug, and a first try at guessing and learning lemmas.
 SHORT_ATTEMPT: Final[Plan] = [
     _CERTIFICATE,
     WRITTEN_WITH_HISTORY,
@@ -55,7 +62,8 @@ SHORT_ATTEMPT: Final[Plan] = [
     FAILED_STEP,
     *SHORT_TURNS,
 ]
-#: In a huge design, a bug is found sooner than what is left of the lemmas once one has failed.
+#: Once a lemma fails in a huge design, sampling finds a bug sooner than induction finds which lemmas survive. So the
+#: hasty proof gives up at the first failure.
 SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
     Block(
         [Row("hasty proof", induction.hasty_proof), Block([KNOWN_RUNS, HUGE_MODEL_FIRST], when=[unless(c.is_proved)])],
@@ -68,7 +76,7 @@ LONG_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [*LONG_TURNS, DIAGNOSIS, _LAST_REFUTATIO
 
 #: Follows a failed proof for all sizes, which has no use for learned lemmas.
 REFUTATION: Final[Plan] = [*_BRIEF_REFUTATION, sampling(budgets.MOST_SAMPLED), SMALLER_BOUNDS, _LAST_REFUTATION]
-#: Follows a proof of a design.
+#: Follows a proof of a design, and finds the actions that its code keeps from ever running.
 IDLE_ACTIONS: Final[Plan] = [
     ACTIONS,
     Row("induction for actions", induction.idle_induction, when=[c.has_unseen_actions]),

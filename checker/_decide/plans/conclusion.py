@@ -1,4 +1,9 @@
-"""What follows the plan of the invariants in every check: `Recoverability`, and then what may qualify the verdicts."""
+"""What follows the plan of the invariants in every check: `Recoverability`, and then what may qualify the verdicts.
+
+The conditions come first, and the two plans are at the end. `FINDINGS` looks for what a `holds` may hide. For example,
+its first row reads: if the check would pass, but the machine limits its messages in flight, raise that limit by one and
+sample for a counterexample.
+"""
 
 from __future__ import annotations
 
@@ -50,12 +55,12 @@ def recovers(check: Conclusion) -> bool:
 
 
 def has_number_for_stalls(check: Conclusion) -> bool:
-    """A machine's edit has a number of 2 or more, which may need longer logs, and the spec leaves its bounds open."""
+    """The spec leaves its bounds open, and the edit has a number of 2 or more, so a stall may need longer logs."""
     return stalls.above_the_edit(check.spec) is not None
 
 
 def has_unlisted_kinds(check: Conclusion) -> bool:
-    """Some kind of message is neither lossy nor listed under `reliable`."""
+    """Some kind of message always arrives, although the spec does not list it under `reliable`."""
     return check.recovery is not None and check.recovery.with_losses is not None
 
 
@@ -87,11 +92,11 @@ def limits_messages(check: Conclusion) -> bool:
 
 
 def would_pass(check: Conclusion) -> bool:
-    """The invariants hold, as expected, and neither a query nor a method asks for one size alone."""
-    is_usual = check.spec.method in (SIZELESS, QUICK) and not (check.options.method or check.spec.queries)
+    """The invariants hold, as expected, and the user has not asked for one size by a query or a method."""
+    is_usual_method = check.spec.method in (SIZELESS, QUICK) and not (check.options.method or check.spec.queries)
     outcome = check.outcome()
     has_invariant = any(not each.is_about_runs for each in outcome.invariants)
-    return is_usual and has_invariant and outcome.verdict is Verdict.HOLDS and check.spec._is_hopeful
+    return is_usual_method and has_invariant and outcome.verdict is Verdict.HOLDS and check.spec._is_hopeful
 
 
 def crash_reads_new_variable(check: Conclusion) -> bool:

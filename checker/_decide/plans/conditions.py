@@ -27,6 +27,7 @@ SHALLOW: Final = 5
 
 
 def unless(condition: Callable[[Any], object]) -> Callable[[Any], bool]:
+    """Return the opposite condition."""
     return lambda check: not condition(check)
 
 
@@ -38,6 +39,7 @@ def asks_for_search(check: BoundedCheck) -> bool:
 
 
 def is_quick(check: BoundedCheck) -> bool:
+    """The method is `quick`: any counterexample will do, and the first one ends the check."""
     return check.is_quick
 
 
@@ -47,6 +49,7 @@ def looks_for_bugs(check: BoundedCheck) -> bool:
 
 
 def watches_actions(check: BoundedCheck) -> bool:
+    """The command wants to know which actions never run."""
     return check.spec is not None and check.command.tests_vacuity
 
 
@@ -86,6 +89,7 @@ def is_machine(check: BoundedCheck) -> bool:
 
 
 def reads_history(check: BoundedCheck) -> bool:
+    """The machine's own lemmas read the history of epochs, which only proofs have."""
     return guessing.reads_history(check)
 
 
@@ -109,6 +113,7 @@ def is_large(check: BoundedCheck) -> bool:
 
 
 def fits_a_search(check: BoundedCheck) -> bool:
+    """A state has few enough bits for a search to store it."""
     return check.is_searchable
 
 
@@ -166,6 +171,7 @@ def has_fault(check: BoundedCheck) -> bool:
 
 
 def needs_short_search(check: BoundedCheck) -> bool:
+    """Some invariant is undecided. Except under `quick`, one that is expected to be violated does not count."""
     return is_undecided(check) if check.is_quick else is_provable(check)
 
 
@@ -196,13 +202,15 @@ def needs_lemmas(check: BoundedCheck) -> bool:
 
 
 def is_forecast_affordable(check: BoundedCheck) -> bool:
-    """The levels of the last search lead one to expect that a longer one is complete."""
+    """Going by the level sizes of the last search, a longer one would be complete within the affordable budget."""
     states = budgets.affordable(check)
     return states > budgets.SECOND_SEARCH.amount and states >= searches.forecast(check)
 
 
 def is_worth_a_long_search(check: BoundedCheck) -> bool:
-    """The budget is well above that of the trial search, as for a machine."""
+    """The affordable budget is well above that of the trial search, as for a machine.
+
+    Except under `quick`, a proof by learned lemmas spares this search."""
     is_spared = has_learned(check) and not check.is_quick
     return not is_spared and budgets.affordable(check) > 2 * budgets.SECOND_SEARCH.amount
 
@@ -222,6 +230,7 @@ def has_unseen_actions(check: BoundedCheck) -> bool:
 
 
 def has_goals(check: BoundedCheck) -> bool:
+    """Induction has something to prove: an invariant, or that an action never runs."""
     return is_provable(check) or has_unseen_actions(check)
 
 
@@ -245,13 +254,15 @@ def stored_runs_reach_the_rest(check: BoundedCheck) -> bool:
 
 
 def has_remainder(check: BoundedCheck) -> bool:
+    """Something is left for a search: an invariant without a proof, a witness or a temporal property."""
     return bool(check.unproved or check.unreached or check.protocol.progress)
 
 
 def has_stalled(check: BoundedCheck) -> bool:
-    """A counterexample in another group has ended the plan, before the turn of the witnesses."""
+    """A stuck state or another group's counterexample has ended the plan, before the turn of the witnesses."""
     return check.is_refuted_elsewhere and not check.refuted
 
 
 def lacks_own_witnesses(check: BoundedCheck) -> bool:
+    """A witness that the spec selects has no trace. The situations that the checker adds do not count."""
     return not all(map(check.trace_to, check.protocol.witnesses))

@@ -1,4 +1,15 @@
-"""Searches for a bug beyond the first bounds, for policies and machines. `BoundsTable` has the bounds themselves."""
+"""Searches for a bug beyond the first bounds, for policies and machines. `BoundsTable` has the bounds themselves.
+
+A proof at the small bounds with which a check begins says nothing of a line such as `if offset > 5`. These rows sample
+states at larger bounds, of two kinds:
+
+- The *growing bounds* are a fixed series with ever longer logs, more epochs and more crashes.
+- Others depend on the *number of the edit*, the largest constant in a machine's edited lines: here 5.
+
+A row calls its method once for each spec that `at` gives, and the method runs `plan` on that spec. So
+`GROWING_WITH_FEWEST` reads: at each of the growing bounds at which induction fails, sample briefly with the fewest
+replicas, and keep a counterexample if it replays with all of them.
+"""
 
 from __future__ import annotations
 
@@ -22,12 +33,14 @@ def is_open(check: AllSizesCheck) -> bool:
 
 
 def is_written(check: AllSizesCheck) -> bool:
-    """The written lemmas prove the invariants at the first bounds, with no guessed or learned ones."""
+    """The written lemmas prove the invariants at the small bounds, with no guessed or learned ones."""
     return check.is_written
 
 
 def work_for_a_step(check: AllSizesCheck) -> int | None:
-    """A machine has a proof at wider bounds to fall back on. A policy has no such verdict, and so no budget."""
+    """Give the solver's budget for proving that one step of the protocol preserves the claims at all sizes.
+
+    A machine has a proof at wider bounds to fall back on. A policy has no such verdict, and so no budget."""
     return budgets.ONE_STEP.amount if isinstance(check, MachineCheck) else None
 
 
@@ -55,27 +68,28 @@ def has_last_trace(check: AllSizesCheck) -> bool:
 
 
 def bounds_of_last_trace(check: AllSizesCheck) -> Iterator[Spec]:
+    """Give the spec at the bounds of the last check's counterexample."""
     if last := last_run(check.spec, check.options, check.command):
         yield check.at({**check.table.SMALL, **last.bounds})
 
 
 def narrow(check: MachineCheck) -> Iterator[Spec]:
-    """More of one thing than the first bounds have, and less of the others."""
+    """Give specs with more of one thing than the first bounds have, and less of the others."""
     return map(check.searched_at, check.table.NARROW)
 
 
 def more_elections(check: MachineCheck) -> Iterator[Spec]:
-    """Five and six epochs, if an edited action holds an election. Else none."""
+    """Give specs with five and six epochs, if an edited action holds an election. Else none."""
     return map(check.searched_at, check.table.more_elections(check.edits))
 
 
 def long_runs(check: MachineCheck) -> Iterator[Spec]:
-    """Every bound above the numbers of the edit, and then the longest logs."""
+    """Give a spec with all bounds raised towards the number of the edit, and then one with the longest logs."""
     return map(check.searched_at, check.table.long_runs(check.edits, check.number_of_edit))
 
 
 def one_larger(check: MachineCheck) -> Iterator[Spec]:
-    """Longer logs, more crashes and more epochs, one at a time."""
+    """Give specs with longer logs, more crashes and more epochs, one at a time."""
     specs = map(check.searched_at, check.table.one_larger(check.edits, check.number_of_edit))
     return (each for each in specs if each.all_bounds() != check.spec.all_bounds())
 
@@ -107,11 +121,12 @@ GROWING: Final[Plan] = [GROWING_WITH_FEWEST, _GROWING_WITH_ALL]
 
 #: A bug may hide behind a number in the code, and the proof would take far longer to fail.
 BEHIND_A_NUMBER: Final = Block([GROWING_WITH_FEWEST], when=[has_large_number])
-#: Its plan runs if a step fails.
+#: If the proof fails at some action, its plan looks for a bug there.
 ALL_SIZES_PROOF: Final = Row(
     "proof for all sizes", growth.all_sizes_induction, when=[is_open], budget=work_for_a_step, plan=GROWING
 )
 
+#: With less of everything else, a short sample gets far.
 NARROW_SIZES: Final = Row("bounds", elsewhere.sample_aside, at=narrow, plan=SIDE_SAMPLING)
 
 #: Where the written lemmas fail at every size, induction cannot say at which bounds a bug may be.

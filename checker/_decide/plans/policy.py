@@ -1,4 +1,9 @@
-"""The plans for a truncation policy, or another spec of the full model, that leaves its bounds to the checker."""
+"""The plans for a truncation policy, or another spec of the full model, that leaves its bounds to the checker.
+
+Read `POLICY` first. It takes a *first look*, a breadth-first search at bounds at which most wrong policies fail. Then
+it proves the invariants at small bounds, and then for all sizes. If that fails, it samples at ever larger bounds.
+A row with `at` and `plan` runs that plan on each spec that `at` gives. `EndOfStage` only shows progress.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +37,7 @@ def is_unrefuted(check: AllSizesCheck) -> bool:
 
 
 def has_liveness(check: AllSizesCheck) -> bool:
+    """The spec selects a temporal property."""
     return bool(check.live.names)
 
 
@@ -55,6 +61,7 @@ def given_bounds(check: AllSizesCheck) -> Iterator[Spec]:
 _FIRST_STATES: Final[Plan] = [Row("first states", searches.first_look, budget=budgets.FIRST_STATES)]
 _FIRST_LOOK: Final = Row("first look", elsewhere.search_with_fewest, at=bounds_of_first_look, plan=_FIRST_STATES)
 
+#: Searches every state at small bounds, and then asks whether those reach the numbers in the user's code.
 LIVENESS: Final = Row(
     "liveness",
     liveness.in_own_group,
@@ -80,6 +87,7 @@ POLICY: Final[Plan] = [
         plan=[ACTIONS, INDUCTION, WITNESSES, Block([REMAINDER], when=[is_proved])],
     ),
     EndOfStage(is_written),
+    # Only written lemmas have a form for all sizes. The announcement tells a gate what is proved so far.
     Block([Row("announcement", progress.announce), ALL_SIZES_PROOF], when=[is_written]),
     Block([EARLY_STALL_SEARCH, *GROWING], when=[is_open]),
     # Learned lemmas are for one size, so this only adds to an inconclusive result.

@@ -1,4 +1,9 @@
-"""The plans for `Recoverability`, and the rows that run parts of them early, among those of the invariants."""
+"""The plans for `Recoverability`, and the rows that run parts of them early, among those of the invariants.
+
+A stuck state among sampled ones refutes it. A proof is a checked sketch, and the cheapest source of one is tried first:
+a second worker, the cache, the sketch of the original or of the last edit, and last a new one. The proof also needs the
+lemmas of the invariants, and so their *aids*: guessed lemmas, and the history of epochs.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from tidegauge.checker.spec._internal.guesses import NO_AIDS
 
 
 def has_unlisted_kinds(check: RecoveryCheck) -> bool:
-    """Some kind of message is neither lossy nor listed under `reliable`."""
+    """Some kind of message always arrives, although the spec does not list it under `reliable`."""
     return check.with_losses is not None
 
 
@@ -37,7 +42,10 @@ def has_worker(check: RecoveryCheck) -> bool:
 
 
 def samples_qualify(check: RecoveryCheck) -> bool:
-    """Each clause of `Recoverability` applies to some sampled state, which a proof from an earlier sketch assumes."""
+    """Some sampled state meets the premise of each part of `Recoverability`, as a proof from an earlier sketch assumes.
+
+    One part is about recovery while stopped brokers stay down, and applies only where the others can do without them.
+    """
     return check.engine.has_qualifying
 
 
@@ -53,12 +61,12 @@ _PROOF_OR_STALL: Final[Plan] = [
     Row("second worker", recovery.workers_proof, when=[has_worker]),
     _STORED_PROOF,
     _FIRST_SAMPLES,
-    # The original's plans usually serve a small edit, which ends the plan.
+    # The original's sketch usually serves a small edit, and then no later row runs.
     Row("earlier sketch", recovery.earlier_sketch, when=[samples_qualify]),
     Row("aids", recovery.find_aids, when=[has_additions], plan=_AIDS),
     Row("earlier sketch", recovery.earlier_sketch, when=[has_aids, samples_qualify]),
     Row("stuck states", recovery.stuck_state),
-    Row("coverage", recovery.require_coverage),
+    Row("coverage", recovery.require_coverage),  # gives up if no sketch could count
     Row("new sketch", recovery.new_sketch),
 ]
 #: Decides `Recoverability`, and ends at a proof or a stuck state. "With losses" means that messages can be lost.
@@ -66,9 +74,12 @@ RECOVERY: Final[Plan] = [
     Row("with losses", recovery.proof_with_losses, when=[has_unlisted_kinds], plan=_PROOF_OR_STALL),
     *_PROOF_OR_STALL,
 ]
+#: Replays the run that the spec lists under `violated_by`.
 LISTED_STALL: Final[Plan] = [Row("listed runs", recovery.listed_stall)]
 #: Only looks for a stuck state. That takes seconds, where learning lemmas may take minutes.
 STALL_SEARCH: Final[Plan] = [Row("stuck states", recovery.whole_search, when=[is_not_searched])]
+
+# Rows for the plans of the invariants. "Mined" stalls are stored runs after which mutants of the machine are stuck.
 
 EARLY_LAST_STALL: Final = Row(
     "last stall", recovery.early, when=[stall_ends_check, has_last_stall], plan=[Row("last trace", recovery.last_stall)]

@@ -1,4 +1,9 @@
-"""Rows at fixed bounds that several plans have."""
+"""Rows at fixed bounds that several plans have.
+
+A row has a name for the log, a method, and the conditions under which it runs. So `SHORT_SEARCH` always searches
+breadth first, up to `budgets.SHORT` states. The *history* is further variables about past epochs, which only proofs
+have. Lemmas are written in a file, *guessed* from the edit, or *learned* from sampled states, which costs most.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +18,7 @@ from tidegauge.checker._decide.plans.budgets import Fixed
 #: Replays the shipped counterexamples, and those that the spec lists.
 KNOWN_RUNS: Final = Row("known runs", known_runs.known_runs, when=[c.is_refutable])
 SHORT_SEARCH: Final = Row("short search", searches.first_states, budget=budgets.SHORT)
+#: Searches for what is still open, and lets other rows follow if its budget runs out.
 TRIAL_SEARCH: Final = Row("trial search", searches.trial_search, budget=budgets.SECOND_SEARCH)
 COMPLETE_SEARCH: Final = Row("complete search", searches.full_search)
 #: Sees which actions run. Induction may then show that the others never do.
@@ -21,7 +27,7 @@ ACTIONS: Final = Row("actions", actions.actions, when=[c.watches_actions], budge
 INDUCTION: Final = Row("induction", induction.induction, when=[c.has_goals])
 #: Looks in the cache for what an earlier run has learned.
 RECALLED_LEMMAS: Final = Row("recalled lemmas", learning.recalled_lemmas, when=[c.needs_lemmas])
-#: A lemma that reads the history is no part of any other induction.
+#: For a machine whose own lemmas read the history. `INDUCTION` leaves those lemmas out.
 WRITTEN_WITH_HISTORY: Final = Row(
     "induction with history", guessing.written_with_history, when=[c.reads_history, c.is_provable]
 )
@@ -35,15 +41,17 @@ GUESSES_WITH_HISTORY: Final = Row(
     budget=budgets.GUESSES,
 )
 GUESSES: Final = Block([FEW_GUESSES, GUESSES_WITH_HISTORY])
-#: It starts again, unless the few guesses have failed within their budget.
+#: `FEW_GUESSES` with a larger budget. It starts again, but only if those ran out of theirs.
 MORE_GUESSES: Final = Row("guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.GUESSES)
 
 
 def sampling(budget: Fixed) -> Row:
+    """Return a row that continues the width search for a counterexample, up to this budget in all."""
     return Row("sampling", deep.width, when=[c.can_sample], budget=budget)
 
 
 def learner(budget: Fixed) -> Row:
+    """Return a row that continues to learn lemmas, up to this budget in all."""
     return Row("learner", learning.learning, when=[c.needs_lemmas], budget=budget)
 
 
