@@ -40,7 +40,7 @@ def background_worker(
     None starts unless the caller says that it `helps`. Nor does one if the spec expects a violation, or if it would
     have to share a core or scarce memory.
     """
-    team = Team(work, inf)
+    team = Team(work, inf)  # with no time limit
     is_wanted = helps and spec._is_hopeful and not options.memory_limit
     try:
         if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
@@ -69,10 +69,10 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
-            found = check.run_plan(RECOVERY).result()
+            result = check.run_plan(RECOVERY).result()
         except Unproved as failure:
             return failure
-        return found if found.verdict is Verdict.HOLDS else None
+        return result if result.verdict is Verdict.HOLDS else None
     return None
 
 
@@ -81,7 +81,7 @@ def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
     with check.clock.phase("proving recovery"):
         warn(check.roomy._cautions)  # the worker has dropped these warnings
         if check.command.tests_vacuity:
-            out_of_reach(check.own.spec or check.spec)  # a later call reuses what this stages
+            out_of_reach(check.own.spec or check.spec)  # the later search for thresholds reuses what this stages
         return proof_from(team)
 
 
@@ -90,6 +90,7 @@ def proof_from(team: Team) -> InvariantOutcome | None:
     result: InvariantOutcome | Unproved | None = None
     while team.busy:
         want_time()
+        # The team has one task, so at most one round of this loop gets a value.
         result = next((each.value for _, each in team.finished()), None) or result
     if isinstance(result, Unproved):
         raise result

@@ -26,32 +26,33 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     """Check a spec, and finish its outcome so that no report has to stage or solve. Raises what `run.check` raises.
 
     Wherever Ctrl-C or a limit ends the check, the outcome has what was known by then."""
-    end = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
+    conclusion = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
+    # For the time of the check, set the cache in use and a fresh record of the verdicts so far.
     with switched(IN_USE, options.kept()), switched(KNOWN, Known()):
         try:
-            run_groups(end)
+            run_groups(conclusion)
             if command.replays_last:
-                keep_counterexample(spec, options, end.outcome())
+                keep_counterexample(spec, options, conclusion.outcome())
             if known().is_interrupted:
                 raise KeyboardInterrupt
-            outcome = _with_analyses(end)
+            outcome = _with_analyses(conclusion)
         except KeyboardInterrupt as interruption:
-            end.limit = interruption
-            outcome = end.outcome()
+            conclusion.limit = interruption
+            outcome = conclusion.outcome()
         return unless_saved(spec, outcome)
 
 
-def _with_analyses(end: Conclusion) -> Outcome:
+def _with_analyses(conclusion: Conclusion) -> Outcome:
     """Give the outcome with the results of `--threats` and `--all`."""
-    outcome = end.outcome()
-    if end.command.finds_threats:
+    outcome = conclusion.outcome()
+    if conclusion.command.finds_threats:
         from tidegauge.checker._decide.analyses.threats import with_threats
 
-        outcome = with_threats(end.spec, outcome, end.options, end.clock.observer)
-    if end.command.finds_endings and not outcome.was_interrupted:
+        outcome = with_threats(conclusion.spec, outcome, conclusion.options, conclusion.clock.observer)
+    if conclusion.command.finds_endings and not outcome.was_interrupted:
         from tidegauge.checker._decide.analyses.endings import with_endings
 
-        outcome = with_endings(outcome, end.options, end.clock.observer)
+        outcome = with_endings(outcome, conclusion.options, conclusion.clock.observer)
     return outcome
 
 

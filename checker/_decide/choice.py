@@ -38,22 +38,24 @@ class Sizes(enum.Enum):
 def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
     """Choose the sizes of a check.
 
-    A spec may leave its bounds to the checker. Given bounds, a query or another method then ask for one size."""
+    With `method = "all-sizes"` (`SIZELESS`), a spec leaves its bounds to the checker. The user may still ask for one
+    size: by bounds on the command line, a query or another method. If the given bounds limit no log, epoch or crash,
+    as with `--replicas 2`, the spec is *unsized*."""
     if spec.document.data.get("method") != SIZELESS:
         return Sizes.OWN
     has_safety = any(name not in spec.vocabulary().progress for name in spec.invariants)
-    is_plain = not (spec.queries or options.method or needing_search(options))
-    is_sizeless = is_plain and spec.method == SIZELESS  # given bounds change `spec.method`
-    if traits_of(spec.protocol_source).edits():
+    is_default_question = not (spec.queries or options.method or needing_search(options))
+    is_sizeless = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
+    if traits_of(spec.protocol_source).edits():  # a machine
         is_check_or_gate = command.may_stop_early or command.judges_idle
         return Sizes.MACHINE if is_sizeless and has_safety and is_check_or_gate else Sizes.FIRST
-    if not (has_safety or spec.queries):
+    if not (has_safety or spec.queries):  # only temporal properties
         return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.OWN
     if is_sizeless:
         return Sizes.ALL
-    if is_plain and spec._is_unsized:
+    if is_default_question and spec._is_unsized:
         return Sizes.LONGER_LOGS
-    if is_plain and command.may_stop_early and not spec.unbounded:
+    if is_default_question and command.may_stop_early and not spec.unbounded:
         return Sizes.FEWER_REPLICAS
     return Sizes.GIVEN
 

@@ -92,8 +92,8 @@ def _with_own_liveness(
 ) -> Outcome:
     """Decide all of a machine's properties at its first bounds, and then the invariants at larger ones.
 
-    Earlier releases checked such a project only at its first bounds. So if one has stored it, it still passes when
-    larger sizes stay undecided."""
+    Earlier releases checked a machine with temporal properties only at its first bounds. So a project that one of them
+    has created (`is_stored`) still passes when larger sizes stay undecided."""
     first = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
     if any(each.verdict is not Verdict.HOLDS for each in first.invariants if each.name in safety):
         return first
@@ -113,8 +113,8 @@ def _with_own_liveness(
         return first._noting(*sized._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
     # Otherwise join the invariants of the larger sizes with the temporal properties of the first bounds.
     first_bounds = tuple(spec.used_bounds().items())
-    live = (replace(each, _bounds=first_bounds) for each in first.invariants if each.name not in safety)
-    invariants = (*sized.invariants, *live)
+    temporal = (replace(each, _bounds=first_bounds) for each in first.invariants if each.name not in safety)
+    invariants = (*sized.invariants, *temporal)
     if sized.verdict is Verdict.VIOLATED:
         return replace(sized, invariants=invariants)
     reasons = (*first.reservations, *sized.reasons)
@@ -126,13 +126,13 @@ def _at_given_bounds(check: AllSizesCheck, looks_first: bool) -> Outcome:
 
     With `looks_first`, a cheaper search with fewer replicas comes before that."""
     spec = replace(check.spec, invariants=tuple(check.safety), method=QUICK)
-    look = replace(check, spec=spec)
+    with_fewer = replace(check, spec=spec)
     if looks_first:
-        look.run_plan(FEWER_REPLICAS)
-    if look.last and look.is_refuted:
-        outcome = outcome_of(look.last, QUICK)
-    elif look.limit:
-        outcome = unfinished(spec.invariants, reason_of(look.limit))
+        with_fewer.run_plan(FEWER_REPLICAS)
+    if with_fewer.last and with_fewer.is_refuted:
+        outcome = outcome_of(with_fewer.last, QUICK)
+    elif with_fewer.limit:
+        outcome = unfinished(spec.invariants, reason_of(with_fewer.limit))
     else:
         outcome = at_own_bounds(spec, check.options, check.clock, check.command, check.recovery)
     if not check.live.names:

@@ -43,5 +43,5 @@ class Command:
 CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True)
 GATE: Final = Command(judges_idle=True)
 EXACT: Final = Command(compares_lengths=True)  # `compare`, `overview`, `diff` and `shrink`
-STRETCH: Final = Command(tests_vacuity=False)
+STRETCH: Final = Command(tests_vacuity=False)  # the checks at raised bounds of `--stretch`
 VERDICT_ONLY: Final = Command(has_searched=True, tests_vacuity=False)  # `assess`

@@ -51,6 +51,7 @@ def _with_recovery(end: Conclusion) -> None:
     recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command, is_announced=True)
     recovery.with_losses = with_losses(recovery)
     # If some messages always arrive without being declared reliable, the second worker takes them as lossy.
+    # A proof of that covers the spec's own network too.
     hardest = recovery.with_losses or recovery
     with background_worker(prove_recovery, hardest.spec, end.options, helps=len(end.spec.invariants) > 1) as team:
         if team.busy:

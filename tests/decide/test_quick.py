@@ -230,8 +230,8 @@ def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_
     sizes = {"replicas": 2}
     spec = load_spec("policies/truncation-none").changed(sizes, invariants=["Agreement"])
     trace = check(spec).invariants[0].trace
-    assert Replayer(spec.changed({"replicas": 3}).protocol()).lifted(trace).is_counterexample
-    assert Replayer(spec.changed({"epochs": 1}).protocol()).lifted(trace) is None
+    assert Replayer(spec.changed({"replicas": 3}).protocol()).carry_over(trace).is_counterexample
+    assert Replayer(spec.changed({"epochs": 1}).protocol()).carry_over(trace) is None
 
 
 @pytest.mark.slow

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 MAX_SHOWN: Final = 12
 """The most states for which a trace is given: hundreds would be too many to read."""
 
-#: An element of the symmetry group: permutations that are applied in turn.
+#: An element of the symmetry group: permutations that are applied in turn. It *fixes* what it leaves unchanged.
 Element: TypeAlias = Sequence[Permutation]
 
 
@@ -73,7 +73,7 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
     clock = options.clock(observer)
     report = symmetry_report(alone, options, clock)
     prepared = compiled(alone, report.certificate if report else None, options, clock)
-    with clock.phase("searching"):
+    with clock.phase("searching"):  # until the only invariant, the lowest bit of the mask, is violated
         search = prepared.search(replace(options, max_states=MOST_STORED, depth=None), observer, stop_mask=1)
     stopped = search.exploration.stopped
     if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
@@ -87,7 +87,9 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
 
 @dataclass(frozen=True)
 class _ShortestTraces:
-    """The graph of all shortest counterexamples, without symmetry. `kept` has each level's states up to symmetry."""
+    """The graph of all shortest counterexamples, without symmetry. `kept` has each level's states up to symmetry.
+
+    States are packed into `Words`, and `representative` gives the one that a search stores for its permutations."""
 
     prepared: Prepared
     group: Group
@@ -112,7 +114,7 @@ class _ShortestTraces:
         """For each level its states, each with its arrivals: the previous state and the step that leads from it."""
         from tidegauge.checker._core.explore.core.visited import successors
 
-        functions = replace(self.prepared.functions, canonical=0)
+        functions = replace(self.prepared.functions, canonical=0)  # a null pointer: no symmetry
         starts = map(self._packed, self.prepared.protocol.initial)
         levels: list[dict[Words, list[tuple[Words, int]]]] = [
             {state: [] for state in starts if self.representative(state) in self.kept[0]}
@@ -147,18 +149,18 @@ class _ShortestTraces:
 
         By Burnside's lemma, that is the average number of traces that such a permutation fixes."""
         fixing = [element for element in self.group.elements() if self._stays(end, element)]
-        whole, rest = divmod(sum(self._unchanged(end, element, {}) for element in fixing), len(fixing))
+        average, rest = divmod(sum(self._unchanged(end, element, {}) for element in fixing), len(fixing))
         assert rest == 0, "the traces that end in a state do not fall into classes"
-        return whole
+        return average
 
-    def _unchanged(self, state: Words, element: Element, known: dict[Words, int]) -> int:
-        """Count the traces that end in a state and that the element fixes. `known` has the counts so far."""
-        if state not in known:
+    def _unchanged(self, state: Words, element: Element, counts: dict[Words, int]) -> int:
+        """Count the traces that end in a state and that the element fixes. `counts` has those so far."""
+        if state not in counts:
             arrivals = self._arrivals[state]
             # It fixes a trace if it fixes every state and step on it. An initial state has no arrivals, and one trace.
             same = (before for before, step in arrivals if self._is_the_same(before, step, element))
-            known[state] = sum(self._unchanged(before, element, known) for before in same) if arrivals else 1
-        return known[state]
+            counts[state] = sum(self._unchanged(before, element, counts) for before in same) if arrivals else 1
+        return counts[state]
 
     def _is_the_same(self, state: Words, step: int, element: Element) -> bool:
         """Whether the element fixes both the state and the step."""

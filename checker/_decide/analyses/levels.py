@@ -58,4 +58,5 @@ def _levels(search: Search) -> list[Iterator[Words]]:
 
 
 def _leads_to(ahead: set[Words], after: list[Words], representative: Callable[[Words], Words]) -> bool:
+    """Whether one of the successors `after` is in `ahead`, up to symmetry."""
     return any(representative(state) in ahead for state in after)

@@ -1,4 +1,8 @@
-"""Runs a spec's `[scenarios]` with the evaluator alone. They come before any check, and are never cached."""
+"""Runs a spec's `[scenarios]` with the evaluator alone. They come before any check, and are never cached.
+
+A scenario is a test that a user writes: `steps` that must be enabled in turn, a condition `then` that must hold after
+them, and `refused` steps that must be disabled there.
+"""
 
 from __future__ import annotations
 
@@ -73,7 +77,7 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
     runs = [_states(protocol, initial, steps) for initial in protocol.initial]
-    taken = max(map(len, runs)) - 1
+    taken = max(map(len, runs)) - 1  # the steps of the longest run, which has one more state
     for states in (each for each in runs if len(each) > taken):
         before = None
         for at, state in enumerate(states):

@@ -64,6 +64,7 @@ class _VacuitySearch:
     def _run(self) -> Stopped | None:
         protocol = self._spec.protocol()
         mutants = mutants_of(protocol)
+        # One compiled protocol has all mutants, and its initial states select one by its number.
         prepared = prepare(mutant_schema(protocol, mutants), self._options, self._observer)
         limit = None
         for number, mutant in enumerate(mutants, start=1):
@@ -84,7 +85,7 @@ class _VacuitySearch:
         while self.left and before != len(self.left):
             before = len(self.left)
             invariants = enumerate(prepared.protocol.invariants)
-            stop_mask = sum(1 << bit for bit, invariant in invariants if invariant.name in self.left)
+            stop_mask = sum(1 << bit for bit, invariant in invariants if invariant.name in self.left)  # a bit for each
             initial = initial_states_of(prepared.protocol, number)
             yield prepared.search(self._options, self._observer, initial, stop_mask)
 

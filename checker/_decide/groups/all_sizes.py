@@ -1,4 +1,8 @@
-"""The group of invariants for all sizes, with the evidence of its checks at chosen bounds."""
+"""The group of invariants for all sizes, with the evidence of its checks at chosen bounds.
+
+Its check runs several `BoundedCheck`s: one at small bounds, with which the proof for all sizes begins, and others at
+larger bounds, which look for a bug. A counterexample from any of them refutes the invariant for all sizes.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +49,7 @@ class AllSizesCheck(Group):
     command: Command
     #: The checks at fixed bounds whose evidence it has.
     checks: list[BoundedCheck] = field(default_factory=list, init=False)
-    #: The numbers of replicas with which the growing bounds have been tried.
+    #: The numbers of replicas with which a bug was looked for at the ever larger bounds of `table.growing`.
     grown: set[int] = field(default_factory=set, init=False)
     #: The last action at which the induction for all sizes has failed.
     failed_action: str = field(default="", init=False)
@@ -56,10 +60,12 @@ class AllSizesCheck(Group):
 
     @property
     def table(self) -> BoundsTable:
+        """The bounds to try, which depend on the protocol."""
         return table_of(self.spec)
 
     @cached_property
     def live(self) -> LivenessCheck:
+        """The group of the spec's temporal properties."""
         names = [name for name in self.spec.invariants if name not in self.safety]
         return LivenessCheck(self.spec, names, self.options, self.clock)
 
@@ -80,7 +86,8 @@ class AllSizesCheck(Group):
         That is 5 for `offset > 5`, and also for `offset - 2 > 3`. None for code without a symbolic form."""
         with suppress(ModelError), self.clock.phase("staging"), prints_aside():
             form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
-            return max((each.largest for each in form.actions()), key=lambda each: each[0])
+            constants = (action.largest for action in form.actions())  # each is a number and its line
+            return max(constants, key=lambda constant: constant[0])
         return None
 
     @property
@@ -93,21 +100,23 @@ class AllSizesCheck(Group):
         """A line that does more with a bound, an offset or an epoch than add and compare, if there is one.
 
         Such a line may have a threshold that `constant` does not show."""
-        with switched(OPAQUE, []) as found, self.clock.phase("staging"), prints_aside():
+        # Symbolic staging appends each such line to `OPAQUE`. The actions are staged one at a time.
+        with switched(OPAQUE, []) as lines, self.clock.phase("staging"), prints_aside():
             try:
                 form, _ = symbolic_form(self.spec, self.fixed)
-                for each in form.action_functions:
+                for action in form.action_functions:
                     with suppress(Refused):  # one refusal must not hide the other actions
-                        replace(form, action_functions=[each]).actions()
-            except ModelError as error:  # then no action was inspected
+                        replace(form, action_functions=[action]).actions()
+            except ModelError as error:  # then no action was inspected, so blame the user's line or else the whole file
                 is_users = error.where and Path(error.where.file).resolve() in map(Path.resolve, self.spec.code)
-                found.append(error.where if is_users else SourceLocation(str(self.spec.code[0]), 0))
-        return next(filter(None, found), None)
+                lines.append(error.where if is_users else SourceLocation(str(self.spec.code[0]), 0))
+        return next(filter(None, lines), None)
 
     # What is known
 
     @property
     def last(self) -> BoundedCheck | None:
+        """The latest check at fixed bounds."""
         return self.checks[-1] if self.checks else None
 
     @property
@@ -120,13 +129,13 @@ class AllSizesCheck(Group):
 
     @property
     def is_written(self) -> bool:
-        """Whether the written lemmas alone prove the invariants in that check."""
+        """Whether the written lemmas alone prove the invariants at the small bounds."""
         small = self.small
         return small is not None and not (small.unproved or small.account.learned or small.account.has_history)
 
     @property
     def aids(self) -> Aids:
-        """What that check's proof had beyond the written lemmas, if that serves at any size."""
+        """What the proof at the small bounds had beyond the written lemmas: guessed ones, and the history of epochs."""
         return self.small.account.aids if self.small else NO_AIDS
 
     @property
@@ -149,12 +158,14 @@ class AllSizesCheck(Group):
 
     def covered(self) -> str:
         """Say what is known within bounds."""
-        names: dict[str, list[str]] = {}
+        by_scope: dict[str, list[str]] = {}
         for each in self.verdicts:
             if each._bounds:
-                names.setdefault(scope_text(each._bounds), []).append(each.name)
+                by_scope.setdefault(scope_text(each._bounds), []).append(each.name)
         how = ", by learned lemmas" if self.last and self.last.account.learned else ""
-        return " ".join(f"{listed(some)} {agreeing(len(some), 'are')} proved {at}{how}." for at, some in names.items())
+        return " ".join(
+            f"{listed(names)} {agreeing(len(names), 'are')} proved {scope}{how}." for scope, names in by_scope.items()
+        )
 
     # Checks at other bounds. A method makes one with `bounded`, runs its plan, and ends with `take` or `pass_on_end`.
 
@@ -167,10 +178,13 @@ class AllSizesCheck(Group):
         return replace(self.at(bounds), reachable=())
 
     def bounded(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
-        """Stage a check at the bounds of this spec."""
+        """Stage a check at the bounds of this spec.
+
+        Its verdicts are announced only if it has this check's rules and cluster, and so is about the user's question.
+        """
         command = replace(self.command, compares_lengths=False, has_searched=False)
         check = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
-        own = self.at(spec.all_bounds())  # with this check's rules and cluster
+        own = self.at(spec.all_bounds())
         has_own_rules = without_report(spec).protocol_source == without_report(own).protocol_source
         return replace(check, limiting=self.fixed, is_announced=self.is_announced and has_own_rules)
 

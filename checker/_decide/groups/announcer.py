@@ -30,7 +30,7 @@ class Announcer:
                 self._said.add((each.name, result))
                 self._latest[each.name] = each
                 news.setdefault(result, []).append(each.name)
-                tell_properties(self._observer, {each.name: result.partition(" (")[0]})
+                tell_properties(self._observer, {each.name: result.partition(" (")[0]})  # without the details
         for result, names in news.items():
             found = f"{listed(names)} {agreeing(len(names), 'are')} {result}"
             tell_so_far(self._observer, f"So far: {found}. Still open: {listed(self._still_open())}.")
@@ -47,9 +47,9 @@ class Announcer:
         return [*left, "caveats"]
 
 
-def _result(found: InvariantOutcome) -> str:
+def _result(outcome: InvariantOutcome) -> str:
     """Put a verdict and its scope into words, such as `proved for all sizes and any cluster`."""
-    scope = scope_text(found._bounds) or "within the given bounds"
-    if found.verdict is Verdict.VIOLATED:
+    scope = scope_text(outcome._bounds) or "within the given bounds"
+    if outcome.verdict is Verdict.VIOLATED:
         return f"violated {scope}"
-    return f"{'proved' if found.method == PROOF else 'true'} {scope}"
+    return f"{'proved' if outcome.method == PROOF else 'true'} {scope}"

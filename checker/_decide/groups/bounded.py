@@ -110,6 +110,7 @@ class BoundedCheck(Group):
 
     @property
     def is_over(self) -> bool:
+        """Whether a search has ended the plan, or a counterexample has under the method `quick`."""
         return bool(self.searched or (self.is_quick and self.refuted))
 
     # The question
@@ -261,14 +262,17 @@ class BoundedCheck(Group):
 
         If an invariant holds without a proof, the search was complete, and has met its situations anyway."""
         unproved = names_of(self.unproved)
+        # An invariant's situations count up to the first that is impossible at these bounds.
         situations = {
             situation.expr
             for each in self.protocol.invariants
             if self.command.tests_vacuity and each.name not in unproved
-            for situation in takewhile(lambda one: one.expr is not FALSE, each.situations)
+            for situation in takewhile(lambda situation: situation.expr is not FALSE, each.situations)
         }
-        own = self.protocol.witness_names
-        wanted = (each for each in self.with_coverage_goals.witnesses if each.name in own or each.expr in situations)
+        selected = self.protocol.witness_names
+        wanted = (
+            each for each in self.with_coverage_goals.witnesses if each.name in selected or each.expr in situations
+        )
         return [each for each in wanted if not self.trace_to(each)]
 
     @property
@@ -336,6 +340,7 @@ class BoundedCheck(Group):
 
     @cached_property
     def symmetry(self) -> SymmetryCertificate | None:
+        """The proof of the symmetry that a search may use, if there is one."""
         report = symmetry_report(self.without_liveness, self.options, self.clock)
         return report.certificate if report else None
 

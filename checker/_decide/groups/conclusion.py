@@ -49,7 +49,7 @@ class Conclusion(Group):
         return False  # so that the plan of the findings runs after a counterexample too
 
     def so_far(self) -> tuple[InvariantOutcome, ...]:
-        """Give the verdicts once there is a turn of recovery. Without one, the report follows them soon."""
+        """Give the verdicts once `Recoverability` has one. If it is not selected, the report follows them soon."""
         if self.on_recovery is None:
             return ()
         return self.outcome().invariants
@@ -78,13 +78,14 @@ class Conclusion(Group):
 
         If it has the only counterexample and the checker has chosen the bounds, the report shows that trace's bounds.
         """
-        if (found := self.on_recovery) is None:
+        on_recovery = self.on_recovery
+        if on_recovery is None:
             return first
-        shown = first._spec
+        shown = first._spec  # the spec as the report shows it, if the checker has chosen its bounds
         if shown:
-            names = tuple(dict.fromkeys((*self.spec.invariants, found.name)))
+            names = tuple(dict.fromkeys((*self.spec.invariants, on_recovery.name)))
             shown = replace(shown, invariants=names, expect=self.spec.expect)
-        if shown and found.trace and not any(each.trace for each in first.invariants):
-            shown = shown._resized(dict(found.trace.bounds))
-        joined = replace(first, invariants=(*first.invariants, found), phases=self.clock.seconds, _spec=shown)
+        if shown and on_recovery.trace and not any(each.trace for each in first.invariants):
+            shown = shown._resized(dict(on_recovery.trace.bounds))
+        joined = replace(first, invariants=(*first.invariants, on_recovery), phases=self.clock.seconds, _spec=shown)
         return with_thresholds(joined, self.thresholds)

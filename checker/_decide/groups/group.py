@@ -91,7 +91,9 @@ class Group:
             announcer.tell(self.so_far())
 
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
-        """Run the rows in turn, until the group is over. A limit or Ctrl-C ends that, and leaves the evidence."""
+        """Run the rows in turn, until the group is over, or with `to_the_end` even then.
+
+        A limit or Ctrl-C ends that, and leaves the evidence. `LimitReached` is a kind of `KeyboardInterrupt`."""
         rows = self._due(plan)
         try:
             while not self.limit and (to_the_end or not (self.is_refuted_elsewhere or self.is_over)):
@@ -120,7 +122,7 @@ class Group:
         if limit := self.run_plan(plan).limit:
             raise limit
         if self.is_refuted:
-            yield RefutedElsewhere(Scope(None, (), None), ())
+            yield RefutedElsewhere(Scope(None, (), None), ())  # a mere signal, about no protocol and no goal
 
     def _due(self, plan: Plan) -> Iterator[Row]:
         """Give the rows whose conditions hold. Each is tested only after the rows above it have run."""
@@ -150,7 +152,9 @@ class Group:
                 yield each
 
     def _calls(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
-        """Call the row's method once, or once for each spec that `row.at` gives, until the group is over."""
+        """Call the row's method once, or once for each spec that `row.at` gives, until the group is over.
+
+        A method that has no evidence to give returns None."""
         if row.at is None:
             yield from row.method(self, *arguments) or ()
             return

@@ -41,6 +41,7 @@ def logged(name: str, bounds: Mapping[str, int], budget: int | None, found: Iter
 
 
 def _described(found: Evidence) -> str:
+    """Name the kind of evidence and its goals, such as `Reached Durability`."""
     names = [goal.name for goal in found.goals]
     about = f"{len(names)} claims" if len(names) > _MOST_NAMES else " ".join(names)
     return f"{type(found).__name__} {about}".rstrip()

@@ -31,7 +31,7 @@ def resized(spec: Spec, bounds: Mapping[str, int], names: Sequence[str]) -> Spec
 
 
 def with_aids(spec: Spec, aids: Aids) -> Spec:
-    """Give a machine's spec as a proof with these aids has it."""
+    """Give a machine's spec with these aids of a proof added: guessed lemmas, and the history of epochs."""
     edits = traits_of(spec.protocol_source).edits()
     assert edits is not None
     return replace(spec, protocol_source=edits.with_aids(aids))
@@ -42,5 +42,7 @@ def with_fewest_replicas(spec: Spec) -> Spec:
 
 
 def without_report(spec: Spec) -> Spec:
-    """Return the spec for a search whose trace is not shown. A machine then needs no staged original."""
+    """Return the spec for a search whose trace is not shown.
+
+    It has no witnesses. A machine is staged without its original, which only a report needs."""
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(None), reachable=())

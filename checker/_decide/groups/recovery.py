@@ -1,4 +1,8 @@
-"""The group that decides `Recoverability`. It works in a *roomy* protocol: the spec's own, with spare epochs."""
+"""The group that decides `Recoverability`. It works in a *roomy* protocol: the spec's own, with spare epochs.
+
+Recovery may take further elections, so a state in the last epoch would look stuck without spare ones. A proof in the
+roomy protocol counts only if every run of the spec's own is one of its runs (`why_uncovered`).
+"""
 
 from __future__ import annotations
 
@@ -83,6 +87,7 @@ class RecoveryCheck(Group):
 
     @cached_property
     def roomy_spec(self) -> Spec:
+        """The spec with its bounds raised by the spare epochs."""
         spec = self.own.spec or self.spec
         bounds = spec.all_bounds()
         spare = dict(recovery_of(self.own.protocol).spare)
@@ -99,6 +104,7 @@ class RecoveryCheck(Group):
 
     @cached_property
     def engine(self) -> Engine:
+        """The search for stuck states and for sketches."""
         from tidegauge.checker._heuristics.recovery.engine import Engine
 
         return Engine(self.roomy, self.options, self.clock, searches=not self.was_fruitless)
@@ -111,11 +117,11 @@ class RecoveryCheck(Group):
         with self.clock.phase("proving lemmas"), prints_aside():
             roomy = self.roomy
             prove = partial(prove_as_asked, roomy, options=self.options, observer=self.clock.observer)
-            given = None if self.aids == NO_AIDS else self._by_aids()
+            by_aids = None if self.aids == NO_AIDS else self._by_aids()
             unproved = list(roomy.lemmas)
-            if given:
-                unproved = [each for each in unproved if each.name not in given.names]
-            first = prove(unproved, given=given)
+            if by_aids:
+                unproved = [each for each in unproved if each.name not in by_aids.names]
+            first = prove(unproved, given=by_aids)
             lost = [each for each in roomy.lemmas if each.name not in first.names]
             if lost and roomy._readings():
                 return prove([*lost, *roomy._readings()], given=first)
@@ -127,20 +133,20 @@ class RecoveryCheck(Group):
         from tidegauge.checker._core.prove.rounds import certificates
 
         with sized_for_proofs():
-            rich = with_aids(self.roomy_spec, self.aids).full_protocol()
-        *_, found = certificates(rich, rich.invariants, self.options, self.clock)
-        claims = {each.name: each for each in (*found.proved, *self.roomy.lemmas)}
-        return without_history(self.roomy, rich, found, claims.values())
+            aided = with_aids(self.roomy_spec, self.aids).full_protocol()
+        *_, certificate = certificates(aided, aided.invariants, self.options, self.clock)
+        claims = {each.name: each for each in (*certificate.proved, *self.roomy.lemmas)}
+        return without_history(self.roomy, aided, certificate, claims.values())
 
     def use(self, aids: Aids) -> None:
         """Prove the lemmas with these aids from now on."""
         if aids != self.aids:
             self.aids = aids
-            for stale in ("lemmas", "refusal"):
+            for stale in ("lemmas", "why_uncovered"):  # forget these cached properties
                 vars(self).pop(stale, None)
 
     @cached_property
-    def refusal(self) -> str:
+    def why_uncovered(self) -> str:
         """Why a proof about the roomy protocol would not cover the spec's own. Empty if it would."""
         from tidegauge.checker._core.prove.recovery import uncovered
 
@@ -149,6 +155,7 @@ class RecoveryCheck(Group):
 
     @cached_property
     def exact_key(self) -> str:
+        """The cache key for this very protocol."""
         return key_of(code_hash(_MAKER), self.roomy.content_hash)
 
     @property
@@ -174,6 +181,7 @@ class RecoveryCheck(Group):
         return self.is_over and self._verdict().verdict is Verdict.VIOLATED
 
     def _verdict(self) -> InvariantOutcome:
+        """Judge the evidence. The scope counts as chosen by the checker, so that the verdict names its bounds."""
         if found := self.beyond:
             return judged(replace(found.scope, is_chosen=True), found.goals[0], [found])
         if self.borrowed:
@@ -187,7 +195,7 @@ class RecoveryCheck(Group):
         return self._verdict()
 
     def settled(self, plan: Plan) -> InvariantOutcome:
-        """Run the plan, and give the result. A later call repeats the answer or the failure."""
+        """Run the plan, and give the result or raise the failure. A later call repeats that, and runs nothing."""
         try:
             self._settled = self._settled or self.run_plan(plan).result()
         except FAILURES as failure:
@@ -198,8 +206,9 @@ class RecoveryCheck(Group):
 
     @property
     def proof(self) -> InvariantOutcome | None:
-        """The verdict, if a whole plan has shown that it holds. An early proof from the cache does not count, since no
-        result may depend on the cache."""
+        """The verdict, if `settled` has shown that it holds.
+
+        An early proof from the cache does not count, since no result may depend on the cache."""
         found = self._settled
         return found if isinstance(found, InvariantOutcome) and found.verdict is Verdict.HOLDS else None
 
@@ -213,7 +222,7 @@ class RecoveryCheck(Group):
         try:
             yield from self.meanwhile(plan)
         except FAILURES:
-            vars(self).pop("engine", None)  # so that the next one meets the failure again
+            vars(self).pop("engine", None)  # forget the cached engine, so that a new one meets the failure again
         finally:
             if self.is_refuted:
                 known().note([self._verdict()])

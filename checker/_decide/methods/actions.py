@@ -75,6 +75,7 @@ class ActionCoverage:
 
     @property
     def _missing(self) -> list[str]:
+        """Those that must run, and were not seen to."""
         excused = {*self.check.taken, *self.optional}
         return [name for name in self.names if name not in excused]
 
@@ -94,14 +95,15 @@ def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     protocol = check.whole
     coverage = check.shared(ActionCoverage)
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
-    claimed = spec.never_enabled
+    declared_idle = spec.never_enabled
     if check.allowed_idle or spec.document._is_shipped("never_enabled"):
-        claimed = ()
-    may_prove = check.needs_proof or {*check.protocol.invariant_names} - check.expected_violated
+        declared_idle = ()
+    expected_to_hold = {*check.protocol.invariant_names} - check.expected_violated
+    may_prove = check.needs_proof or expected_to_hold
     may_prove_code = may_prove and spec.protocol_source.code
     if may_prove_code:
         yield stored_actions(check)
-    names = list(claimed)
+    names = list(declared_idle)
     if may_prove:
         names += _unseen_custom_actions(check, spec)
 
@@ -113,12 +115,13 @@ def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     if with_steps - check.taken and check.is_searchable:
         yield from _sought(check, with_steps, states)
 
-    # An action that cannot run at these bounds is excused, unless it is the user's own and has no step at all.
+    # An action that these bounds make impossible, such as a crash with `crashes = 0`, is excused. The exception is one
+    # of the user's own that has no step at all.
     shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
     excusable = with_steps | shipped.intersection(names)
     excused = {name for name in excusable if not protocol.action_named[name].possible}
     coverage.names = names
-    coverage.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
+    coverage.optional = sorted(excused - {*declared_idle, *traits_of(spec.protocol_source).restricted_actions()})
 
 
 def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
@@ -131,8 +134,8 @@ def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
     with check.clock.phase("staging"), prints_aside():
         # A changed variable of Kafka can disable an action that has no custom code.
         watches_all = names and RESTRICTS in spec.document.data and changes_effects(spec)
-        usual = {each.name for each in protocol.actions if each.possible and watches_all}
-        wanted = usual.union(custom_actions(protocol, {*names} - usual))
+        exposed = {each.name for each in protocol.actions if each.possible and watches_all}
+        wanted = exposed.union(custom_actions(protocol, {*names} - exposed))
     return [name for name in names if name in wanted]
 
 
@@ -161,7 +164,10 @@ def _walked(check: BoundedCheck, wanted: set[str], steps: int) -> Evidence:
         for _ in range(steps // _STEPS_OF_A_WALK):
             state = protocol.initial[0]
             for _ in range(_STEPS_OF_A_WALK):
-                if wanted <= seen or not (moves := [*successors(protocol, state)]):
+                if wanted <= seen:
+                    break
+                moves = list(successors(protocol, state))
+                if not moves:  # a deadlock
                     break
                 seen |= {step.action for step, _ in moves}
                 # The lowest random number wins, and it is scaled up by how often the action was taken.

@@ -3,16 +3,20 @@
 They note on the check's account which step breaks which claim, with a *counterexample to induction*: a state that
 satisfies the hypothesis but may be unreachable, and a step from it that breaks the claim. A lemma is *lost* if the
 induction has dropped it. A machine gets the fuller account of `review.py`.
+
+The failed induction's `certificate` says which claims it has proved, and where it dropped the others. In the account,
+`failure` is one sentence on the step, and `to_write` has lines that tell the user which lemmas to fix or to write.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.notes import tell_so_far
 from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.groups.bounded import BoundedCheck, names_of
 from tidegauge.checker._decide.methods.actions import custom_actions
 from tidegauge.checker._decide.methods.guessing import as_written
@@ -22,34 +26,35 @@ from tidegauge.checker._decide.methods.replayer import without_needless_steps
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.spec.wording import checking
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.protocol import Predicate, Step
+from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
     from tidegauge.checker._core.results.certify.result import InductionCounterexample
 
+#: At most so many broken claims are described.
 _MOST_CAUSES = 5
 
 
 def failed_step(check: BoundedCheck) -> None:
     """Note where induction failed. If what follows may take minutes, also explain that at once."""
     cause = _cause(check)
-    given = check.shared(Proof).certificate
-    if cause is None or given is None:
+    certificate = check.shared(Proof).certificate
+    if cause is None or certificate is None:
         return
     check.note(failure=_failure(check, cause))
     if not (check.is_large or check.needs_proof):
         return
     if is_machine(check):
-        note_review(check, given)
+        note_review(check, certificate)
         return
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
     shown = None
     with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
-        if lost := lost_lemmas(check, given):
-            cause = _first_cause(check, given, lost) or cause
+        if lost := lost_lemmas(check, certificate):
+            cause = _first_cause(check, certificate, lost) or cause
         shown = counterexample(check.whole, cause)
     check.note(failure=_failure(check, cause), counterexample=shown)
     _report(check, shown)
@@ -59,24 +64,27 @@ def is_machine(check: BoundedCheck) -> bool:
     return check.edits is not None
 
 
-def note_review(check: BoundedCheck, given: InductionCertificate) -> None:
-    """Note and report the start of what `tidegauge lemmas` prints, and that command."""
+def note_review(check: BoundedCheck, certificate: InductionCertificate) -> None:
+    """Note and report the start of what `tidegauge lemmas` prints, and that command.
+
+    The review has a *setback* for each needed claim that is not proved: a run refutes it, or a step breaks it."""
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.review import Fate
     from tidegauge.checker._decide.methods.review import review
 
     assert check.spec is not None
     with suppress(TooWide), prints_aside():
-        found = review(*as_written(check, given))
-        false = (each.name for each in found.setbacks if each.fate is Fate.FALSE and not each.is_own)
-        check.note(false_lemmas=tuple(false))
-        for setback in found.setbacks:
-            if shown := setback.counterexample():
+        reviewed = review(*as_written(check, certificate))
+        false_shipped = (each.name for each in reviewed.setbacks if each.fate is Fate.FALSE and not each.is_own)
+        check.note(false_lemmas=tuple(false_shipped))
+        for setback in reviewed.setbacks:
+            if shown := setback.counterexample():  # the first that a step breaks
                 claim = shown.predicate.name if shown.predicate else "that every value is in its domain"
                 check.note(failure=_sentence(check, shown.step, claim), counterexample=shown)
                 break
         command = checking(check.spec).replace(" check ", " lemmas ", 1)
-        check.note(to_write=(*found.lines(1), f"For the rest, and for each further round: {command}"), is_reviewed=True)
+        first_setback = reviewed.lines(most=1)  # and only the names of the others
+        check.note(to_write=(*first_setback, f"For the rest, and for each further round: {command}"), is_reviewed=True)
     _report(check)
 
 
@@ -89,7 +97,7 @@ def _report(check: BoundedCheck, shown: InductionCounterexample | None = None) -
         tell_so_far(check.clock.observer, line)
 
 
-def _first_cause(check: BoundedCheck, given: InductionCertificate, lost: Sequence[Predicate]) -> Dropped | None:
+def _first_cause(check: BoundedCheck, certificate: InductionCertificate, lost: Sequence[Predicate]) -> Dropped | None:
     """Note the lost lemmas that are false, and the claims that a step breaks although all others hold before it.
 
     Return the first such failure. The steps with custom code are tried first; without any, the order says nothing."""
@@ -97,47 +105,59 @@ def _first_cause(check: BoundedCheck, given: InductionCertificate, lost: Sequenc
     from tidegauge.checker._core.prove.support import unlike_steps
     from tidegauge.checker._heuristics.learn.refutation import refuted
 
-    whole = check.whole
-    lines = []
-    runs = [*map(without_needless_steps, refuted(whole, lost, given, check.cache))]
-    for run in runs:
-        steps = "; ".join(step_text(whole, each) for each in run.steps) or "the initial state"
-        lines += [f"False: {_described(run.predicate)}", f"  Refuted by {steps}."]
-    false = [each.predicate for each in runs]
-
-    custom = custom_actions(whole)
-    decided = {*names_of(false), *given.names}
+    protocol = check.whole
+    refutations = [*map(without_needless_steps, refuted(protocol, lost, certificate, check.cache))]
+    false = [each.predicate for each in refutations]
+    decided = {*names_of(false), *certificate.names}
     claims = {each.name: each for each in (*lost, *check.provable) if each.name not in decided}
-    custom_first = sorted(unlike_steps(whole, given), key=lambda each: each.action not in custom)
-    found = [*failures(whole, [*claims.values()], custom_first, given.proved)]
-    broken = [name for name in dict.fromkeys(each.name for each in found) if name in claims]
-    for name in broken[:_MOST_CAUSES]:
-        actions = dict.fromkeys(whole.steps[each.step or 0].action for each in found if each.name == name)
-        lines += [f"Needs a lemma: {_described(claims[name])}", f"  Broken by {listed([*actions])}."]
-    if further := broken[_MOST_CAUSES:]:
-        lines.append(f"These need one too: {listed(further)}.")
 
-    shipped = (each.name for each in false if each.place and each.place.is_ours)
-    check.note(false_lemmas=tuple(shipped), to_write=tuple(lines))
-    return found[0] if found and custom else None
+    custom = custom_actions(protocol)
+    up_to_symmetry = unlike_steps(protocol, certificate)
+    custom_first = sorted(up_to_symmetry, key=lambda step: step.action not in custom)
+    broken = [*failures(protocol, [*claims.values()], custom_first, certificate.proved)]
+
+    false_shipped = (each.name for each in false if each.place and each.place.is_ours)
+    lines = (*_false_lines(protocol, refutations), *_broken_lines(protocol, claims, broken))
+    check.note(false_lemmas=tuple(false_shipped), to_write=lines)
+    return broken[0] if broken and custom else None
+
+
+def _false_lines(protocol: Protocol, refutations: Sequence[Trace]) -> Iterator[str]:
+    """Describe each false lemma, and the steps that refute it."""
+    for trace in refutations:
+        steps = "; ".join(step_text(protocol, each) for each in trace.steps) or "the initial state"
+        yield f"False: {_described(trace.predicate)}"
+        yield f"  Refuted by {steps}."
+
+
+def _broken_lines(protocol: Protocol, claims: Mapping[str, Predicate], broken: Sequence[Dropped]) -> Iterator[str]:
+    """Describe the first few broken claims with the actions that break them, and name the others."""
+    names = [name for name in dict.fromkeys(each.name for each in broken) if name in claims]
+    for name in names[:_MOST_CAUSES]:
+        # Each of these failures has a step, so `or 0` is only for the type checker.
+        actions = dict.fromkeys(protocol.steps[each.step or 0].action for each in broken if each.name == name)
+        yield f"Needs a lemma: {_described(claims[name])}"
+        yield f"  Broken by {listed([*actions])}."
+    if further := names[_MOST_CAUSES:]:
+        yield f"These need one too: {listed(further)}."
 
 
 def _described(claim: Predicate) -> str:
     return " ".join((f"{claim.name}.", *claim.summary.split()))
 
 
-def _state_lines(found: InductionCounterexample) -> Iterator[str]:
+def _state_lines(shown: InductionCounterexample) -> Iterator[str]:
     """Describe the state before the step, and what the step changes."""
     from tidegauge.checker._core.prove.places import custom_place
     from tidegauge.checker._core.results.certify.review import by_owner
 
-    protocol = found.protocol
-    place = custom_place(protocol, found.step.action)
+    protocol = shown.protocol
+    place = custom_place(protocol, shown.step.action)
     yield "Before the step (possibly unreachable; other values are as initially):"
-    yield from by_owner(protocol, protocol.initial[0], found.before)
-    if found.after:
+    yield from by_owner(protocol, protocol.initial[0], shown.before)
+    if shown.after:
         yield f"The step ({place}) sets:" if place else "The step sets:"
-        yield from by_owner(protocol, found.before, found.after)
+        yield from by_owner(protocol, shown.before, shown.after)
 
 
 def diagnosis(check: BoundedCheck) -> None:

@@ -31,7 +31,7 @@ def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | Non
 
     It audits the symmetry and counts coverage, if the options ask for that."""
     options = check.options
-    group = report.certificate.group if report else Group()
+    group = report.certificate.group if report else Group()  # of permutations; the default is no symmetry
     notes = _symmetry_notes(search.protocol, report, options)
     reservations = []
     if options.symmetry == "audit" and report:
@@ -100,9 +100,9 @@ def _symmetry_notes(protocol: Protocol, report: SymmetryReport | None, options: 
     """Say why the search has less symmetry than the protocol declares."""
     if options.symmetry == "off":
         return ["Symmetry is switched off."]
-    times = prod(factorial(scalarset.size) for scalarset in protocol.scalarsets)
-    if protocol.wants_fairness and times > 1:
-        return [f"Liveness is checked without symmetry: up to {times:,} times as many states."]
+    permutations = prod(factorial(scalarset.size) for scalarset in protocol.scalarsets)
+    if protocol.wants_fairness and permutations > 1:
+        return [f"Liveness is checked without symmetry: up to {permutations:,} times as many states."]
     if report is None:
         return ["There is nothing to permute."]
     return [*map(str, report.refutations), *report.unknowns]

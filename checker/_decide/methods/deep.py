@@ -127,15 +127,15 @@ def next_smaller_bounds(check: BoundedCheck, states: int) -> Iterator[Evidence]:
 def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:
     """Replay a counterexample from these smaller bounds. If that fails, warn of it, once for each invariant."""
     with check.clock.phase("replaying"):
-        own = Replayer(check.protocol).lifted(trace)
+        replayed = Replayer(check.protocol).carry_over(trace)
     name = trace.predicate.name
     warned = _so_far(check).only_smaller
-    if own is None and name not in warned:
+    if replayed is None and name not in warned:
         _count(check, 0, only_smaller={**warned, name: dict(bounds)})
         warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
-    elif own and check.is_within_depth(own):
+    elif replayed and check.is_within_depth(replayed):
         _count(check, 0, found_at=dict(bounds))
-        yield from sampled(check, own)
+        yield from sampled(check, replayed)
 
 
 def _sampled_at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Iterator[Evidence]:
@@ -158,14 +158,16 @@ def _sampled_at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> 
     try:
         trace = search.shrunk(trace)
     except KeyboardInterrupt:  # a long counterexample is better than none
-        if long := Replayer(check.protocol).lifted(trace):
-            yield check.reached(long, QUICK)
+        if unshortened := Replayer(check.protocol).carry_over(trace):
+            yield check.reached(unshortened, QUICK)
         raise
     yield from carried_over(check, trace, bounds)
 
 
 def _so_far(check: BoundedCheck) -> Sliced:
-    """Return the account of the sampling so far."""
+    """Return the account of the sampling so far.
+
+    It counts the states, and in `slices` the turns. `only_smaller` has the violations that did not carry over."""
     return check.account.sliced or Sliced()
 
 

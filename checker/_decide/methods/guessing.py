@@ -2,6 +2,9 @@
 
 Those are the history of epochs, and guessed lemmas about what the edit has added. Neither is trusted. The induction
 checker proves the machine with its aids, and carries that proof to the machine without them.
+
+The history is further variables about past epochs, which only proofs have. `aided` is always the same question as
+`check`, staged with the aids. A guessed lemma is one *clause*, and `work` counts questions to the solver.
 """
 
 from __future__ import annotations
@@ -71,13 +74,15 @@ def earlier_aids(check: BoundedCheck) -> Iterator[Evidence]:
     return _proof(check, _aided(check, aids), aids, check.earlier.learned)
 
 
-def as_written(check: BoundedCheck, given: InductionCertificate) -> tuple[BoundedCheck, InductionCertificate]:
-    """Return the check that has the user's lemmas, and its failed proof. They are for a review, and no evidence."""
+def as_written(check: BoundedCheck, certificate: InductionCertificate) -> tuple[BoundedCheck, InductionCertificate]:
+    """Return the check that has all the user's lemmas, and its failed proof. They are for a review, and no evidence.
+
+    That is this check and its certificate, unless one of those lemmas reads the history."""
     if not reads_history(check):
-        return check, given
-    rich = check.shared(_with_history)
-    own = failed_proof(rich)
-    return (rich, own) if own else (check, given)
+        return check, certificate
+    aided = check.shared(_with_history)
+    with_history = failed_proof(aided)
+    return (aided, with_history) if with_history else (check, certificate)
 
 
 def _with_history(check: BoundedCheck) -> BoundedCheck:
@@ -91,42 +96,42 @@ def _aided(check: BoundedCheck, aids: Aids) -> BoundedCheck:
     with check.clock.phase("staging"), sized_for_proofs(), prints_aside():
         whole = spec.full_protocol()
         protocol = replace(whole, invariants=check.protocol.invariants, witnesses=(), progress=())
-        _ = whole.lemmas
-    rich = BoundedCheck(protocol, whole, spec, check.options, check.clock, needs_proof=True)
-    rich.shared(Proof).goals = check.provable or check.protocol.invariants
-    return rich
+        _ = whole.lemmas  # stages them, within this phase
+    aided = BoundedCheck(protocol, whole, spec, check.options, check.clock, needs_proof=True)
+    aided.shared(Proof).goals = check.provable or check.protocol.invariants
+    return aided
 
 
-def _proof(check: BoundedCheck, rich: BoundedCheck, aids: Aids, clauses: int) -> Iterator[Evidence]:
-    """Run the induction of `rich`. It counts if it proves all goals of the check."""
+def _proof(check: BoundedCheck, aided: BoundedCheck, aids: Aids, clauses: int) -> Iterator[Evidence]:
+    """Run the induction of `aided`. If it proves all goals of the check, carry it to the machine without aids."""
     from tidegauge.checker._core.prove.induction import without_history
 
     goals = check.provable
-    given = failed_proof(rich)
-    if given is None or any(each.name not in given.names for each in goals):
+    aided_proof = failed_proof(aided)
+    if aided_proof is None or any(each.name not in aided_proof.names for each in goals):
         return
     with check.clock.phase("proving invariants"), prints_aside():
         claims = (*goals, *check.shared(ActionCoverage).goals, *check.whole.lemmas)
-        certificate = without_history(check.whole, rich.whole, given, claims)
+        certificate = without_history(check.whole, aided.whole, aided_proof, claims)
     if certificate and all(each.name in certificate.names for each in goals):
         check.shared(LemmaLearning).certificate = certificate
         check.note(learned=clauses, guesses=aids.guesses, has_history=aids.has_history)
         yield Inductive.of(certificate, check.whole, check.spec)
 
 
-def _guessing(check: BoundedCheck, rich: BoundedCheck, aids: Aids, work: int) -> Iterator[Evidence]:
-    """Guess lemmas for `rich`, which is the check with these aids. The result is stored, even if it is a failure."""
+def _guessing(check: BoundedCheck, aided: BoundedCheck, aids: Aids, work: int) -> Iterator[Evidence]:
+    """Guess lemmas for `aided`, which is the check with these aids. The result is stored, even if it is a failure."""
     cache = check.cache
     goals = check.provable
-    key = key_of(code_hash(__name__), Proof(rich, goals).key(rich.whole))
-    found = recall(cache, key, Guessed)
-    if found is None or (found.gave_up and found.work <= work):
-        found = _selected(rich, goals, aids.has_history, work)
-        remember(cache, key, found)
-    if found.source and found.work <= work:  # a run without the cache would not get further
-        aids = aids._replace(guesses=found.source)
+    key = key_of(code_hash(__name__), Proof(aided, goals).key(aided.whole))
+    guessed = recall(cache, key, Guessed)
+    if guessed is None or (guessed.gave_up and guessed.work <= work):  # never tried, or with a smaller budget
+        guessed = _selected(aided, goals, aids.has_history, work)
+        remember(cache, key, guessed)
+    if guessed.source and guessed.work <= work:  # a run without the cache would not get further
+        aids = aids._replace(guesses=guessed.source)
         with suppress(*TOO_LARGE):
-            yield from _proof(check, _aided(check, aids), aids, found.clauses)
+            yield from _proof(check, _aided(check, aids), aids, guessed.clauses)
 
 
 def _selected(check: BoundedCheck, goals: Sequence[Predicate], has_history: bool, work: int) -> Guessed:
@@ -147,14 +152,14 @@ def _selected(check: BoundedCheck, goals: Sequence[Predicate], has_history: bool
             raise GaveUp
 
     edits = check.edits
-    given = failed_proof(check)
-    if edits is None or given is None:
+    certificate = failed_proof(check)
+    if edits is None or certificate is None:
         return Guessed()
-    open_goals = [each for each in goals if each.name not in given.names]
-    # The original preserves the shipped lemmas, unless a restated term has changed them.
+    open_goals = [each for each in goals if each.name not in certificate.names]
+    # Unedited actions preserve the shipped lemmas, unless the user has redefined a term that those lemmas use.
     edited = edits.actions() if has_history and not check.whole._terms else None
     with suppress(GaveUp, TooWide), check.clock.phase("guessing lemmas"), sized_for_proofs(), prints_aside():
-        found = selected_guesses(check.whole, edits.subjects(), open_goals, given, check.cache, charge, edited)
+        found = selected_guesses(check.whole, edits.subjects(), open_goals, certificate, check.cache, charge, edited)
         _lemmas, guesses = found or ([], [])
         if guesses:
             return Guessed(as_source(guesses), len(guesses), spent)

@@ -1,4 +1,8 @@
-"""Methods that prove invariants by induction, with the protocol's own lemmas."""
+"""Methods that prove invariants by induction, with the protocol's own lemmas.
+
+An attempt has *rounds*, each of which drops the claims that some step breaks until the rest are inductive. The first
+has only the lemmas, and the next also the invariants. The *store* is the cache, which only names the proved goals.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +49,7 @@ class Proof:
         from tidegauge.checker._core.prove.rounds import Setback, certificates
 
         check = self.check
-        with suppress(Setback, TooWide):
+        with suppress(Setback, TooWide):  # a step breaks a claim, or a number has too many values for SAT
             *_, last = certificates(check.whole, self.goals, check.options, check.clock, is_hasty=True)
             if last.in_domains and not last.dropped:
                 self.certificate = last
@@ -85,13 +89,13 @@ class Proof:
 
 
 def failed_proof(check: BoundedCheck) -> InductionCertificate | None:
-    """Return the certificate of the check's latest attempt. Later methods take what it has proved as `given`."""
+    """Return the certificate of the check's latest attempt. Later methods build on what it has proved."""
     return check.shared(Proof).failed()
 
 
-def lost_lemmas(check: BoundedCheck, given: InductionCertificate) -> list[Predicate]:
+def lost_lemmas(check: BoundedCheck, certificate: InductionCertificate) -> list[Predicate]:
     """Return the written lemmas that the certificate does not prove."""
-    return [each for each in check.whole.lemmas if each.name not in given.names]
+    return [each for each in check.whole.lemmas if each.name not in certificate.names]
 
 
 def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Inductive]:
@@ -102,7 +106,7 @@ def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Induct
         return
     # For some invariants, the protocol names a few lemmas that usually suffice.
     if len(goals) == 1 and (few := whole._shortcuts.get(goals[0].name)):
-        yield from _stored_or_proved(check, replace(whole, lemma_sources=few), goals, 1)
+        yield from _stored_or_proved(check, replace(whole, lemma_sources=few), goals, rounds=1)
         if not check.provable:
             return
     yield from _stored_or_proved(check, whole, goals, rounds)
@@ -135,7 +139,7 @@ def hasty_proof(check: BoundedCheck) -> Iterator[Inductive]:
 
 def idle_induction(check: BoundedCheck) -> Iterator[Inductive]:
     """Prove that the actions which were not seen never run."""
-    return _stored_or_proved(check, check.whole, check.shared(ActionCoverage).goals, None)
+    return _stored_or_proved(check, check.whole, check.shared(ActionCoverage).goals, rounds=None)
 
 
 def _stored_or_proved(

@@ -1,4 +1,8 @@
-"""Methods that replay: the runs that a spec lists under `violated_by`, and those that are shipped."""
+"""Methods that replay: the runs that a spec lists under `violated_by`, and those that are shipped.
+
+*Mined* runs are shipped too. They were found by checking mutants of a machine, so a user's wrong edit often fails along
+one of them. Every run is only a hint: evidence is a trace that has been replayed on the check's own protocol.
+"""
 
 from __future__ import annotations
 
@@ -56,21 +60,21 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
 
     The listed runs may be from other rules or bounds. So the last try adapts them, and skips disabled steps."""
     goals = check.refutable
-    own: list[Run] = []
+    listed: list[Run] = []
     adapted: list[Run] = []
     if spec := check.spec:
         replicas = spec.all_bounds().get(CROWD, 0)
         for expected in spec.document.data.get(EXPECT, {}).values():
             if isinstance(expected, dict) and VIOLATED_BY in expected:
                 run = tuple(in_order(check.protocol, text) for text in expected[VIOLATED_BY])
-                own.append(run)
+                listed.append(run)
                 adapted += islice(recast(run, replicas), _MOST_CASTS)
     with check.clock.phase("replaying"):
         replayer = Replayer(check.protocol)
         traces = chain(
-            replayer.traces(own, goals),
+            replayer.traces(listed, goals),
             replayer.traces(stored_runs(), goals),
-            replayer.traces(own + adapted, goals, skips=True),
+            replayer.traces(listed + adapted, goals, skips=True),
         )
         trace = next(traces, None)
     if trace:
@@ -96,7 +100,8 @@ def mined_losses(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
     if trace:
         yield from _shortened(check, trace)
         found = list(check.evidence_of(plan))
-        if any(isinstance(each, Reached) for each in found):  # a shortest trace, perhaps to another invariant
+        if any(isinstance(each, Reached) for each in found):
+            # The shortest trace may violate another invariant. Forget the replayed one, or both would be reported.
             check.evidence.clear()
             check.note(replayed="")
         yield from found
@@ -105,7 +110,7 @@ def mined_losses(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
 def mined(check: BoundedCheck, kind: str) -> list[Run]:
     """Read a machine's mined "losses" or "stalls", the shortest first.
 
-    A spec that expects a violation gets none, since they might end its check at another."""
+    A spec that expects a violation gets none, since they might end its check at another violation than that one."""
     if check.spec and check.spec._is_hopeful and check.edits:
         return list(json.loads(check.edits.mined.read_bytes())[kind])
     return []
@@ -153,7 +158,7 @@ def stored_actions(check: BoundedCheck) -> Evidence:
     with check.clock.phase("replaying"):
         points = [*chain.from_iterable(map(Replayer(check.protocol).follow, stored_runs()))]
         seen = check.taken.union(each.steps[-1].action for each in points if each.steps)
-        for state in {each.state for each in points}:
+        for state in {each.state for each in points}:  # an action also counts if it is enabled but not taken
             memo: Memo = {}
             left = [step for step in check.protocol.steps if step.action not in seen]
             seen |= {step.action for step in left if enabled(step, state, memo)}

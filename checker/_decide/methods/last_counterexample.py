@@ -26,6 +26,7 @@ class LastRun(NamedTuple):
 
     name: str
     is_stall: bool
+    #: The number of its initial state under "start", and the texts of its steps under "steps".
     run: dict[str, object]
     #: The bounds of the run. Empty if they were the spec's own.
     bounds: dict[str, int]
@@ -43,10 +44,11 @@ def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
     One that was itself replayed from the store stays as it is, so that a second check gives the report of the first."""
     if outcome._account.replayed == LAST:
         return
-    for found in outcome.invariants:
-        if (trace := found.trace) and found.name in spec.invariants:
+    for verdict in outcome.invariants:
+        trace = verdict.trace
+        if trace and verdict.name in spec.invariants:
             run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
-            last = LastRun(found.name, found._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
+            last = LastRun(verdict.name, verdict._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
             remember(options.kept(), _key(spec), last)
             return
 

@@ -1,6 +1,9 @@
 """Learns the missing lemmas after a failed induction.
 
 The learner is not trusted, and neither are stored lemmas. Only the induction checker's certificate is evidence.
+
+`written` is the certificate of the failed induction, and the learner builds on the written lemmas that it has proved.
+`work` counts questions to the solver. `TooWide` says that a number has too many values for SAT, so nothing is learned.
 """
 
 from __future__ import annotations
@@ -82,7 +85,7 @@ class LemmaLearning:
         return self.certificate or failed_proof(self.check)
 
     def confirm(
-        self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
+        self, written: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
     ) -> Iterator[Evidence]:
         """Have the induction checker prove the lemmas, and store them.
 
@@ -94,67 +97,75 @@ class LemmaLearning:
         goals = self.goals
         claims = [*goals, *check.shared(ActionCoverage).goals]
         try:
-            certificate = confirmed(check.whole, claims, given, learned.lemmas, check.options, check.clock)
+            certificate = confirmed(check.whole, claims, written, learned.lemmas, check.options, check.clock)
         except TooWide:
             return
-        found = Inductive.of(certificate, check.whole, check.spec)
-        if found.in_domains and enough(map(found.covers, goals)):
+        proof = Inductive.of(certificate, check.whole, check.spec)
+        if proof.in_domains and enough(map(proof.covers, goals)):
             self.learned = learned
             self.certificate = certificate
             self.learner = None
             check.note(learned=len(learned.new or learned.lemmas))
             for key in (self.exact_key, self.lasting_key):
                 remember(check.cache, key, learned.stored)
-            yield found
+            yield proof
 
 
 def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     """Prove again the lemmas that an earlier run has learned for this very question."""
-    state = check.shared(LemmaLearning)
-    stored = recall(check.cache, state.exact_key, dict)
-    if stored and (given := failed_proof(check)):
+    shared = check.shared(LemmaLearning)
+    stored = recall(check.cache, shared.exact_key, dict)
+    if stored and (written := failed_proof(check)):
         from tidegauge.checker._heuristics.learn.lemmas import restored
 
-        yield from state.confirm(given, restored(check.whole, stored), any)
+        yield from shared.confirm(written, restored(check.whole, stored), any)
 
 
 def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     """Let the learner continue, up to this much work in all. It may find lemmas or a counterexample."""
-    state = check.shared(LemmaLearning)
-    goals = state.goals
-    if (given := failed_proof(check)) is None:
+    shared = check.shared(LemmaLearning)
+    goals = shared.goals
+    if (written := failed_proof(check)) is None:
         return
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.learner import Learner
 
-    check.make_room(keep=state)
-    if state.names != names_of(goals):  # it has not begun, or a goal has turned out to be false
-        guesses = recall(check.cache, state.lasting_key, dict)
-        unproved = [each for each in goals if each.name not in given.names]
-        state.learner = Learner(check.whole, unproved, given, check.options, check.clock, guesses)
-        state.names = names_of(goals)
+    check.make_room(keep=shared)
+    if shared.names != names_of(goals):  # it has not begun, or a goal has turned out to be false
+        guesses = recall(check.cache, shared.lasting_key, dict)
+        unproved = [each for each in goals if each.name not in written.names]
+        shared.learner = Learner(check.whole, unproved, written, check.options, check.clock, guesses)
+        shared.names = names_of(goals)
     with suppress(TooWide):
         # The learner first offers a repair of the written lemmas. If that is not confirmed, it offers a whole proof.
         for _ in range(2):
-            if state.learner is None or (found := state.learner.advance(work)) is None:
+            if shared.learner is None:  # it has finished
+                return
+            found = shared.learner.advance(work)
+            if found is None:  # the work is spent
                 return
             if isinstance(found, Trace):
-                state.learner = None
+                shared.learner = None
                 if check.is_within_depth(found):
                     yield from sampled(check, found)
                 return
-            yield from state.confirm(given, found, all)
+            yield from shared.confirm(written, found, all)
 
 
 def written_down(check: BoundedCheck) -> Suggestion | None:
     """Give the learned lemmas as Python, if they are few and short."""
     from tidegauge.checker._heuristics.learn.source import suggestion
 
-    state = check.shared(LemmaLearning)
-    if not (check.spec and state.learned and (given := check.shared(Proof).failed())):
+    shared = check.shared(LemmaLearning)
+    if not (check.spec and shared.learned):
+        return None
+    written = failed_proof(check)
+    if not written:
         return None
     with check.clock.phase("writing lemmas"):
-        return suggestion(check.spec, check.whole, state.learned, given, check.options, check.clock, state.certificate)
+        return suggestion(
+            check.spec, check.whole, shared.learned, written, check.options, check.clock, shared.certificate
+        )
 
 
 def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
@@ -174,19 +185,19 @@ def _whether_idle(check: BoundedCheck, action: str, work: int) -> Iterator[Evide
     from tidegauge.checker._heuristics.learn.learner import Learner
     from tidegauge.checker._heuristics.learn.lemmas import Learned, restored
 
-    state = check.shared(LemmaLearning)
+    shared = check.shared(LemmaLearning)
     whole = check.whole
     goal = check.shared(ActionCoverage).disabled(action)
-    key = key_of(state.exact_key, action, str(work))
-    answer = recall(check.cache, key, tuple)
-    runs, lemmas = answer or (False, None)
-    if answer is None and (given := state.strongest()):
-        found = Learner(replace(whole, lemma_sources=()), [goal], given, check.options, check.clock).advance(work)
-        runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
+    key = key_of(shared.exact_key, action, str(work))
+    answer = recall(check.cache, key, tuple)  # whether it can run, and else the lemmas that show that it cannot
+    can_run, lemmas = answer or (False, None)
+    if answer is None and (known := shared.strongest()):
+        found = Learner(replace(whole, lemma_sources=()), [goal], known, check.options, check.clock).advance(work)
+        can_run = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
         lemmas = found.stored if isinstance(found, Learned) else None
-        remember(check.cache, key, (runs, lemmas))
-    if runs:
+        remember(check.cache, key, (can_run, lemmas))
+    if can_run:
         yield check.ran([action])
-    elif lemmas and (given := state.strongest()):
-        certificate = confirmed(whole, [goal], given, restored(whole, lemmas).lemmas, check.options, check.clock)
+    elif lemmas and (known := shared.strongest()):
+        certificate = confirmed(whole, [goal], known, restored(whole, lemmas).lemmas, check.options, check.clock)
         yield Inductive.of(certificate, whole, check.spec)

@@ -1,4 +1,8 @@
-"""Methods for `Recoverability`. They look for a stuck state, or for a *sketch*: lemmas, and plans that recover."""
+"""Methods for `Recoverability`. They look for a stuck state, or for a *sketch*: lemmas, and plans that recover.
+
+They work in the roomy protocol, which has spare epochs. `check.own` is the question at the spec's own bounds, to which
+a proof must carry over. A sketch is never trusted: `_proof` has it certified, wherever it comes from.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +78,9 @@ def whole_search(check: RecoveryCheck) -> Iterator[Evidence]:
 
 
 def _refutation(check: RecoveryCheck, trace: Trace) -> Iterator[Evidence]:
-    """Find a stuck state of the roomy protocol within the spec's own bounds too, if possible."""
+    """Find a stuck state of the roomy protocol within the spec's own bounds too, by a replay or else a new search.
+
+    If there is none, the roomy trace stays in `check.beyond`, and the verdict names its bounds."""
     from tidegauge.checker._heuristics.recovery.engine import Engine
 
     check.beyond = Reached(Scope.of(trace.protocol, check.roomy_spec), (trace.predicate,), trace, QUICK)
@@ -83,7 +89,9 @@ def _refutation(check: RecoveryCheck, trace: Trace) -> Iterator[Evidence]:
     run = {"start": check.roomy.initial.index(trace.states[0]), "steps": list(compact.run_of(trace))}
     with suppress(TraceError), check.clock.phase("replaying"):
         within = compact.replayed(run, own, recovery_of(own))
-    if within := within or Engine(own, check.options, check.clock).stall():
+    if not within:
+        within = Engine(own, check.options, check.clock).stall()
+    if within:
         check.beyond = None
         yield check.own.reached(within, QUICK)
 
@@ -114,6 +122,7 @@ def find_aids(check: RecoveryCheck, plan: Plan) -> None:
     spec = check.own.spec or check.spec
     edits = traits_of(spec.protocol_source).edits()
     assert edits is not None
+    # The invariants are proved without the losses of messages that `with_losses` may have added.
     spec = replace(spec, protocol_source=edits.losing(()), invariants=(), reachable=(), expect={})
     with check.clock.phase("staging"), prints_aside():
         whole = spec.full_protocol()
@@ -138,25 +147,33 @@ def earlier_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
     from tidegauge.checker._heuristics.learn.lemmas import restored
 
     for earlier in _earlier(check):
-        # After a refusal, a check without the store learns no lemmas. So stored ones must not change the verdict.
-        if check.is_over or (restored(check.roomy, earlier.lemmas).lemmas and check.refusal):
+        if check.is_over:
+            return
+        # With an empty cache, `require_coverage` would give up before any lemma is learned. The verdict must not
+        # depend on the cache, so a sketch with learned lemmas is then passed over.
+        has_learned_lemmas = restored(check.roomy, earlier.lemmas).lemmas
+        if has_learned_lemmas and check.why_uncovered:
             continue
+        # The row's condition has seen that the premises of `Recoverability` are met, which `has_qualifying` records.
         with suppress(Unproved):
             yield _proof(check, replace(earlier, has_qualifying=True))
 
 
 def require_coverage(check: RecoveryCheck) -> None:
-    """Raise `Unproved` if no sketch could be accepted."""
-    if check.refusal:
-        raise Unproved(check.refusal)
+    """Raise `Unproved` if a proof in the roomy protocol would not cover the spec's own, so that no sketch could count.
+
+    That can happen if custom code reads the bound on epochs."""
+    if check.why_uncovered:
+        raise Unproved(check.why_uncovered)
 
 
 def new_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
     """Search for a sketch, starting from the latest one. This may also find a stuck state that the samples missed."""
     from tidegauge.checker._heuristics.recovery.sketch import Sketch
 
-    has_qualifying = check.engine.has_qualifying
-    found = check.engine.sketch(check.lemmas, [Sketch(), *_earlier(check)][-1])
+    has_qualifying = check.engine.has_qualifying  # whether the samples meet the premises of `Recoverability`
+    earlier = _earlier(check)
+    found = check.engine.sketch(check.lemmas, earlier[-1] if earlier else Sketch())
     del check.engine
     gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
     if isinstance(found, Trace):
@@ -174,7 +191,9 @@ def _earlier(check: RecoveryCheck) -> list[Sketch]:
     edits = traits_of(check.spec.protocol_source).edits()
     original = Sketch.read(edits.sketch) if edits else None
     last = recall(check.options.kept(), check.lasting_key, Sketch)
-    return [*filter(None, (original, None if last == original else last))]
+    if last == original:
+        last = None
+    return [sketch for sketch in (original, last) if sketch]
 
 
 def _proof(check: RecoveryCheck, sketch: Sketch) -> Recovers:

@@ -6,9 +6,9 @@ Runs are hints only. What comes of one is a trace that the evaluator has replaye
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from itertools import chain, combinations_with_replacement, islice, product, zip_longest
+from itertools import chain, combinations_with_replacement, islice, zip_longest
 from string import ascii_uppercase
 from typing import Final, NamedTuple, TypeAlias
 
@@ -24,13 +24,13 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 Run: TypeAlias = tuple[str, ...]
 
-#: `Replayer.lifted` tries a run after each of at most so many prefixes.
+#: `Replayer.carry_over` tries a run after each of at most so many prefixes.
 MOST_PREFIXES: Final = 300
 #: `StallProbe` gives up on a state from which benign steps reach more than so many.
 _MOST_PROBED: Final = 300
-#: Marks a step that `recast` repeats once for each replica.
+#: The runs in `assess/losses.txt` put this before a step that `recast` must repeat once for each replica.
 _REPEATED: Final = "*"
-#: A replica's name in the text of a step.
+#: A replica's name in the text of a step: one capital after `=` or `{`, as in `write(leader=A)`.
 _REPLICA: Final = re.compile(r"(?<=[={])([A-Z])\b")
 
 
@@ -65,7 +65,8 @@ class Replayer:
     def _after(self, state: State, text: str) -> State | None:
         """Return the next state. None if the step is unknown, is disabled or meets a model error."""
         move = state, text
-        if (step := self._steps.get(text)) and move not in self._moves:
+        step = self._steps.get(text)
+        if step and move not in self._moves:
             memo: Memo = {}
             with suppress(ModelFault):
                 self._moves[move] = apply(self.protocol, step, state, memo) if enabled(step, state, memo) else None
@@ -73,6 +74,7 @@ class Replayer:
 
     def traces(self, runs: Iterable[Run], goals: Sequence[Predicate], *, skips: bool = False) -> Iterator[Trace]:
         """Yield the shortest trace along the runs to each goal that they meet, the shortest first."""
+        # Take the first point of every run, then the second of each, and so on. A run that has ended gives None.
         levels = zip_longest(*(self.follow(run, skips=skips) for run in runs))
         return self.met(filter(None, chain.from_iterable(levels)), goals)
 
@@ -93,7 +95,7 @@ class Replayer:
             if not left:
                 return
 
-    def lifted(self, trace: Trace) -> Trace | None:
+    def carry_over(self, trace: Trace) -> Trace | None:
         """Replay a counterexample from smaller bounds on this protocol. None if it does not carry over.
 
         It may need a prefix that puts the further replicas out of the way. For example, the controller fences the
@@ -102,10 +104,11 @@ class Replayer:
         shared = {step_text(trace.protocol, step) for step in trace.protocol.steps}
         if not all(text in self._steps for text in run):
             return None
+        # The steps that the smaller bounds lack, such as those of the third broker.
         further = {step.number for text, step in self._steps.items() if text not in shared}
         prefixes = islice(self._prefixes(further), MOST_PREFIXES)
         followed = (list(self.follow(run, begin)) for begin in prefixes)
-        complete = (points for points in followed if len(points) > len(run))
+        complete = (points for points in followed if len(points) > len(run))  # every step was taken
         goals = [each for each in self.protocol.invariants if each.name == trace.predicate.name]
         return next(self.met(chain.from_iterable(complete), goals), None)
 
@@ -138,18 +141,28 @@ class StallProbe(Replayer):
         for run in runs:
             *_, end = self.follow(run, skips=True)
             if any(_looks_stuck(each, end.state) for each in self._benign):
+                # Try again without each step in turn, and keep this run if none of those looks stuck.
                 without_one = (run[:at] + run[at + 1 :] for at in range(len(run)))
                 return self.first(without_one) or end
         return None
 
 
 def _looks_stuck(benign: Runs, state: State) -> bool:
-    """Whether the clause applies, and benign steps reach only a few states, none recovered or at a bound."""
+    """Whether the state should recover, but benign steps reach only a few states from it, and none has recovered.
+
+    `Recoverability` has two *clauses*: one lets stopped brokers restart, and one keeps them down. `benign` is for one.
+    """
     clause = benign.clause
-    return bool(evaluate(clause.qualifies, state)) and not any(
-        count == _MOST_PROBED or height == len(clause.milestones) or benign.value(clause.at_bound)(each)
-        for count, (each, height) in enumerate(benign.reach([state]))
-    )
+    if not evaluate(clause.qualifies, state):  # the clause promises nothing for this state
+        return False
+    for count, (reached, height) in enumerate(benign.reach([state])):
+        if count == _MOST_PROBED:  # too many to tell cheaply
+            return False
+        if height == len(clause.milestones):  # it has recovered
+            return False
+        if benign.value(clause.at_bound)(reached):  # perhaps only a bound keeps it from recovering
+            return False
+    return True
 
 
 def without_needless_steps(trace: Trace) -> Trace:
@@ -165,14 +178,25 @@ def recast(run: Run, replicas: int) -> Iterator[Run]:
     then `elect_preferred(replica=B)` is taken for B, and again for C."""
     others = ascii_uppercase[1:replicas]
     roles = sorted({name for text in run for name in _REPLICA.findall(text)} - {"A"})
-    for chosen in combinations_with_replacement(roles or [""], len(others)):
+    if not roles:  # there is nothing to adapt
+        yield tuple(text.lstrip(_REPEATED) for text in run)
+        return
+    for chosen in combinations_with_replacement(roles, len(others)):
         players: dict[str, list[str]] = {role: [] for role in roles}
         for name, role in zip(others, chosen, strict=True):
-            if role:
-                players[role].append(name)
+            players[role].append(name)
         steps: list[str] = []
         for text in run:
-            parts = (players.get(part, [part]) for part in _REPLICA.split(text.lstrip(_REPEATED)))
-            times = replicas if roles and text.startswith(_REPEATED) else 1
-            steps += list(map("".join, product(*parts))) * times
+            times = replicas if text.startswith(_REPEATED) else 1
+            steps += _as_played(text.lstrip(_REPEATED), players) * times
         yield tuple(steps)
+
+
+def _as_played(text: str, players: Mapping[str, Sequence[str]]) -> list[str]:
+    """Return the step once for each choice of players for the roles that it names."""
+    steps = [text]
+    for role in _REPLICA.finditer(text):
+        if role[0] != "A":
+            at = role.start()  # every name is one letter, so no position moves
+            steps = [step[:at] + name + step[at + 1 :] for step in steps for name in players[role[0]]]
+    return steps

@@ -53,8 +53,8 @@ def _smaller(spec: Spec, names: list[str]) -> Iterator[Spec]:
     """Yield the spec at each of the table's smaller bounds, with no bound above its own."""
     own = spec.used_bounds()
     seen = [own]
-    for rung in table_of(spec).LADDER:
-        bounds = {name: min(most, rung.get(name, most)) for name, most in own.items()}
+    for smaller in table_of(spec).LADDER:
+        bounds = {name: min(most, smaller.get(name, most)) for name, most in own.items()}
         if bounds not in seen:
             seen.append(bounds)
             yield replace(resized(spec, bounds, names), reachable=())
@@ -68,16 +68,16 @@ def _ruled_out(search: BoundedCheck, edits: Edits, states: int) -> RuledOut:
     bounds = search.spec.used_bounds()
     world = edits.world()
     idle = [name for name in search.whole.action_named if name not in search.taken]
-    missing = [name for name in idle if name in edits.actions()]
+    not_running = [name for name in idle if name in edits.actions()]
     for event, actions in (("a crash", world.crashes()), ("an election", world.elections())):
         if search.taken.isdisjoint(actions):
-            missing.append(event)
+            not_running.append(event)
     names = listed(search.spec.invariants)
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
     if vacuous := [each.name for each in outcome_of(search, QUICK).invariants if each.unexercised]:
         text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
-    if missing:
-        return RuledOut(bounds, states, f"{text} These do not run there: {listed(missing)}.")
+    if not_running:
+        return RuledOut(bounds, states, f"{text} These do not run there: {listed(not_running)}.")
     lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]
     if idle:
         lines.insert(0, f"never_enabled = {json.dumps(idle)}")

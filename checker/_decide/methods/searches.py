@@ -80,6 +80,7 @@ def first_states(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         prepared = check.prepared
         options = replace(check.options, max_states=most, workers=1, scratch=None)
         every = (1 << len(goals)) - 1  # a bit for each invariant
+        # It stops at a violation of any invariant in `stop_mask`, or once all those in `enough` are violated.
         stop_mask = every if options.fail_fast or check.is_quick else 0
         with clock.phase("searching", minds_memory=True):
             search = prepared.search(options, clock.observer, stop_mask=stop_mask, enough=every)
@@ -89,7 +90,7 @@ def first_states(check: BoundedCheck, states: int) -> Iterator[Evidence]:
             found = [check.reached(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
         yield from found
         group = check.symmetry.group if check.symmetry else Group()
-        counts = Outcome(explored_by(search), symmetry_used(group), (), {}, ())
+        counts = Outcome(explored_by(search), symmetry_used(group), invariants=(), witnesses={}, never_enabled=())
         if not found and counts.explored.stopped in (None, Stopped.MAX_STATES):
             remember(check.cache, key, counts)
     yield Counted(check.scope, (), counts, budget=states)
@@ -125,9 +126,9 @@ def first_look(check: BoundedCheck, states: int) -> Iterator[Evidence]:
 
 def remaining_search(check: BoundedCheck, states: int | None) -> Iterator[Evidence]:
     """Search for what is not proved, until all of it is found. `--max-states` overrides the budget."""
-    given = check.options.max_states
-    counted, found = _for_remainder(check, replace(check.options, max_states=given or states))
-    if states and not given and counted.stopped is Stopped.MAX_STATES:
+    users_limit = check.options.max_states
+    counted, found = _for_remainder(check, replace(check.options, max_states=users_limit or states))
+    if states and not users_limit and counted.stopped is Stopped.MAX_STATES:
         advice = f"Under quick it is {states:,}; --max-states raises it."
         counted = replace(counted, counts=replace(counted.counts, _advice=advice))
     yield counted

@@ -70,12 +70,12 @@ def _account(check: BoundedCheck) -> Account:
 def _with_only_shortest(outcome: Outcome) -> Outcome:
     """Make each violation inconclusive whose counterexample may not be a shortest one."""
     # A trace that `quick` has found was sampled or replayed, and a shorter one may exist.
-    long = [each.name for each in outcome.invariants if each.method == QUICK]
-    if not long:
+    not_shortest = [each.name for each in outcome.invariants if each.method == QUICK]
+    if not not_shortest:
         return outcome
     unsure = partial(InvariantOutcome, verdict=Verdict.INCONCLUSIVE, remark="no shortest counterexample found")
-    invariants = (unsure(each.name) if each.name in long else each for each in outcome.invariants)
-    advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
+    invariants = (unsure(each.name) if each.name in not_shortest else each for each in outcome.invariants)
+    advice = f"`tidegauge check --method quick` finds a counterexample to {listed(not_shortest)}, but no shortest one."
     return replace(outcome, invariants=tuple(invariants), _advice=advice)
 
 
@@ -101,7 +101,7 @@ def _extent(check: BoundedCheck) -> Outcome:
         return cut_short((), check.limit, check.clock)
     if check.searched:
         return replace(check.searched, phases=phases)
-    if not check.refuted:
+    if not check.refuted:  # a proof has spared the search, or another group's counterexample has
         stopped = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided else Stopped.SETTLED
         return unfinished((), stopped, phases=phases)
     counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
@@ -140,7 +140,7 @@ def _cannot_fail(predicate: Predicate) -> bool:
     if isinstance(predicate, StepInvariant):
         return predicate.relation.expr is TRUE
     if isinstance(predicate, LivenessProperty):
-        if predicate.further:
+        if predicate.further:  # it is a conjunction of several properties
             return all(map(_cannot_fail, predicate.conjuncts))
         if predicate.premise is not None and predicate.premise.expr is FALSE:
             return True
@@ -153,6 +153,7 @@ def _never_written(protocol: Protocol) -> tuple[str, ...]:
     for cell in protocol.cells:
         if len({state[cell.number] for state in protocol.initial}) > 1:
             written.add(cell.number)
+    # A cell's path begins with the name of its variable.
     could_change = {cell.path.names[0] for cell in protocol.cells if cell.domain.size > 1}
     changing = {protocol.cells[number].path.names[0] for number in written}
     return tuple(name for name in protocol.variables if name in could_change - changing)

@@ -53,27 +53,31 @@ def all_sizes_outcome(check: AllSizesCheck) -> Outcome:
     known().note((*safety, *live.invariants))
     verdicts = {each.verdict for each in (*safety, *live.invariants)}
     # `extent` is the outcome whose counts are shown. After a proof, it is that of the small bounds.
-    last = check.last if check.is_refuted or check.is_open else check.small
-    extent = live if live.verdict is Verdict.VIOLATED or not last else outcome_of(last, AUTO)
+    shown_check = check.last if check.is_refuted or check.is_open else check.small
+    extent = live if live.verdict is Verdict.VIOLATED or not shown_check else outcome_of(shown_check, AUTO)
+    # Whether the bounds have exercised each invariant. That says nothing while the verdict is open.
     exercises = {each.name: each.exercise for each in extent.invariants if not check.is_open}
     stopped = extent.explored.stopped if verdicts == {Verdict.HOLDS} else _why_stopped(check, verdicts)
     advice = ""
-    if stopped is Stopped.SOME_SIZES:
+    if stopped is Stopped.SOME_SIZES:  # neither a proof for all sizes nor a counterexample
         advice = _advice(check)
         extent = replace(unfinished((), stopped), _account=extent._account)
-    shown = extent._spec if extent._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=check.lifted)
+    shown_spec = (
+        extent._spec if extent._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=check.lifted)
+    )
     return replace(
         extent,
         explored=replace(extent.explored, stopped=reason_of(check.limit) if check.limit else stopped),
         invariants=(*(replace(each, exercise=exercises.get(each.name)) for each in safety), *live.invariants),
         phases=check.clock.seconds,
         method=SIZELESS,
-        _spec=replace(shown, invariants=spec.invariants, expect=spec.expect),
+        _spec=replace(shown_spec, invariants=spec.invariants, expect=spec.expect),
         _advice=advice,
     )
 
 
 def _why_stopped(check: AllSizesCheck, verdicts: set[Verdict]) -> Stopped:
+    """Say why a check has ended in which not everything holds."""
     if Verdict.INCONCLUSIVE not in verdicts:
         return Stopped.SETTLED
     return Stopped.REFUTED if check.is_refuted_elsewhere or Verdict.VIOLATED in verdicts else Stopped.SOME_SIZES
@@ -91,16 +95,19 @@ def _advice(check: AllSizesCheck) -> str:
 
 
 def machine_outcome(check: MachineCheck) -> Outcome:
+    """Give the outcome of a machine, in whichever of the three cases it is."""
     known().note(check.verdicts)
     if check.is_refuted and check.last is not check.own:  # at other bounds than the first
         return all_sizes_outcome(check)
     if check.is_refuted or check.is_open:
         return _bounded_outcome(check)
-    check.own.limiting = check.fixed - {CROWD}  # other clusters were tried
+    # It is proved for all sizes. Only a fixed bound can now keep a threshold out of reach, and the number of replicas
+    # does not count, since other clusters were tried.
+    check.own.limiting = check.fixed - {CROWD}
     notes = [_unaudited(check)]
     outcome = all_sizes_outcome(check)
     is_general = all(is_for_any_cluster(each._bounds) for each in outcome.invariants)
-    if not (is_general or check.has_own_cluster or check.warnings):
+    if not (is_general or check.has_own_cluster or check.warnings):  # else there is nothing more to say of clusters
         notes.append(_one_cluster(check))
     if check.may_block:
         text = f"At some larger size, the edit may block or weaken {listed(check.may_block)}. That can hide a loss."
@@ -153,7 +160,8 @@ def _bounded_outcome(check: MachineCheck) -> Outcome:
 def _widened(check: MachineCheck, first: Outcome) -> Outcome:
     """Replace the verdicts with those of the wider proof."""
     assert check.wider is not None
-    # If a step fails only for all sizes, a threshold may hide a bug from the wider bounds too.
+    # Keep what the first bounds say of each invariant's exercise, except a threshold that they miss: the wider ones
+    # reach it. But if the proof for all sizes has failed at an action, it may hide a bug from those too.
     kept = {
         each.name: each.exercise
         for each in first.invariants
@@ -176,8 +184,8 @@ def _why_not_wider(check: MachineCheck) -> str:
 def _with_hidden_thresholds(check: MachineCheck, outcome: Outcome) -> Outcome:
     """Mark the verdicts at the first bounds as not exercised, if there is a sign that those are too small."""
     least = min(check.spec.all_bounds()[name] for name in SIZES)
-    is_beyond = check.number_of_edit >= least
-    fails_only_wider = check.wider is not None and check.is_written
+    is_beyond = check.number_of_edit >= least  # as for `offset > 5` in a log of 3
+    fails_only_wider = check.wider is not None and check.is_written  # the same lemmas have failed at wider bounds
     if not (is_beyond or check.opaque_line or fails_only_wider):
         return outcome
     number, place = check.constant or (0, None)

@@ -47,6 +47,7 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     # A partner that is above its limit is lowered to it, since the excess is never used.
     lowered = {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
     sizes = used | lowered
+    # If the code refuses the lowered bounds, take the spec's own. `step` is how far to raise a bound.
     margins, step = _margins(spec, lowered) or _margins(spec, {}) or ({}, 1)
     # A margin of 0 means that both results are in reach.
     constant = {comparison: distance for comparison, distance in margins.items() if distance}
@@ -57,9 +58,11 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
         # A partner that is at the same value must rise too, or the bound would have no effect.
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
         for more in (step, step + 1):  # a bound may have to stay odd
+            # Kafka's replicas only rise by one.
             raised = {name: sizes[name] + (1 if is_kafka and name == CROWD else more) for name in names}
             if larger := _margins(spec, lowered | raised, at):
-                return {each for each, distance in constant.items() if larger[0].get(each, distance) < distance}
+                after, _ = larger
+                return {each for each, distance in constant.items() if after.get(each, distance) < distance}
         return None
 
     found: dict[str, Exercise] = {}
@@ -72,7 +75,8 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
             continue
         at = site if is_threshold else None  # then only the advice depends on what is staged
         singly = sorted(bounds, key=lambda name: name not in partners.values())  # a partner alone may be enough
-        if bound := next((name for name in singly if comparison in (nearer(name, at=at) or ())), ""):
+        bound = next((name for name in singly if comparison in (nearer(name, at=at) or ())), "")
+        if bound:  # advise this bound, and those that would then limit it
             to_raise = [bound, *(name for name in bounds if partners[name] == bound and used[name] <= used[bound])]
         elif is_threshold:
             to_raise = bounds
@@ -81,13 +85,14 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
         place = _location(site, 0).portable
         missing = Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
         affected = spec.invariants if owner == ACTIONS else [owner]
-        found = dict.fromkeys(affected, missing) | found
+        found = dict.fromkeys(affected, missing) | found  # an earlier threshold stays
     return found
 
 
 def _location(site: Site, frame: int) -> SourceLocation:
     """Return a line of a site. Frame 0 has the comparison, and the last has the outermost call."""
-    file, line, _ = site[1][frame]
+    _operand, frames = site
+    file, line, _instruction = frames[frame]
     return SourceLocation(file, line)
 
 

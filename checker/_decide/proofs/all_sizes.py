@@ -54,25 +54,26 @@ def certify_all_sizes(
     """Try to prove the spec's invariants for any number of records and epochs. Otherwise it is like `certify`.
 
     The replicas and min.insync.replicas stay as they are, and so do the bounds `crashes` and `losses` if they are 0 or
-    `kept`. If they are `inherited`, they are lifted only if every invariant is inductive that way at the small bounds.
-    Raises `ModelError` for an action or selected invariant that needs the value of a bound."""
+    `kept`. If they are `inherited` from a base spec, they are lifted only if every invariant is then inductive at the
+    small bounds. Raises `ModelError` for an action or selected invariant that needs the value of a bound."""
     want_no_audit(options)
     for name in SIZES:
         if name in kept and name not in spec.unbounded:
             what = f"a proof for all sizes takes no number for {name}"
             raise UsageError(what, instead=f"Leave out {option_of(name)}")
     clock = options.clock(observer)
-    widest = lifted_bounds(spec, kept)  # all that could be lifted; the inherited `limits` stay fixed at first
-    limits = tuple(name for name in COUNTS if name in inherited and name in widest and name not in spec.unbounded)
-    lifted = tuple(name for name in widest if name not in limits)
+    liftable = lifted_bounds(spec, kept)
+    from_base = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
+    still_fixed = tuple(name for name in from_base if name in liftable)
+    lifted = tuple(name for name in liftable if name not in still_fixed)
     spec = spec.window()
     # `found` is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
-    found = replace(nothing_proved(spec, clock), any_size=lifted, inherited=limits)
+    found = replace(nothing_proved(spec, clock), any_size=lifted, inherited=still_fixed)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
-        if limits and _is_inductive(spec, widest, options, clock):
-            lifted = widest
-            found = replace(found, any_size=widest, inherited=())
+        if still_fixed and _is_inductive(spec, liftable, options, clock):
+            lifted = liftable
+            found = replace(found, any_size=liftable, inherited=())
         with tuned():
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 found = replace(found, spec=_at_small_bounds(spec, lifted))
@@ -81,8 +82,8 @@ def certify_all_sizes(
             scope = Scope.of_any(lifted, found.spec)
             small = updated(found, attempt.protocol, certificate, [Inductive.of(*attempt.small, found.spec)])
             found = _for_all_sizes(small, (), attempt.failures)
-            is_safe = small.in_domains and all(each.status is Status.LIVENESS for each in small.unproved)
-            tell_plan(observer, f"{'✓' if is_safe else '✗'} Proof at small bounds\n… Proof for all sizes")
+            holds_at_small = small.in_domains and all(each.status is Status.LIVENESS for each in small.unproved)
+            tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
 
             holding = _proved_by(attempt, found.spec, scope)
             found = _for_all_sizes(small, holding, attempt.failures)
@@ -93,9 +94,9 @@ def certify_all_sizes(
         check = for_proof(found.spec, options, clock)
         if found.is_proved:
             return with_actions(found, check)
-        if not (is_safe or attempt.formless_lemmas):
+        if not (holds_at_small or attempt.formless_lemmas):  # a lemma without a symbolic form is cause enough
             found = diagnosed(found, check, certificate)
-        if is_safe or is_hopeless(found):
+        if holds_at_small or is_hopeless(found):
             return found
         return with_refutations(found, check.run_plan(REFUTATION))
     except KeyboardInterrupt as interruption:

@@ -86,21 +86,22 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         return with_refutations(found, check)
 
     def with_evidence() -> Certification:
+        """Return `found` with the status of each claim, by the evidence at this moment."""
         return _with_limit(updated(found, check.whole, certificate, check.evidence), check)
 
-    first = with_evidence()
-    if diagnose and not first.is_proved and not _proves_invariants(check):
+    after_short = with_evidence()
+    if diagnose and not after_short.is_proved and not _proves_invariants(check):
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
-        first = diagnosed(first, check, certificate)
-    if not is_hopeless(first):
+        after_short = diagnosed(after_short, check, certificate)
+    if not is_hopeless(after_short):
         check.run_plan(plans.LONG_ATTEMPT_TO_DIAGNOSE if diagnose else plans.LONG_ATTEMPT)
 
     if not _proves_invariants(check):
         if not diagnose:
             return with_evidence()
-        if check.account.counterexample and not first._refutation:  # the long attempt may have a better one
-            first = replace(first, counterexample=check.account.counterexample)
-        return with_refutations(first, check)
+        if check.account.counterexample and not after_short._refutation:  # the long attempt may have a better one
+            after_short = replace(after_short, counterexample=check.account.counterexample)
+        return with_refutations(after_short, check)
 
     proved = replace(with_evidence(), _learned=check.account.learned)
     if check.account.guesses:
@@ -171,7 +172,7 @@ def with_actions(found: Certification, check: BoundedCheck) -> Certification:
     with check.clock.phase("staging", to_the_end=True):
         missing = out_of_reach(spec, {*spec.all_bounds()} - {*found.any_size})
         found = replace(found, _thresholds=tuple(f"{name} {each.text}." for name, each in missing.items()))
-    if not check.is_searchable and spec.written_source:  # a search may take the bounds that the file states
+    if not check.is_searchable and spec.written_source:  # too large to search, so try the file's own bounds
         with suppress(ModelError, SpecError, UsageError):
             check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
     coverage = check.run_plan(plans.IDLE_ACTIONS).shared(ActionCoverage)
@@ -183,6 +184,7 @@ def with_actions(found: Certification, check: BoundedCheck) -> Certification:
 
 
 def _with_limit(found: Certification, check: BoundedCheck) -> Certification:
+    """Add the limit that has ended the check's plan, if one has."""
     return replace(found, stopped=reason_of(check.limit)) if check.limit else found
 
 

@@ -35,6 +35,7 @@ def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool 
     first = _at_its_bounds(spec, options, clock, guesses)
     if not first.is_proved or first.guesses:
         return first
+    # A bound of 0 stays, and so do the crashes and losses that the user has stated.
     raised = (name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in kept_counts(spec))
     if larger := {name: spec.all_bounds()[name] + 1 for name in raised}:
         with suppress(*TOO_LARGE), sized_for_proofs():
@@ -49,18 +50,19 @@ def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) ->
         check.run_plan(plans.LEMMA_ROUND_WITH_GUESSES if guesses else plans.LEMMA_ROUND)
         if check.limit:
             raise check.limit
-        given = check.shared(Proof).certificate
-        if check.refuted or given is None:
+        certificate = check.shared(Proof).certificate
+        if check.refuted or certificate is None:
             return Round(spec, violation=next(map(check.trace_to, check.refuted), None))
-        written, given = as_written(check, given)
+        written, certificate = as_written(check, certificate)  # with the lemmas that read the history too
         if not check.unproved:
             if check.account.guesses:
-                return Round(spec, True, guesses=check.account.guesses)
-            lost = lost_lemmas(written, given)
-            return Round(spec, True, unproved=tuple(each.name for each in lost if is_users(each)))
+                return Round(spec, is_proved=True, guesses=check.account.guesses)
+            lost = lost_lemmas(written, certificate)
+            return Round(spec, is_proved=True, unproved=tuple(each.name for each in lost if is_users(each)))
         with prints_aside():
-            found = review(written, given)
-        runs = (each.run for each in found.setbacks if each.run and each.name in spec.invariants)
-        return Round(spec, review=found, violation=next(runs, None), has_guessed=guesses)
+            reviewed = review(written, certificate)
+        # The review's search for false claims may have refuted an invariant.
+        runs = (each.run for each in reviewed.setbacks if each.run and each.name in spec.invariants)
+        return Round(spec, review=reviewed, violation=next(runs, None), has_guessed=guesses)
     except KeyboardInterrupt as interruption:
         return Round(spec, stopped=reason_of(interruption))

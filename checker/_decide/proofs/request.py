@@ -24,23 +24,25 @@ def requested(
     since `--set` takes bounds too."""
     from tidegauge.checker._decide.proofs.claims import certify_within_bounds
 
-    request = spec.proof
-    subject = spec.at_proof_bounds()
+    table = spec.proof
+    to_prove = spec.at_proof_bounds()
     # New projects select `Recoverability`, which induction cannot prove. The report warns that it is left out.
     if RECOVERABILITY in spec.document.data.get(PROGRESS, ()):
-        others = tuple(name for name in subject.invariants if name != RECOVERABILITY)
-        subject = replace(subject, invariants=others or subject.invariants)
+        others = tuple(name for name in to_prove.invariants if name != RECOVERABILITY)
+        to_prove = replace(to_prove, invariants=others or to_prove.invariants)
     kept = {name for name, value in bounds.items() if value != UNBOUNDED}  # these keep their numbers in any proof
-    is_sizeless = request is None and (spec.method == SIZELESS or spec._is_unsized)
-    is_bounded = request.is_bounded if request else not is_sizeless
-    if not all_sizes and (is_bounded or kept.intersection(SIZES)):
-        return subject, certify_within_bounds
+    # Without a `[certify]` table, a spec that leaves its bounds to the checker asks for all sizes.
+    is_sizeless = table is None and (spec.method == SIZELESS or spec._is_unsized)
+    is_bounded = table.is_bounded if table else not is_sizeless
+    given_sizes = kept.intersection(SIZES)  # of the logs, records and epochs
+    if not all_sizes and (is_bounded or given_sizes):
+        return to_prove, certify_within_bounds
     from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
 
-    if request:
-        if request.all_sizes:
-            subject = replace(subject, invariants=request.all_sizes)
-        return subject, partial(certify_all_sizes, kept=kept.union(request.kept), inherited=())
+    if table:
+        if table.all_sizes:  # the invariants that it lists for such a proof
+            to_prove = replace(to_prove, invariants=table.all_sizes)
+        return to_prove, partial(certify_all_sizes, kept=kept.union(table.kept), inherited=())
     if is_sizeless and not all_sizes:
-        kept.update(kept_counts(spec))
-    return subject, partial(certify_all_sizes, kept=kept, inherited=spec.document.fixed_counts)
+        kept.update(kept_counts(spec))  # the crashes and losses that the spec states, as in `check`
+    return to_prove, partial(certify_all_sizes, kept=kept, inherited=spec.document.fixed_counts)

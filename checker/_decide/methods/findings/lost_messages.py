@@ -84,21 +84,22 @@ def _note_stall(check: Conclusion, found: InvariantOutcome | None) -> None:
 
 def _without_losses(check: Conclusion, trace: Trace) -> InvariantOutcome | None:
     """Give the violation, if the trace still ends in a stuck state when every message arrives."""
-    sized = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
+    reliable = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
     steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSES)]
     run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": steps}
-    own = sized.own
+    own = reliable.own
     with suppress(TraceError), check.clock.phase("replaying"):
-        sized.add(own.reached(compact.replayed(run, own.protocol, recovery_of(own.protocol)), QUICK))
-        return sized.result()
+        reliable.add(own.reached(compact.replayed(run, own.protocol, recovery_of(own.protocol)), QUICK))
+        return reliable.result()
     return None
 
 
 def _undeclared(spec: Spec, trace: Trace) -> Caveat:
+    """Make the caveat that names the kinds of message that the trace loses, and says how to fix or declare that."""
     kinds = _unlisted(spec)
     losses = [step.action for step in trace.steps if step.action.startswith(_LOSES)]
     lost = [name for name in kinds if any(each.endswith(f".{name}") for each in losses)] or kinds
-    reliable = declaring(RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost], own_line(spec, RELIABLE))
+    how_to_declare = declaring(RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost], own_line(spec, RELIABLE))
     what = f"If {listed(lost)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
-    advice = f"Send it again, and write .lossy() after Messages(…). Or {reliable}."
+    advice = f"Send it again, and write .lossy() after Messages(…). Or {how_to_declare}."
     return Caveat(CaveatKind.UNDECLARED, f"{what} {trace.ending} {advice}", RELIABLE)

@@ -29,15 +29,15 @@ def search(check: Conclusion, plan: Plan) -> None:
     safety = tuple(name for name in check.spec.invariants if name not in check.spec.vocabulary().progress)
     spec = replace(check.spec, protocol_source=edits.with_one_more_per_pair(), invariants=safety, reachable=())
     options = replace(check.options, method=QUICK)
-    more = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
+    raised = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
     # With chosen bounds, the verdict and its trace name them, and so show the raised limit.
-    more.scope = replace(more.scope, is_chosen=True)
-    if more.run_plan(plan).refuted:
+    raised.scope = replace(raised.scope, is_chosen=True)
+    if raised.run_plan(plan).refuted:
         assert check.first is not None
-        found = outcome_of(more, QUICK)
+        found = outcome_of(raised, QUICK)
         others = (each for each in check.first.invariants if each.name not in safety)
         check.first = replace(found, invariants=(*found.invariants, *others))
         check.notes.append(Caveat(CaveatKind.SIZES, _FOUND))
-    more.raise_limit()
-    if more.has_fault and not more.refuted:
+    raised.raise_limit()
+    if raised.has_fault and not raised.refuted:
         check.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, _FAULTY))

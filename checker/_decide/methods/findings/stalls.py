@@ -59,6 +59,7 @@ def decide_recovery(check: Conclusion, plan: Plan) -> None:
 
 
 def _announce(check: Conclusion) -> None:
+    """Tell the user, and a waiting gate, the verdicts on the other properties."""
     assert check.first is not None
     observer = check.clock.observer
     check.announce()
@@ -67,6 +68,7 @@ def _announce(check: Conclusion) -> None:
 
 
 def _leave_open(check: Conclusion, why: str, stopped: Stopped | None = None) -> None:
+    """Note that `Recoverability` is inconclusive, and why."""
     check.on_recovery = replace(NOT_CHECKED, remark="neither proved nor refuted")
     check.reasons.append(InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {why}.", stopped))
 
@@ -79,14 +81,14 @@ def thresholds(check: Conclusion) -> None:
     assert check.first is not None
     assert check.on_recovery is not None
     with check.clock.phase("staging"):
-        missing = out_of_reach(check.recovery.own.spec or check.spec)
+        not_crossed = out_of_reach(check.recovery.own.spec or check.spec)
     others = check.first.invariants
-    if missing and others and all(is_for_all_sizes(each._bounds) for each in others):
-        places = listed([*dict.fromkeys(each._threshold for each in missing.values())])
+    if not_crossed and others and all(is_for_all_sizes(each._bounds) for each in others):
+        places = listed([*dict.fromkeys(each._threshold for each in not_crossed.values())])
         provisos = (*check.on_recovery._provisos, f"These bounds do not reach the threshold at {places}.")
         check.on_recovery = replace(check.on_recovery, _provisos=provisos)
     else:
-        check.thresholds = missing
+        check.thresholds = not_crossed
 
 
 def above_the_edit(spec: Spec) -> Spec | None:
@@ -95,6 +97,7 @@ def above_the_edit(spec: Spec) -> Spec | None:
     if not edits or spec.method != SIZELESS:
         return None
     bounds = table_of(spec).for_stalls(edits.largest_number())
+    # The crashes and losses that the user has stated stay as they are.
     grown = {name: size for name, size in bounds.items() if name not in kept_counts(spec)}
     return replace(spec._resized(grown), method=AUTO) if grown else None
 

@@ -29,11 +29,14 @@ def unused_runs(check: Conclusion) -> None:
     spec = check.spec
     outcome = check.outcome()
     runs = {name: each._run for name, each in spec.expect.items() if each._run}
-    for found in (each for each in outcome.invariants if each.name in runs):
-        is_replayed = outcome._account.replayed == LISTED and found.name != RECOVERABILITY
-        if not (found.trace and (is_replayed or _takes(found.trace, runs[found.name]))):
-            why = _flaw(spec, found, check.clock) or _obstacle(spec, found, check.options)
-            text = f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}."
+    for verdict in outcome.invariants:
+        if verdict.name not in runs:
+            continue
+        is_replayed = outcome._account.replayed == LISTED and verdict.name != RECOVERABILITY
+        is_used = verdict.trace and (is_replayed or _takes(verdict.trace, runs[verdict.name]))
+        if not is_used:
+            why = _flaw(spec, verdict, check.clock) or _obstacle(spec, verdict, check.options)
+            text = f"The steps under {VIOLATED_BY} for {verdict.name} were not used as listed, since {why}."
             check.notes.append(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
 
 
@@ -42,23 +45,23 @@ def _takes(trace: Trace, run: tuple[str, ...]) -> bool:
     return run_of(trace) == tuple(in_order(trace.protocol, text) for text in run)
 
 
-def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:
+def _flaw(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
     """Say why the listed steps are no counterexample. Empty if they are one, or if a limit keeps that unknown."""
     try:
         with optional_work(), clock.phase("replaying"):
             protocol = spec.window().protocol()
-            (goal,) = (each for each in (*protocol.invariants, *protocol.progress) if each.name == found.name)
-            compact.replayed({"steps": list(spec.expect[found.name]._run)}, protocol, goal)
+            (goal,) = (each for each in (*protocol.invariants, *protocol.progress) if each.name == verdict.name)
+            compact.replayed({"steps": list(spec.expect[verdict.name]._run)}, protocol, goal)
     except (TraceError, ModelFault) as error:
         return f"they are no counterexample: {str(error).rstrip('.')}"
     return ""
 
 
-def _obstacle(spec: Spec, found: InvariantOutcome, options: Options) -> str:
+def _obstacle(spec: Spec, verdict: InvariantOutcome, options: Options) -> str:
     """Say why the check did not use listed steps that have no flaw."""
     if options.method or needing_search(options):
         return "an option chose the method"
-    if found.name == RECOVERABILITY:
+    if verdict.name == RECOVERABILITY:
         return "the check ended before their turn"
     if spec.queries or spec.document.data.get("method") == SEARCH:
         return "a search was asked for"

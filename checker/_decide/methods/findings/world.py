@@ -50,6 +50,7 @@ def blocked_crash(check: Conclusion, plan: Plan) -> None:
             assert edits is not None
             blocked = edits.world().without_crash()
             whole = sized.full_protocol()
+        # The invariant that no broker is kept from crashing. A counterexample to it is the run that is looked for.
         goal = Predicate(ANY_CRASH, Formula(Shape.ATOM, ex.negate(ex.disjunction(blocked.values()))), None, "")
         asked = replace(whole, invariants=(goal,), witnesses=(), progress=())
         search = BoundedCheck(asked, whole, None, options, check.clock).run_plan(plan)
@@ -74,7 +75,8 @@ def wider_scopes(check: Conclusion) -> list[tuple[dict[str, int], set[str]]]:
     for bounds in dict.fromkeys(each._bounds for each in holding):
         numbers = {name: value for name, value in bounds if isinstance(value, int)}
         lifted = {name for name, _ in bounds} - {*numbers, *CLUSTER}
-        if lifted != {*shown.unbounded} or not numbers.items() <= shown.all_bounds().items():
+        is_shown = lifted == set(shown.unbounded) and numbers.items() <= shown.all_bounds().items()
+        if not is_shown:
             scopes.append((numbers, lifted))
     return scopes
 
@@ -86,6 +88,7 @@ def at_larger_bounds(check: Conclusion) -> None:
     shown = check.outcome()._spec or check.spec
     for numbers, lifted in wider_scopes(check):
         with check.clock.phase(COMPARING):
+            # Each has a sentence for everything that the edit restricts, or takes a crash to keep.
             further = assumed_by(above_its_numbers(shown._resized(numbers), lifted))
             reported = assumed_by(above_its_numbers(shown.window(), shown.unbounded))
         if sentences := [each for each in further if each not in reported]:

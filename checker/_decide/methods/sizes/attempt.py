@@ -1,4 +1,8 @@
-"""The start of a proof for all sizes."""
+"""The start of a proof for all sizes.
+
+Such a proof reads the symbolic staging, in which the lifted bounds are unknown. It begins with two steps at small
+bounds: the audit, and an induction by SAT that selects the lemmas. *Aids* are guessed lemmas and a history of epochs.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +48,7 @@ def attempt_at(
         aids = aids._replace(has_history=True)
 
     def staged(source: Spec, has_lemmas: bool) -> Attempt:
+        """Stage a spec in both ways, and make an attempt that has not begun."""
         form, unknown = symbolic_form(source, fixed)
         protocol = source.full_protocol()
         if not has_lemmas:
@@ -56,16 +61,17 @@ def attempt_at(
         system = attempt.finite.system
         audit = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in lifted})
         audit.stops = bool(edits)  # a machine's verdict says where the audit stopped
+        # The actions that the edit leaves unchanged need no audit.
         audit.unreached = attempt.unreached = unreached(spec, system, fixed)
     with clock.phase("comparing stagings"):
         attempt.audit(audit, bool(spec.code), with_lemmas)
-    if aids != NO_AIDS:
+    if aids != NO_AIDS:  # the audit was of the plain spec, and the proof is of that with its aids
         with clock.phase("staging"), sized_for_proofs(), prints_aside():
             plain = attempt
             attempt = staged(with_aids(spec, aids), has_lemmas=True)
             attempt.take_audit(plain)
     if edits:  # the original's proof is tried first, and a failure is likeliest at an edited action
-        suspects = {each.name for each in system.actions[1:]} - audit.unreached
+        suspects = {each.name for each in system.actions[1:]} - audit.unreached  # the first makes the initial states
         records = read_records(edits.records(system.has_crowd, aids.has_history))
         attempt.advice = Advice(records, suspects, aids.has_history)
     attempt.at_small_bounds()

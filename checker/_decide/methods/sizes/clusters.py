@@ -1,4 +1,9 @@
-"""A machine in other clusters than its own: the proof for all of them, or else a search where a loss is likeliest."""
+"""A machine in other clusters than its own: the proof for all of them, or else a search where a loss is likeliest.
+
+A *loss* is a counterexample to an invariant. The *suspect* cluster is the smallest in which the proof fails, and the
+*probes* are a few fixed ones, such as five replicas with min ISR 3. `check.one_cluster` gets the report's sentence on
+why the verdict is not for any cluster.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +33,9 @@ ONE_CLUSTER: Final = "The proof is for one cluster"
 
 
 def any_cluster_induction(check: MachineCheck, work: int | None = None) -> Iterator[Evidence]:
-    """Make the proof, or note why there is none. It counts only if the edit assumes no more in other clusters."""
+    """Make the proof for any cluster, or note why there is none.
+
+    It counts only if the edit assumes no more in other clusters than in its own."""
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
     from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
@@ -51,15 +58,16 @@ def any_cluster_induction(check: MachineCheck, work: int | None = None) -> Itera
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return
-        if attempt.certificate and (
-            assumed := Comparison(check, attempt.finite, attempt.unreached).in_other_clusters()
-        ):
-            check.one_cluster = f"{ONE_CLUSTER}: {assumed}"
-            return
+        if attempt.certificate:
+            assumed = Comparison(check, attempt.finite, attempt.unreached).in_other_clusters()
+            if assumed:
+                check.one_cluster = f"{ONE_CLUSTER}: {assumed}"
+                return
     except TOO_LARGE as error:
-        place = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
+        place = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""  # line 0 is no line
         check.one_cluster = f"{ONE_CLUSTER}, because of {place}{error.what}."
         return
+    # Name the unproved invariants, or else the unproved lemmas. If there are none, the sentence is empty.
     left = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
     check.one_cluster = " ".join(f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in left)
     if attempt.certificate:
@@ -93,9 +101,10 @@ def in_suspect_cluster(check: MachineCheck, plan: Plan) -> None:
 
 
 def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
-    """Run the plan at each probe at which an edited action breaks a written lemma, until it finds a loss.
+    """Run the plan in each of the probes, until it finds a loss.
 
-    If the proof needed learned lemmas, that is every probe."""
+    A probe is skipped if the edited actions preserve the lemmas there at tiny bounds. Learned lemmas hold for one size,
+    so if the proof needed those, none is skipped."""
     from tidegauge.checker._core.prove.all_sizes.goals import TINY
 
     has_lemmas = check.is_written or (check.aids != NO_AIDS and not check.is_open)
@@ -109,7 +118,9 @@ def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
 
 
 def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: Plan) -> bool:
-    """Run the plan in another cluster. A counterexample there is no evidence, and gives a warning."""
+    """Run the plan in another cluster, and return whether it found nothing wrong.
+
+    A counterexample there is no evidence, and gives a warning."""
     spec = resized(check.spec, bounds, check.safety)
     other = check.bounded(without_report(spec)).run_plan(plan)
     if trace := next(map(other.trace_to, other.refuted), None):

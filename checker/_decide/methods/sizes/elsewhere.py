@@ -1,4 +1,8 @@
-"""Methods that run a plan at fixed bounds for a check of all sizes. They differ in what they make of the result."""
+"""Methods that run a plan at fixed bounds for a check of all sizes. They differ in what they make of the result.
+
+`check.bounded(spec)` makes the check at fixed bounds. `check.take` adopts its evidence, and `check.pass_on_end` only
+raises the limit or the model error that has ended it. `TOO_LARGE` are the errors with which bounds are refused.
+"""
 
 from __future__ import annotations
 
@@ -35,11 +39,11 @@ def search_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan, method: str
 def _replayed(check: AllSizesCheck, spec: Spec, cheaper: BoundedCheck) -> Iterator[Evidence]:
     """Take those counterexamples of a cheaper check that replay on the spec."""
     if traces := list(filter(None, map(cheaper.trace_to, cheaper.refuted))):
-        whole = check.bounded(spec)
-        whole.account = cheaper.account
-        for trace in filter(None, map(Replayer(whole.protocol).lifted, traces)):
-            whole.add(whole.reached(trace, QUICK))
-        yield from check.take(whole)
+        full = check.bounded(spec)
+        full.account = cheaper.account
+        for trace in filter(None, map(Replayer(full.protocol).carry_over, traces)):
+            full.add(full.reached(trace, QUICK))
+        yield from check.take(full)
 
 
 def sample_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
@@ -66,6 +70,7 @@ def again_at_small_bounds(check: AllSizesCheck, states: int, plan: Plan) -> Iter
 
 
 def at_first_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
+    """Run the plan at the machine's first bounds, and take its evidence."""
     yield from check.take(check.own.run_plan(plan))
 
 
@@ -77,7 +82,7 @@ def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
     try:
         yield from check.machine.meanwhile(plan)
     except LimitReached as limit:
-        if limit.stopped is not Stopped.SOME_SIZES:
+        if limit.stopped is not Stopped.SOME_SIZES:  # which stands for that model error
             raise
 
 

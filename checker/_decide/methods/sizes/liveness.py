@@ -55,6 +55,7 @@ def search(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
         if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
             remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
     error = outcome.fault and spec.rephrase(outcome.fault)
+    # At such small bounds, an idle action or an unwritten variable is no sign of a mistake.
     check.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
     for reason in outcome.reasons:
         if reason.stopped and reason.stopped in LIMITS:

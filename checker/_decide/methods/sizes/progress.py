@@ -33,7 +33,7 @@ def provisional_verdict(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
     assert check.recovery is not None
     with suppress(*FAILURES):  # the row "recovery" reports them later
         check.recovery.settled(plan)
-    yield from check.recovery.early(())
+    yield from check.recovery.early(())  # no rows: this only passes on a stuck state or a limit
     if found := check.recovery.proof:
         check.recovery.announce()
         announce(check, found)

@@ -1,7 +1,8 @@
 """Finds the actions of a copy that its edit leaves unchanged at any bounds. This code is trusted.
 
 The tests audit the frozen originals. An action needs no audit of its own if it has the original's symbolic form and
-largest numbers, the variables have the original's types, and its ordinary staging equals the original's.
+largest numbers, the variables have the original's types, and its ordinary staging equals the original's. Such
+an action is *unreached* by the edit. Symbolic forms are compared by their *outlines*: a digest of each type and action.
 """
 
 from __future__ import annotations
@@ -24,11 +25,14 @@ _KIND: Final = "outlines"
 def unreached(spec: Spec, system: System, fixed: Collection[str]) -> set[str]:
     """Return the actions that equal the original's at any bounds. `system` is the spec's, with these bounds fixed."""
     edits = traits_of(spec.protocol_source).edits()
-    if not edits or not (alike := edits.like_the_original()):
+    if not edits:
+        return set()
+    alike = edits.like_the_original()  # the actions whose ordinary staging is the original's
+    if not alike:
         return set()
     ours = Outline.of(system)
-    theirs = _of_the_original(spec, system, fixed, edits.sketch.name)
-    if not {*theirs.types} <= {*ours.types}:
+    theirs = _of_the_original(spec, system, fixed, edits.sketch.name)  # that file's name identifies the original
+    if not {*theirs.types} <= {*ours.types}:  # the copy may add variables, but not change one
         return set()
     # The first action makes the initial states. It need not be in `alike`, since every audit compares those.
     start = system.actions[0].name
