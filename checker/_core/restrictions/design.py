@@ -4,6 +4,10 @@ Custom code can make an invariant hold by taking behaviour away, for example wit
 `design_of` finds each such *restriction*, as a `Difference` from the shipped protocol. A spec *declares* those that it
 means under the key `restricts`, and the others get a warning. A `Caveat` is any other sentence that qualifies a
 verdict, such as an assumption. `Findings` holds both, and words them for the reports.
+
+The *design* is the protocol with the custom code, and its *base* is the same without it. If that code is an edited copy
+of a machine, `Edits` describes it. A new action of one may *merge* a request with its handling, as Kafka's fetch does.
+It then uses several variables of the other party, which count as one restriction.
 """
 
 from __future__ import annotations
@@ -30,7 +34,7 @@ from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proof
 from tidegauge.model.errors import ModelError, SourceLocation, TidegaugeError, UsageError
 from tidegauge.model.language.protocol import Protocol
 
-#: The name of the phase.
+#: What the progress line says during the comparison.
 COMPARING: Final = "comparing with the original"
 _NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
 
@@ -62,18 +66,18 @@ class Findings:
     @property
     def _by_cause(self) -> list[Difference]:
         """The restrictions, with one for all parts of a merged request that the spec does not list one by one."""
-        found = []
-        parts: dict[str, list[Difference]] = {}
+        causes = []
+        merged: dict[str, list[Difference]] = {}  # by action
         for each in _restrictions(self.differences):
             if each.is_merged and each.name not in self.declared:
-                parts.setdefault(each.action, []).append(each)
+                merged.setdefault(each.action, []).append(each)
             else:
-                found.append(each)
-        for same in parts.values():
-            used = listed([*dict.fromkeys(each.variable for each in same)])
+                causes.append(each)
+        for parts in merged.values():
+            used = listed([*dict.fromkeys(each.variable for each in parts)])
             what = f"merge a request with its handling, and so use the other party's {used}"
-            found.append(same[0]._replace(variable=MERGED_REQUEST, what=what))
-        return found
+            causes.append(parts[0]._replace(variable=MERGED_REQUEST, what=what))
+        return causes
 
     @property
     def restricted(self) -> list[str]:
@@ -98,6 +102,7 @@ class Findings:
         by_line: dict[Difference, list[Difference]] = {}
         for each in self._by_cause:
             if each.name in names:
+                # Those that differ only in their action share a sentence.
                 by_line.setdefault(each._replace(action=""), []).append(each)
         return {same[0]: _sentence(same[0], listed([each.action for each in same])) for same in by_line.values()}
 
@@ -128,8 +133,9 @@ class Findings:
     def intended(self) -> str:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
-        if variables := listed(list(dict.fromkeys(name for names in self.effects.values() for name in names))):
-            sentences.append(f"Custom code changes the effect of {listed([*self.effects])} on {variables}.")
+        variables = dict.fromkeys(name for names in self.effects.values() for name in names)
+        if variables:
+            sentences.append(f"Custom code changes the effect of {listed([*self.effects])} on {listed([*variables])}.")
         return " ".join(sentences).strip()
 
     @property
@@ -168,18 +174,18 @@ def _restrictions(differences: Iterable[Difference]) -> list[Difference]:
     return [each for each in differences if each.kind != CHANGES]
 
 
-def _sentence(found: Difference, names: str) -> str:
+def _sentence(cause: Difference, names: str) -> str:
     """Say what the line of a restriction does to the actions with these names."""
-    line = found.place.portable if found.place else "Custom code"
-    if found.what:
-        return f"{line} lets {names} {found.what}."
-    usual = {
+    line = cause.place.portable if cause.place else "Custom code"
+    if cause.what:
+        return f"{line} lets {names} {cause.what}."
+    by_kind = {
         BLOCKS: f"blocks {names} in some states",
         REMOVES: f"removes {names}",
-        WEAKENS: f"changes {found.variable} in {names}, which stands for a bound, history or a message in flight",
-        REPLACES: "replaces the initial state" if found.action == START else f"replaces {names}",
+        WEAKENS: f"changes {cause.variable} in {names}, which stands for a bound, history or a message in flight",
+        REPLACES: "replaces the initial state" if cause.action == START else f"replaces {names}",
     }
-    return f"{line} {found.text or usual[found.kind]}."
+    return f"{line} {cause.text or by_kind[cause.kind]}."
 
 
 def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
@@ -216,9 +222,11 @@ def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
         assert edits is not None
         found = _restrictions_of(spec, edits, _differences(spec, without))
         found = [each for each in found if each.action not in without]
-        said = {_sentence(each, each.action): each.action if each.kind in (BLOCKS, REMOVES) else "" for each in found}
-        said |= {f"A crash drops each {name} for its broker.": "" for name in edits.world().dropped_kinds()}
-        return said | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}
+        sentences = {
+            _sentence(each, each.action): each.action if each.kind in (BLOCKS, REMOVES) else "" for each in found
+        }
+        sentences |= {f"A crash drops each {name} for its broker.": "" for name in edits.world().dropped_kinds()}
+        return sentences | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}
 
 
 def changes_effects(spec: Spec) -> bool:
@@ -227,8 +235,8 @@ def changes_effects(spec: Spec) -> bool:
 
     traits = traits_of(spec.window().protocol_source)
     with suppress(TidegaugeError), prints_aside(), sized_for_proofs(), room_for_depth():
-        if plain := traits.without_code(spec.document):
-            found = differences(spec.window().full_protocol(), plain.protocol(), traits.bookkeeping)
+        if base := traits.without_code(spec.document):
+            found = differences(spec.window().full_protocol(), base.protocol(), traits.bookkeeping)
             return any(each.kind == CHANGES for each in found)
     return False
 
@@ -244,7 +252,7 @@ def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
         actions = form.actions()
     except (ModelError, UsageError):  # then nothing holds beyond these bounds either
         return spec
-    largest = max((each.largest[0] for each in actions), default=0)
+    largest = max((each.largest[0] for each in actions), default=0)  # `largest` is a number and its line
     least = min(largest, LARGEST_CONSTANT) + 2  # `offset > 4` first holds in a log of 6
     return spec._resized({name: max(spec.all_bounds()[name], least) for name in names})
 
@@ -275,10 +283,10 @@ def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
     from tidegauge.checker._core.restrictions.steps import differences
 
     traits = traits_of(spec.protocol_source)
-    plain = traits.without_code(spec.document)
-    assert plain is not None
+    base_source = traits.without_code(spec.document)
+    assert base_source is not None
     design = spec.full_protocol()
-    base = plain.protocol()
+    base = base_source.protocol()
     return [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping, without)]
 
 

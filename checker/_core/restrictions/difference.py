@@ -25,14 +25,14 @@ class Difference(NamedTuple):
     kind: str
     place: SourceLocation | None = None  # the line of the guard or assignment
     variable: str = ""  # what is assigned
-    what: str = ""  # of a `Weakening`: it completes "lets the action …"
+    what: str = ""  # if a machine's rule is broken, the words after "lets the action …"
     text: str = ""  # follows the line, in place of the usual sentence
-    is_remote: bool = False  # these two are those of a `Weakening`
-    is_merged: bool = False
+    is_remote: bool = False  # the step uses another actor's variable
+    is_merged: bool = False  # it does so as a fetch does, which merges a request with its handling
 
     @property
     def name(self) -> str:
-        """What declares it under `restricts`: `ACTION`, or `ACTION:VARIABLE` for a `Weakening`.
+        """What declares it under `restricts`: `ACTION`, or `ACTION:VARIABLE` if a machine's rule is broken.
 
         The two differ, so that to declare a stricter guard does not also excuse, say, a commit that is not recorded.
         """

@@ -10,6 +10,8 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from operator import eq
+from typing import Final
 
 from tidegauge.checker._core.prove.answers import Proved
 from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Literal, constant
@@ -20,6 +22,8 @@ from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Protocol, Step
 
+_NEW: Final = ""  # no action has this name
+
 
 def differences(
     design: Protocol, base: Protocol, bookkeeping: Mapping[str, str], without: Collection[str] = ()
@@ -27,7 +31,8 @@ def differences(
     """Compare the steps of all of the base's actions but those in `without`.
 
     `bookkeeping` names the fields that stand for bounds, history or messages, each with the change that would hide
-    behaviour, such as "lowered". What the solver cannot decide counts as a difference. Raises `TooWide`.
+    behaviour: `crashes_left` has "lowered". What the solver cannot decide counts as a difference. Raises `TooWide` if
+    a number is too large for the solver.
     """
     steps = [each for each in base.steps if each.action not in without]
     now = arbitrary(design.cells)
@@ -39,7 +44,9 @@ def differences(
 def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:
     """Return for each action and variable the first candidate that the solver does not rule out.
 
-    One that is part of a merged request counts apart, since it must not hide one that needs its own declaration.
+    A candidate is a rule that a machine's step may break, with the `states` from which it would. It `is_merged` if the
+    step only does what a fetch does, which merges a request with its handling. One declaration covers all of those, so
+    they count apart, and cannot hide a candidate that needs its own.
     """
     now = arbitrary(design.cells)
     found: dict[tuple[str, str, bool], Difference] = {}
@@ -47,14 +54,17 @@ def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Differen
         for action, variable, what, place, states, is_remote, is_merged in candidates:
             key = action, variable, is_merged
             if key not in found and not isinstance(solver.prove(-now.holds(states)), Proved):
-                found[key] = Difference(action, WEAKENS, place, variable, what, "", is_remote, is_merged)
+                found[key] = Difference(
+                    action, WEAKENS, place, variable, what, is_remote=is_remote, is_merged=is_merged
+                )
     return list(found.values())
 
 
 class _Pair:
-    """One arbitrary state, as each of the two protocols reads it: `_now` is the design's, and `_old` the base's.
+    """One arbitrary state, as each of the two protocols reads it: `_in_design` and `_in_base`.
 
-    A `step` is the base's. Its *twins* are the design's steps with the same action and arguments.
+    A `step` is the base's. Its *twins* are the design's steps with the same action and arguments. `holds` turns a
+    condition into a SAT literal, and `-` negates one.
     """
 
     def __init__(
@@ -63,7 +73,7 @@ class _Pair:
         self._design = design
         self._base = base
         self._bookkeeping = bookkeeping
-        self._now = now
+        self._in_design = now
         self._circuit = now.circuit
         self._solver = solver
         numbers = {str(cell.path): cell.number for cell in design.cells}
@@ -74,29 +84,29 @@ class _Pair:
             now.values[self._shared[at]] if at in self._shared else constant(initial)
             for at, initial in enumerate(base.initial[0])
         )
-        self._old = Symbolic(now.circuit, base.cells, tuple(values))
-        #: The design's steps by action. Those of all new actions are under "".
+        self._in_base = Symbolic(now.circuit, base.cells, tuple(values))
+        #: The design's steps by action. Those of all new actions are under `_NEW`.
         self._steps: dict[str, list[Step]] = defaultdict(list)
         for step in design.steps:
-            self._steps[step.action if step.action in base.action_named else ""].append(step)
+            self._steps[step.action if step.action in base.action_named else _NEW].append(step)
 
     def compared(self, step: Step) -> Iterator[Difference]:
         """Yield the ways in which the design removes, blocks or changes a step of the base."""
-        was_enabled = self._old.holds(step.enabled)
+        was_enabled = self._in_base.holds(step.enabled)
         if step.action not in self._design.action_named:
-            if self._is_possible(was_enabled, *(-self._stands_in(each, step) for each in self._steps[""])):
+            if self._is_possible(was_enabled, *(-self._stands_in(each, step) for each in self._steps[_NEW])):
                 yield Difference(step.action, REMOVES)
             return
         # A replacement may have more parameters, or fewer. `map` compares as many arguments as both have.
-        twins = [each for each in self._steps[step.action] if all(map(int.__eq__, each.arguments, step.arguments))]
-        is_blocked = self._circuit.all_of(-self._now.holds(each.enabled) for each in twins)
+        twins = [each for each in self._steps[step.action] if all(map(eq, each.arguments, step.arguments))]
+        is_blocked = self._circuit.all_of(-self._in_design.holds(each.enabled) for each in twins)
         if self._is_possible(was_enabled, is_blocked):
             # Name each condition that can be false there.
             places = [
                 each.place
                 for twin in twins
                 for each in twin.guard
-                if self._is_possible(was_enabled, is_blocked, -self._now.holds(each.expr))
+                if self._is_possible(was_enabled, is_blocked, -self._in_design.holds(each.expr))
             ]
             yield from (Difference(step.action, BLOCKS, place) for place in places or [None])
         effects = [each for twin in twins for each in self._effects(twin, step)]
@@ -106,43 +116,43 @@ class _Pair:
 
     def _is_ignored(self, step: Step, twins: list[Step]) -> bool:
         """Whether the twins can run and do nothing, where the step did something. That is as good as blocking it."""
-        now = self._now
-        old = self._old
+        design = self._in_design
+        base = self._in_base
 
         def acts(twin: Step) -> Literal:
             """Return the literal that says that the twin runs, and changes one of the base's variables."""
-            after = now.after(each for each in twin.updates if each.cell in self._shared.values())
-            return self._circuit.all_of((now.holds(twin.enabled), -now.same_state(after)))
+            after = design.after(each for each in twin.updates if each.cell in self._shared.values())
+            return self._circuit.all_of((design.holds(twin.enabled), -design.same_state(after)))
 
-        is_taken = self._circuit.any_of(now.holds(each.enabled) for each in twins)
-        used_to_act = old.holds(step.enabled), -old.same_state(old.after(step.updates))
+        is_taken = self._circuit.any_of(design.holds(each.enabled) for each in twins)
+        used_to_act = base.holds(step.enabled), -base.same_state(base.after(step.updates))
         return self._is_possible(*used_to_act, is_taken, *(-acts(each) for each in twins))
 
     def _stands_in(self, new: Step, step: Step) -> Literal:
         """Return the literal that says that a step of a new action runs, and does just what the removed one did."""
-        usual = self._old.after(step.updates).values
-        own = self._now.after(new.updates).values
+        usual = self._in_base.after(step.updates).values
+        own = self._in_design.after(new.updates).values
         same = (self._circuit.equal(usual[a], own[b]) for a, b in self._shared.items() if usual[a] != own[b])
-        return self._circuit.all_of((self._now.holds(new.enabled), *same))
+        return self._circuit.all_of((self._in_design.holds(new.enabled), *same))
 
     def _effects(self, twin: Step, step: Step) -> Iterator[Difference]:
         """Yield a change for each cell in which the two can differ, and a restriction if that can lose behaviour."""
         circuit = self._circuit
-        usual_values = self._old.after(step.updates).values
-        own_values = self._now.after(twin.updates).values
+        usual_values = self._in_base.after(step.updates).values
+        own_values = self._in_design.after(twin.updates).values
         # A model error is signalled in the cells that it depends on, and the check reports it.
-        works = (-self._now.holds(error) for each in twin.updates for error, _ in each.errors)
-        both_run = circuit.all_of((self._old.holds(step.enabled), self._now.holds(twin.enabled), *works))
-        for in_base, in_design in self._shared.items():
-            usual = usual_values[in_base]
-            own = own_values[in_design]
+        works = (-self._in_design.holds(error) for each in twin.updates for error, _ in each.errors)
+        both_run = circuit.all_of((self._in_base.holds(step.enabled), self._in_design.holds(twin.enabled), *works))
+        for base_cell, design_cell in self._shared.items():
+            usual = usual_values[base_cell]
+            own = own_values[design_cell]
             if usual == own:  # by construction
                 continue
             differs = -circuit.equal(usual, own)
             if not self._is_possible(both_run, differs):
                 continue
-            cell = self._base.cells[in_base]
-            line = _users_assignment(twin, in_design)
+            cell = self._base.cells[base_cell]
+            line = _users_assignment(twin, design_cell)
             # For each word of `bookkeeping`, the condition that the change is of that sort.
             harms = {
                 "raised": circuit.at_most(usual, own),
@@ -150,7 +160,7 @@ class _Pair:
                 "cleared": circuit.equal(own, constant(cell.domain.low)),
                 "assigned": TRUE if line else FALSE,
             }
-            fields = re.sub(r"\[.*?\]", "", str(cell.path)).split(".")  # its path without the indices
+            fields = re.sub(r"\[.*?\]", "", str(cell.path)).split(".")  # `replicas[A].up` gives `replicas`, `up`
             name = ".".join(fields[:2])
             harm = next((harms[self._bookkeeping[each]] for each in fields if each in self._bookkeeping), FALSE)
             if self._is_possible(both_run, differs, harm):

@@ -14,6 +14,9 @@ For example, take a fetch response with the fields `offset` and `id`, which a le
 the record at that offset invents nothing.
 
 Other guesses state the fact `_IMPOSSIBLE`, which no broker holds. Those that are kept describe unreachable states.
+
+A fact is *known* in a state if a broker holds it or a kept guess states it. A step *invents* a fact if it gives a
+follower one that was not known, and that no leader holds afterwards. A `Place` is the cells of one message.
 """
 
 from __future__ import annotations
@@ -36,7 +39,7 @@ from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Step
 
-#: The sorts of fact. Each is the variable that declares a step which invents one.
+#: The sorts of fact. Each is named by the variable that a spec lists under `restricts` to allow inventing one.
 RECORD: Final = "next_record"
 COMMIT: Final = "acknowledged"
 
@@ -60,26 +63,27 @@ def _is(value: ex.Expr, code: int) -> ex.Expr:
 
 def _by_fact(stated: Iterable[_Stated]) -> dict[_Fact, ex.Expr]:
     """Return for each fact the condition that any of these states it."""
-    found: dict[_Fact, ex.Expr] = defaultdict(lambda: ex.FALSE)
+    is_stated: dict[_Fact, ex.Expr] = defaultdict(lambda: ex.FALSE)
     conditions = defaultdict(list)
     for fact, condition in chain(*stated):
         conditions[fact].append(condition)
-    for fact, each in conditions.items():
-        found[fact] = ex.disjunction(each)
-    return found
+    for fact, alternatives in conditions.items():
+        is_stated[fact] = ex.disjunction(alternatives)
+    return is_stated
 
 
 class Carried:
-    """What the steps of a copy do with facts.
+    """Tells the facts that a copy's steps take from messages from those that they invent.
 
-    A copy without `per_pair` may be a released one that passes, with a follower whose facts no guess explains. So there
-    such a follower is no finding of its own, but `unexcused` then excuses no step for that sort of fact.
+    Under `per_pair`, an invention is a finding. Without it, it is none, since copies that passed in an earlier release
+    must still pass. But then `unexcused` trusts no message for that sort of fact.
     """
 
     def __init__(self, pair: Pair) -> None:
         self._pair = pair
+        #: For each kind of message that the copy adds, its places.
         self._kinds = [*new_kinds(pair).values()]
-        self._has_pairs = any(places[0].slots for places in self._kinds)
+        self._has_per_pair = any(places[0].channel for places in self._kinds)
         self._leaders = cells_of(pair.copy, "replicas.leader")
         self._offsets = range(cells_of(pair.copy, "replicas.high_watermark")[0].domain.high)
         self._records = range(len(cells_of(pair.copy, COMMIT)))
@@ -90,22 +94,25 @@ class Carried:
         self._of_messages = {cell.number for place in chain(*self._kinds) for cell in place.cells}
 
     def unexcused(self, step: Step, sort: str) -> ex.Expr:
-        """Return the states in which it counts if the step seems to commit, or to give a leader a new record.
+        """Return the states in which `question.py` may blame the step for a commit, or for a leader's new record.
 
-        Unreachable states do not count. Nor does a record that some broker has held at that offset, as in a fetch.
-        To raise a leader's high watermark always counts, wherever the value comes from.
+        That is all states, unless the step takes facts from a message. Then unreachable states are excused, and so is a
+        record that some broker has held at that offset. A leader's higher high watermark is a commit all the same.
         """
         takes_facts = self._changes_facts(step) and self._of_messages & read_by([step.enabled])
-        if not takes_facts or (not self._has_pairs and sort in self._invented):
+        if not takes_facts:
+            return ex.TRUE
+        if not self._has_per_pair and sort in self._invented:
             return ex.TRUE
         is_new = ex.TRUE
+        # A step that assigns `next_record` is a write, so its record is not excused.
         if sort == RECORD and all(self._pair.copy.cells[at].path.names != (RECORD,) for at in effect(step)):
             is_new = self._unknown(step, RECORD, self._known)
         return ex.conjunction((ex.negate(self._known[_IMPOSSIBLE]), is_new))
 
     def inventions(self, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
-        """Yield where the step gives a follower a fact that no broker has held, as `question.py` yields a breach."""
-        if self._has_pairs and self._changes_facts(step):
+        """Yield each sort of fact, the words for inventing one, and the states from which the step does so."""
+        if self._has_per_pair and self._changes_facts(step):
             yield RECORD, "give a follower a record that no log has had at that offset", self._invents(step, RECORD)
             yield COMMIT, "give a follower a high watermark that no broker has had", self._invents(step, COMMIT)
 
@@ -161,7 +168,8 @@ class Carried:
     def _held_by_brokers(self) -> Iterator[_Stated]:
         """Yield for each broker the facts that its high watermark and its log state."""
         copy = self._pair.copy
-        ids = iter(cells_of(copy, "replicas.log.id"))
+        ids = iter(cells_of(copy, "replicas.log.id"))  # by broker, and then by offset
+        # The cell `replicas.log` itself has the log's length.
         for length, mark in zip(cells_of(copy, "replicas.log"), cells_of(copy, "replicas.high_watermark"), strict=True):
             held = self._commits(ex.TRUE, mark.read())
             for at in map(ex.constant, self._offsets):
@@ -186,14 +194,16 @@ class Carried:
             yield [(_IMPOSSIBLE, ex.conjunction((is_set([leader]), ex.negate(ex.disjunction(is_elected)))))]
 
         for places in self._kinds:
-            # For one kind of message: it is never sent to its sender; a field is an epoch that one of its ends does
-            # not lead; a field is a high watermark; or two fields are an offset and its record.
             fields = places[0].numbers
+            # No broker sends this kind of message to itself.
             yield [(_IMPOSSIBLE, self._is_to_itself(each)) for each in places]
+            # A field is an epoch that another broker than this end leads. A fetch's sender never leads its epoch.
             for epoch_field, end in product(fields, (SENDER, RECEIVER)):
                 yield [(_IMPOSSIBLE, self._may_lead(each, end, each.numbers[epoch_field])) for each in places]
+            # A field is a high watermark.
             for mark in fields:
                 yield [*chain(*(self._commits(each.is_there, each.numbers[mark]) for each in places))]
+            # Two fields are an offset and its record.
             for at, record in permutations(fields, 2):
                 stated = (self._record(each.is_there, each.numbers[at], each.numbers[record]) for each in places)
                 yield [*chain(*stated)]
@@ -221,6 +231,7 @@ class Carried:
     def _known(self) -> dict[_Fact, ex.Expr]:
         """For each fact, the condition that a broker holds it or a kept guess states it."""
         copy = self._pair.copy
+        # Begin with the guesses that state nothing in any initial state.
         kept = [
             guess
             for guess in self._guesses()
@@ -247,7 +258,7 @@ class Carried:
             for step in steps:
                 after = now.after(step.updates).holds
                 changed = effect(step).keys()
-                given = [now.holds(step.enabled), now.holds(has_no_error(step))]
+                premises = [now.holds(step.enabled), now.holds(has_no_error(step))]
                 # What a guess states after the step must have been known before it, or be held by a broker after it.
                 claims = [
                     circuit.all_of(
@@ -257,9 +268,9 @@ class Carried:
                     )
                     for guess in guesses
                 ]
-                if isinstance(solver.prove(circuit.all_of(claims), given), Proved):
+                if isinstance(solver.prove(circuit.all_of(claims), premises), Proved):
                     continue
-                answers = (solver.prove(each, given) for each in claims)
+                answers = (solver.prove(each, premises) for each in claims)
                 if broken := {at for at, answer in enumerate(answers) if not isinstance(answer, Proved)}:
                     return broken
         return set()

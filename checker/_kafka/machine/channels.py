@@ -1,7 +1,7 @@
 """What a step may do to the messages of one pair, under `per_pair`. This is trusted code.
 
-A *pair* is a sender and a receiver, and its messages of one kind are a list of *slots*, the oldest first. A `Place`
-(`in_flight.py`) is one slot, and a step's *parties* are the actors that take it.
+A *pair* is a sender and a receiver. Its messages of one kind are a list of *slots*, the oldest first. A `Place`
+(`in_flight.py`) is one slot, and its `channel` has the cells of all. A step's *parties* are the actors that take it.
 
 A send or a receipt moves the pair's other messages, so the rule is about the whole list. A sender appends, and cannot
 know what the list holds: it must append to every list what it would append to an empty one. A receiver removes only
@@ -63,13 +63,13 @@ def _is_private(place: Place, parties: Collection[str]) -> bool:
 
 def _before(place: Place) -> _Slots:
     """Give the list of the place's pair before a step."""
-    return [[cell.read() for cell in cells] for cells in place.slots]
+    return [[cell.read() for cell in cells] for cells in place.channel]
 
 
 def _after(place: Place, step: Step) -> _Slots:
     """Give that list after the step."""
     values = effect(step)
-    return [[values.get(cell.number, cell.read()) for cell in cells] for cells in place.slots]
+    return [[values.get(cell.number, cell.read()) for cell in cells] for cells in place.channel]
 
 
 def _equal(one: _Slots, other: _Slots) -> ex.Expr:
@@ -86,29 +86,31 @@ def _sent(place: Place, step: Step, parties: Collection[str]) -> _Slots:
     """Give what the step may append: if a party is the sender, what it would leave in an empty list."""
     if place.is_end(SENDER, parties) is not ex.TRUE:
         return []
-    if_empty = {cell.number: lowest(cell) for cell in chain(*place.slots)}
+    if_empty = {cell.number: lowest(cell) for cell in chain(*place.channel)}
     return [[substituted(each, if_empty) for each in values] for values in _after(place, step)]
 
 
 def _extended(slots: _Slots, sent: _Slots) -> _Slots:
     """Give the list with these messages appended. An empty slot among them appends nothing."""
     for message in sent:
+        # `choose_cells(condition, a, b)` is `a if condition else b`, cell by cell.
         longer = appended(slots, [*map(has_message, slots)], message, choose_cells)
         slots = [choose_cells(has_message(message), new, old) for new, old in zip(longer, slots, strict=True)]
     return slots
 
 
 def _receipts(place: Place, step: Step, parties: Collection[str]) -> Iterator[tuple[ex.Expr, _Slots]]:
-    """Yield a pair for each set of messages that the step may consume, including the empty set.
+    """Yield the outcome for each set of messages that the step may consume, including the empty set.
 
-    The pair has the condition that the guard needs all those messages, and the list without them."""
+    That is the condition that the guard needs all those messages, and the list without them."""
     is_receiver = place.is_end(RECEIVER, parties) is ex.TRUE
     read = {*ex.cells_read(step.enabled)} if is_receiver else set()
     empty = [*map(lowest, place.cells)]
-    # The guard needs a message if it is false without it. The step may consume only from the slots that it reads.
-    emptied = ({cell.number: lowest(cell) for cell in cells} for cells in place.slots)
+    # The guard needs a message if it is false without it.
+    emptied = ({cell.number: lowest(cell) for cell in cells} for cells in place.channel)
     needs = [ex.negate(substituted(step.enabled, each)) for each in emptied]
-    choices = [(ex.FALSE, ex.TRUE) if cells[0].number in read else (ex.FALSE,) for cells in place.slots]
+    # Each slot is consumed or not. It can be consumed only if the guard reads it.
+    choices = [(ex.FALSE, ex.TRUE) if cells[0].number in read else (ex.FALSE,) for cells in place.channel]
     for is_chosen in product(*choices):
         is_needed = ex.conjunction(need for need, chosen in zip(needs, is_chosen, strict=True) if chosen is ex.TRUE)
         yield is_needed, without(_before(place), is_chosen, empty, choose_cells)

@@ -1,7 +1,8 @@
 """Whether a copy's crashes have Kafka's assumption in every cluster. This is trusted code.
 
 The assumption is the guard `len(recovering) < min_insync` of `lose_power`. At min ISR 2, the stronger guard
-`len(recovering) < min(min_insync, 2)` is staged as the same expression. So only the symbolic forms can tell them apart.
+`len(recovering) < min(min_insync, 2)` is staged as the same expression. So only the symbolic forms, in which min ISR
+and the number of brokers are unknown, can tell them apart.
 """
 
 from __future__ import annotations
@@ -21,9 +22,9 @@ def has_original_guard(source: MachineSource, crashes: Collection[str], fixed: C
 
     The bounds in `fixed` keep their values. The others, and the cluster, are unknown.
     """
-    general = replace(source, is_crowd=True)
-    usual = [*_conditions(replace(general, is_original=True), ["lose_power"], fixed)]
-    return all(each in usual for each in _conditions(general, crashes, fixed))
+    in_any_cluster = replace(source, is_crowd=True)
+    originals = [*_conditions(replace(in_any_cluster, is_original=True), ["lose_power"], fixed)]
+    return all(each in originals for each in _conditions(in_any_cluster, crashes, fixed))
 
 
 def _conditions(source: MachineSource, actions: Collection[str], fixed: Collection[str]) -> Iterator[set[Formula]]:
@@ -32,7 +33,7 @@ def _conditions(source: MachineSource, actions: Collection[str], fixed: Collecti
     functions = [each for each in form.action_functions if each.function.__name__ in actions]
     steps = System(replace(form, action_functions=functions)).steps
     for step in (each for each in steps if each.action.name in actions):  # the network adds its own
-        for case in step.cases():
+        for case in step.cases():  # one for each way in which its brokers may be equal
             yield set(filter(_reads_recovering, f.conjuncts(case.guard)))
 
 

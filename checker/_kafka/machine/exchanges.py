@@ -1,7 +1,7 @@
 """The original's steps that merge a request with its handling, as a model for new ones. This is trusted code.
 
 For example, one step of the original is a follower's fetch, the leader's handling of it, and the response. The follower
-is its *actor*, and the leader its *partner*.
+is its *actor*, and the leader its *partner*. All such steps of one actor with one partner are an *exchange*.
 
 A new action has only an actor. So if it calls `serve_fetch`, `locality.py` finds each variable of the leader that it
 uses. Those findings have one cause, and `ACTION:merged-request` under `restricts` declares them all. That admits a
@@ -33,20 +33,23 @@ class Exchange(NamedTuple):
 
 
 def exchanges(pair: Pair, owners: Mapping[int, str | None]) -> Iterator[Exchange]:
-    """Yield the exchanges that require something of the partner. `owners` has the cells that are no messages."""
+    """Yield the exchanges that require something of the partner.
+
+    `owners` has the broker or controller that owns each cell, by the cell's number. It has no cells of messages.
+    """
     by_parties: dict[tuple[str, ...], list[Step]] = defaultdict(list)
-    for step in pair.twins():
+    for step in pair.twins():  # all the original's steps, on the copy's cells
         if len(pair.parties(step)) == 2:
             by_parties[*pair.parties(step)].append(step)
 
     for (actor, partner), steps in by_parties.items():
-        cells = {at for at in owners if owners[at] == partner}
+        of_partner = {at for at in owners if owners[at] == partner}
         # The conditions on the partner that the guards of all these steps have in common.
-        conditions = [each for each in conjuncts(steps[0].enabled) if cells & read_by([each])]
+        conditions = [each for each in conjuncts(steps[0].enabled) if of_partner & read_by([each])]
         for step in steps:
             conditions = [each for each in conditions if each in conjuncts(step.enabled)]
         written = {each.number for each in pair.added}.union(*map(effect, steps))
         read = read_by(each for step in steps for each in (step.enabled, *effect(step).values()))
         # A registration requires only that its broker is fenced, which would open the controller to any such broker.
         if conditions and partner != CONTROLLER:
-            yield Exchange(actor, ex.conjunction(conditions), cells & (read | written), cells & written)
+            yield Exchange(actor, ex.conjunction(conditions), of_partner & (read | written), of_partner & written)

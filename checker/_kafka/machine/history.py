@@ -3,6 +3,9 @@
 The *history* is further variables that no guard reads, so that lemmas can speak of earlier epochs.
 `model/kafka/_proofs/history.py` defines them, with `note_step`, which updates them at the end of a step. This file
 appends that call to the copy's steps: `with_history` at fixed bounds, and `noting_history` for all sizes.
+
+The history and the source of guessed lemmas are a proof's *aids*. A *fact* is a function by which lemmas read the
+history, such as `had_reached`.
 """
 
 from __future__ import annotations
@@ -27,8 +30,9 @@ from tidegauge.model.language.marks import Function, PredicateFunction
 from tidegauge.model.language.protocol import Protocol, State, Step, Update
 from tidegauge.model.user_code import run, written_in_language
 
+#: The module from which users import the facts.
 ARGUMENT: Final = "tidegauge.model.kafka.argument"
-#: What a guess uses of the file that it is written for.
+#: Guessed lemmas are written to be pasted into a machine's file. Run alone, they need this much of it.
 _PRELUDE: Final = """\
 from __future__ import annotations
 
@@ -74,7 +78,10 @@ def with_history(copy: Protocol) -> Protocol:
     blank = [*map(lowest, cells)]
 
     def noted(before: Sequence[ex.Expr], after: Sequence[ex.Expr]) -> Draft:
-        """Stage `note_step` between two states. The draft has the cells of `after`, and then those of `before`."""
+        """Stage `note_step` between two states, and return the draft, which records what that assigns and requires.
+
+        The draft's cells are those of `after`, and then those of `before`. `view` presents either half as a state.
+        """
         draft = Draft([*after, *before], False)
         with being_staged(draft):
             note_step(view(record, draft, 0), view(record, draft, len(cells)).replicas)
@@ -91,8 +98,9 @@ def with_history(copy: Protocol) -> Protocol:
 
     def started(state: State) -> State:
         """Return an initial state with its history, as if a step had led there from the lowest values."""
-        own = [ex.constant(code, cell.domain.sort) for code, cell in zip(state, copy.cells, strict=True)]
-        return tuple(int(each.value) for each in noted(blank, own + blank[len(own) :]).cells[: len(cells)])
+        after = [ex.constant(code, cell.domain.sort) for code, cell in zip(state, copy.cells, strict=True)]
+        after += blank[len(state) :]  # an empty history
+        return tuple(int(each.value) for each in noted(blank, after).cells[: len(cells)])
 
     return replace(wider, steps=tuple(map(extended, copy.steps)), initial=tuple(map(started, copy.initial)))
 

@@ -1,7 +1,9 @@
 """Finds the edited line behind a difference between a copy and its original.
 
 The two files are compared statement by statement, within each function. So comments, layout, the order of functions and
-the names of locals do not count. A *place* is a line of a file, and an *edit* is a statement that differs.
+the names of locals do not count. A *place* is a line of a file, an *edit* is a statement that differs, and a *hunk* is
+a run of adjacent edits. A statement's *owner* is the function or class that it is in, or else the name that it defines.
+Throughout, `own` is the user's version of something, and `usual` the original's.
 """
 
 from __future__ import annotations
@@ -23,14 +25,14 @@ from tidegauge.model.language.protocol import Step
 
 #: The function that makes a machine's protocol. In the machine of 0.6.0, it has all the code.
 FUNCTION = "replication"
-#: The methods of `Messages` that add the actions with each prefix.
+#: By an action's prefix, the methods of `Messages` that add it. A call of `lossy` adds `lose_fetch`, for example.
 _FAULTS = {"lose": ("lossy", "per_pair"), "duplicate": ("duplicating",)}
 
 
 class _Statement(NamedTuple):
     """A simple statement, or the header of a block such as `if` or `def`."""
 
-    owner: str  # the function or class that it is in, or else the name that it defines
+    owner: str
     text: str  # what is compared
     file: str
     lines: range
@@ -46,6 +48,7 @@ class _Statement(NamedTuple):
     def code(self, margin: int) -> str:
         """Return its source on one line and without comments, indented from the column `margin`."""
         lines = (re.sub("(^|  )#.*", "", each.source()) for each in self.places)
+        # Where lines are joined, a call's parentheses have a space or a last comma within them.
         return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(", )", ")")
 
 
@@ -70,14 +73,15 @@ class _Reader(NamedTuple):
                     # After `import other as len`, a name that the original uses stands for other code.
                     if alias.asname and (alias.asname in self.usual or hasattr(builtins, alias.asname)):
                         yield self._statement(alias.asname, node, [alias])
-            elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):
+            elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):  # no docstring
                 yield from self._block(node, owner)
 
     def _block(self, node: ast.stmt, owner: str) -> Iterator[_Statement]:
         """Yield a statement, and then those inside it."""
         parts = list(ast.iter_child_nodes(node))
         # At the top level, `def` and `class` have a name, and the first part of an assignment is its target.
-        name = owner or str(getattr(node, "name", "") or getattr(next(iter(parts), None), "id", ""))
+        target = getattr(next(iter(parts), None), "id", "")
+        name = owner or str(getattr(node, "name", "") or target)
         reader = self
         if isinstance(node, ast.FunctionDef) and not owner and name in self.usual:
             reader = self._replace(renamed=renamed_locals(node, self.usual[name]))
@@ -87,6 +91,7 @@ class _Reader(NamedTuple):
             # An `else` has no node, so one is made up. An `elif` is an `if` in the same column, and needs none.
             starts_else = isinstance(node, ast.If) and [each] == node.orelse[:1]
             if starts_else and each.col_offset > node.col_offset:
+                # It is on the lines between the two branches, or else on the line of its first statement.
                 between = range((before.end_lineno or 0) + 1, each.lineno)
                 lines = between or range(each.lineno, each.lineno + 1)
                 yield header._replace(text="else", lines=lines, largest_number=0)
@@ -170,16 +175,18 @@ class Lines:
         """Return the line of the copy to blame for a difference in an action, which shows at these lines.
 
         The lines may be of either file, and need not be edited. For example, an unchanged guard blocks a step if a
-        function that it calls is edited. The answer is then that function's edit. If the difference `is_effect`, an
-        edited `if` around these lines comes next, and a guard last, since that changes no effect.
+        function that it calls is edited. The answer is then that function's edit.
+
+        `is_effect` says that the difference is in what a step assigns. Then an edited `if` around these lines may be to
+        blame too, and a `require` is the last choice, since it assigns nothing.
         """
         own = [each for each in places if each and each.file != self._original_file]
         shown = [each for each in self._own if not set(own).isdisjoint(each.places)]
         shown += [self._same[each] for each in places if each in self._same]
-        # Take the nearest edit: at these lines, in what they use, in their functions, or in the action.
+        # Take the nearest edit: at these lines, around them, in what they use, in their functions, or in the action.
         edits = (
             [self._edits[each] for each in places if each in self._edits]
-            or [each for one in shown for each in self._around(one) if is_effect and each.places[0] in self._edits]
+            or (self._edits_around(shown) if is_effect else None)
             or self._nearest_edits({name for each in shown for name in each.names})
             or self._nearest_edits({each.owner for each in shown})
             or self._nearest_edits({action})
@@ -194,6 +201,10 @@ class Lines:
             edits = edits or [each for each in self._own if repr(method) in each.text]
         edits = edits or self._nearest_edits({"actions"})
         return edits[0].places[0] if edits else SourceLocation(self._file, 0)
+
+    def _edits_around(self, statements: Sequence[_Statement]) -> list[_Statement]:
+        """Return the edited headers of the blocks around these statements."""
+        return [header for each in statements for header in self._around(each) if header.places[0] in self._edits]
 
     def _around(self, inner: _Statement) -> Iterator[_Statement]:
         """Yield the headers of the blocks around a statement, from the innermost to its function's `def`."""
@@ -233,12 +244,11 @@ class Lines:
         """Yield the edit at this line, as lines that begin with `-` or `+`."""
         for edit, (old, new) in self._hunks.items():
             if place in edit.places:
-                # Old lines that a new `if` now encloses are part of the edit.
-                enclosed = [each for each in self._owned_by(edit.owner) if {*new[-1:]} & {*self._around(each)}]
                 margin = min(each.column for each in old + new)
                 yield from (f"- {each.code(margin)}" for each in old)
                 yield from (f"+ {each.code(margin)}" for each in new)
-                if not old:
+                if not old:  # if the last new line is an `if`, the old lines that it now encloses are part of the edit
+                    enclosed = (each for each in self._owned_by(edit.owner) if new[-1] in self._around(each))
                     yield from (f"+ {each.code(margin)}" for each in enclosed)
                 return
 
@@ -274,18 +284,20 @@ class Lines:
         return self._lines_involve_edit(frozenset((file, line) for file, line, _ in calls))
 
     def _any_involves_edit(self, lines: frozenset[tuple[str, int]]) -> bool:
-        found = {each for each in self._own if any(file == each.file and line in each.lines for file, line in lines)}
-        callers = {each.owner for each in found}  # of these, only the lines that lead to the comparison count
-        new = found
+        """Answer `involves_edit` for these files and lines. A line of an unknown file counts as edited."""
+        used = {each for each in self._own if any(file == each.file and line in each.lines for file, line in lines)}
+        callers = {each.owner for each in used}  # of these, only the lines that lead to the comparison count
+        new = used
         while new:
             # Add the functions that the new statements mention, and the assignments to the variables that they do.
             names = {name for each in new for name in each.names} - callers
             scopes = {each.owner for each in new} | self._top_level
-            new = {each for each in self._own if each.owner in names or (each.owner in scopes and each.binds & names)}
-            new -= found
-            found = found | new
+            definitions = {each for each in self._own if each.owner in names}
+            assignments = {each for each in self._own if each.owner in scopes and each.binds & names}
+            new = (definitions | assignments) - used
+            used = used | new
         is_unknown = any(file != self._file and SourceLocation(file, line) not in self._at for file, line in lines)
-        return is_unknown or any(self.is_edited(each.places[0]) for each in found)
+        return is_unknown or any(self.is_edited(each.places[0]) for each in used)
 
     def _with_uses(self, names: frozenset[str]) -> frozenset[str]:
         """Return the names, and those that their definitions mention."""
@@ -299,9 +311,11 @@ class Lines:
     def _nearest_edits(self, start: Collection[str]) -> list[_Statement]:
         """Return the edits in the definitions of these names. If there is none, go on to what those use, and so on."""
         names = frozenset(start)
-        while not (found := [each for each in self._edits.values() if each.owner in names]):
+        while True:
+            edits = [each for each in self._edits.values() if each.owner in names]
+            if edits:
+                return edits
             more = self._with_uses(names)
             if more == names:
-                break
+                return []
             names = more
-        return found

@@ -1,11 +1,15 @@
 """Finds the custom steps of a typed machine that use what their parties cannot know. This is trusted code.
 
+A step's *parties* are the actors that take it: a broker or the controller, and in a fetch the leader too. Their own
+cells are *private*, and all others *foreign*. A `Place` is the cells of one message, and a `Pair` the copy beside its
+original. Under `per_pair`, the messages from one sender to one receiver form a list, their *channel*.
+
 There are five checks. SAT decides each for all states, reachable or not, and what it cannot decide is reported.
 
 - `reads`: the step depends only on what its parties can see.
 - `writes`: it changes only their variables, and only sends or consumes their messages.
 - `while_down`: it does not run while its broker is down.
-- `floods`: it does not send so many messages to one pair that all older ones are pushed out.
+- `floods`: it does not send so many messages on one channel that all older ones are pushed out.
 - `on_timely_fetches`: a leader treats a fetch that comes at once like one that comes late.
 
 For `reads`, take two states that agree on the parties' variables. The second has the parties' messages of the first,
@@ -14,6 +18,9 @@ guard `len(state.replicas[follower].log) > 0` fails this, since the second state
 
 The original's own steps take *shortcuts*: `propose` requires that the leader's view is current, which no leader knows.
 So that an edit can keep them, the second state also satisfies each condition of the twin that the first does.
+
+A finding is a `Weakening`. It notes whether the step only does what a merged request of the original does, such as a
+fetch. That is an `Exchange`, and one declaration in the spec then covers all such findings.
 """
 
 from __future__ import annotations
@@ -53,7 +60,7 @@ _HISTORY: Final = ("acknowledged", "next_record", *_BUDGETS)
 def remote_uses(pair: Pair, lines: Lines, has_spare_slot: bool = False) -> Iterator[Weakening]:
     """Yield each use that a custom step makes of what its parties cannot know. An untyped machine has no parties.
 
-    With `has_spare_slot`, each `per_pair` is one higher than the user wrote, and no step may fill a pair by itself.
+    With `has_spare_slot`, each `per_pair` is one higher than the user wrote, and no step may fill a channel by itself.
     """
     steps = [each for each in pair.copy.steps if pair.is_custom(each) and pair.copy.action_named[each.action]._is_new]
     if not steps or not pair.base.is_typed:
@@ -63,9 +70,9 @@ def remote_uses(pair: Pair, lines: Lines, has_spare_slot: bool = False) -> Itera
     one = arbitrary(pair.copy.cells)
     with SatSolver(one) as solver:
         check = _Locality(pair, lines, one, solver)
-        for whole in steps:
-            updates = tuple(each for each in whole.updates if (whole.number, each.cell) not in dropped)
-            step = replace(whole, updates=updates)
+        for custom in steps:
+            updates = tuple(each for each in custom.updates if (custom.number, each.cell) not in dropped)
+            step = replace(custom, updates=updates)
             yield from (*check.writes(step), *check.reads(step), *check.while_down(step))
             if has_spare_slot:
                 yield from check.floods(step)
@@ -79,10 +86,14 @@ def _relevant_cells(pair: Pair) -> set[int]:
     A new variable is history too, unless it can affect a guard or one of Kafka's variables.
     """
     steps = pair.copy.steps
-    found = {*pair.shared} | read_by(step.enabled for step in steps)
-    while more := read_by(each.value for step in steps for each in step.updates if each.cell in found) - found:
-        found |= more
-    return {at for at in found if declared_as(pair.copy.cells[at]) not in _HISTORY}
+    relevant = {*pair.shared} | read_by(step.enabled for step in steps)
+    # Add the cells from which a relevant one is assigned, until there are no more.
+    while True:
+        sources = read_by(each.value for step in steps for each in step.updates if each.cell in relevant)
+        if sources <= relevant:
+            break
+        relevant |= sources
+    return {at for at in relevant if declared_as(pair.copy.cells[at]) not in _HISTORY}
 
 
 class _Locality:
@@ -102,7 +113,7 @@ class _Locality:
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
         self._places = {cell.number: each for each in places(pair, [*self._up, CONTROLLER]) for cell in each.cells}
         self._owners = {cell.number: owner(cell) for cell in self._cells if cell.number not in self._places}
-        #: The original's steps that change a message, apart from crashes, each after its parties.
+        #: The original's steps that change a message, apart from crashes, as (parties, step).
         self._messaging = [
             (pair.parties(each).keys(), each)
             for each in pair.twins()
@@ -115,7 +126,8 @@ class _Locality:
         private = {at for at, each in self._owners.items() if each in parties}
         if self._pair.copy.action_named[step.action]._is_fault:
             # A new variable without an owner may be the budget of a new fault.
-            private |= {each.number for each in self._pair.added if self._owners.get(each.number, "") is None}
+            new = (each.number for each in self._pair.added)
+            private |= {at for at in new if at in self._owners and not self._owners[at]}
             private |= {each.number for each in self._cells if declared_as(each) in _BUDGETS}
         return private
 
@@ -123,15 +135,15 @@ class _Locality:
         """Return the step's *peers*: the original's steps that its parties could take, and that change a message."""
         return [each for by, each in self._messaging if by <= self._pair.parties(step).keys()]
 
-    def _found(self, step: Step, name: str, what: str, lines: Iterable[SourceLocation | None]) -> Weakening:
+    def _finding(self, step: Step, name: str, what: str, lines: Iterable[SourceLocation | None]) -> Weakening:
         """Make a finding about the variable `name`, at the edit behind the lines. `what` may have {name} and {who}."""
         who = " and ".join(self._pair.parties(step).values()) or "a fault without an actor"
         place = self._lines.behind(step.action, [*lines])
         return Weakening(step.action, name, what.format(name=name, who=who), place, ex.TRUE)
 
-    def _used(self, found: Weakening, cells: set[int], covered: set[int]) -> Weakening:
+    def _classified(self, finding: Weakening, cells: set[int], covered: set[int]) -> Weakening:
         """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
-        return found._replace(is_remote=any(map(self._owners.get, cells)), is_merged=cells <= covered)
+        return finding._replace(is_remote=any(map(self._owners.get, cells)), is_merged=cells <= covered)
 
     @cached_property
     def _exchanges(self) -> list[Exchange]:
@@ -153,9 +165,10 @@ class _Locality:
         twin = self._pair.twin(step)
         peers = self._peers(step)
         twin_effect = effect(twin)
-        usual = [twin_effect, *map(effect, peers)]
+        original_effects = [twin_effect, *map(effect, peers)]
 
-        # The guard must hold in the other state too, and each edited value must be the same there.
+        # The guard must hold in the other state too, and each edited value must be the same there. Each claim is
+        # listed with the expression that it is about.
         claims = [(step.enabled, self._other.holds(step.enabled))]
         for at, value in effect(step).items():
             if at not in self._relevant or value is twin_effect.get(at):
@@ -164,11 +177,11 @@ class _Locality:
                 claims.append((value, self._same([value])))
             elif at in self._places:
                 # A message may also depend on what its place holds, and on what the original would put there.
-                given = (*self._queue(at), *(each[at] for each in usual if at in each))
-                claims.append((value, self._circuit.implies(self._same(given), self._same([value]))))
+                inputs = (*self._queue(at), *(each[at] for each in original_effects if at in each))
+                claims.append((value, self._circuit.implies(self._same(inputs), self._same([value]))))
         # Under `per_pair`, whether it consumes a message must not show that no other is on its way.
         for place in dict.fromkeys(self._places.get(at) for at in effect(step) if at in self._relevant):
-            if place and place.slots:
+            if place and place.channel:
                 takes = consumes(place, step, self._pair.parties(step))
                 claims.append((takes, self._same([takes])))
 
@@ -183,17 +196,17 @@ class _Locality:
             for name, cells in self._needed(self._circuit.implies(known, claim), read_by([source]) - private):
                 lines = [each.place for each in step.guard if cells & read_by([each.expr])]
                 lines += (each.place for each in step.updates if cells & read_by([each.value]))
-                found = self._found(step, name, "read a value of {name} that {who} cannot see", lines)
-                yield self._used(found, cells, self._exchange(step).read)
+                finding = self._finding(step, name, "read a value of {name} that {who} cannot see", lines)
+                yield self._classified(finding, cells, self._exchange(step).read)
 
     def _queue(self, at: int) -> Iterator[ex.Expr]:
         """Return the values that decide where a message is put, and whether it is there already.
 
-        These are the cells of its place, or of its whole queue: its pair's, or one epoch's of the metadata log.
+        These are the cells of its place, or of its whole queue: its channel, or one epoch's of the metadata log.
         """
-        if slots := self._places[at].slots:
-            return (each.read() for cells in slots for each in cells)
-        start = self._cells[at].path.names[:2]
+        if channel := self._places[at].channel:
+            return (each.read() for cells in channel for each in cells)
+        start = self._cells[at].path.names[:2]  # in the metadata log, `unread` and the epoch
         if start[0] == "unread" and self._places[at].shipped:
             return (each.read() for each in self._cells if each.path.names[:2] == start)
         return (each.read() for each in self._places[at].cells)
@@ -214,9 +227,9 @@ class _Locality:
 
         # They agree on the messages that the parties see in the first.
         parties = self._pair.parties(step)
-        awaited = read_by([twin.enabled]) if twin else set()
+        read_by_twin = read_by([twin.enabled]) if twin else set()
         for place in dict.fromkeys(self._places.values()):
-            for is_seen, cell in place.seen_by(parties, awaited):
+            for is_seen, cell in place.seen_by(parties, read_by_twin):
                 yield implies(one(is_seen), self._same([cell.read()]))
 
         # The twin's shortcuts stay allowed: what it gives the parties' variables, by which branches, and its guard.
@@ -259,47 +272,48 @@ class _Locality:
         parties = self._pair.parties(step)
         twin = self._pair.twin(step)
         peers = self._peers(step)
-        usual = effect(twin)
+        twin_effect = effect(twin)
         foreign = self._relevant - self._private(step)
-        # Each way is a condition, and what is judged of the step under it.
+        # A change of a message is allowed if, for one of these, the condition holds and that part of the step may.
         ways = [(ex.TRUE, step)]
         if CONTROLLER in parties:  # it may begin a partition epoch, which outdates the requests of all brokers
             ways.append(apart_from_outdating(step, [self._cells[at] for at in self._pair.shared]))
 
         @cache
         def is_allowed(place: Place) -> ex.Expr:
-            if place.slots:
+            if place.channel:
                 return may_change_pair(place, step, parties)
             return ex.disjunction(
                 ex.conjunction((condition, may_change(place, part, parties, twin, peers))) for condition, part in ways
             )
 
         for update in step.updates:
-            if update.cell not in foreign or update.value is usual.get(update.cell):
+            if update.cell not in foreign or update.value is twin_effect.get(update.cell):
                 continue
             cell = self._cells[update.cell]
             place = self._places.get(update.cell)
             is_unchanged = ex.equal(update.value, cell.read())
-            is_usual = ex.equal(update.value, value_after(twin, cell))
-            allowed = ex.disjunction((is_unchanged, is_usual, is_allowed(place) if place else ex.FALSE))
-            if place and place.slots:  # under `per_pair`, to leave a list as it is may be to hold back a message
+            is_like_twin = ex.equal(update.value, value_after(twin, cell))
+            allowed = ex.disjunction((is_unchanged, is_like_twin, is_allowed(place) if place else ex.FALSE))
+            if place and place.channel:  # under `per_pair`, to leave a list as it is may be to hold back a message
                 allowed = is_allowed(place)
             if not self._holds_if_taken(allowed, step):
                 what = "change a value of {name} that does not belong to {who}"
                 if place:
                     what = "change the messages in {name} other than by sending or receiving as {who}"
-                found = self._found(step, declared_as(cell), what, [update.place])
-                yield self._used(found, {update.cell}, self._exchange(step).written)
+                finding = self._finding(step, declared_as(cell), what, [update.place])
+                yield self._classified(finding, {update.cell}, self._exchange(step).written)
 
     def floods(self, step: Step) -> Iterator[Weakening]:
-        """Yield a finding for each pair that the step can fill. That would take back all that it has sent before."""
+        """Yield a finding for each channel that the step can fill. That would take back all that it has sent before."""
         what = "send more to one pair in {name} than per_pair allows, and so push out all older messages"
         for update in step.updates:
             place = self._places.get(update.cell)
-            if not place or not place.slots or update.cell != place.slots[-1][0].number:
+            # Ask once for each channel, at the cell that says whether its last place is taken.
+            if not place or not place.channel or update.cell != place.channel[-1][0].number:
                 continue
             if not self._holds_if_taken(ex.negate(fills(place, step, self._pair.parties(step))), step):
-                yield self._found(step, declared_as(place.cells[0]), what, [update.place])
+                yield self._finding(step, declared_as(place.cells[0]), what, [update.place])
 
     # Whether a leader treats all fetches alike
 
@@ -336,7 +350,7 @@ class _Locality:
             late = ex.choose(is_served, once_sent(value_after(arrives, cell)), cell.read())
             if not self._holds_if_taken(ex.equal(value_after(timely, cell), late), timely):
                 lines = (each.place for each in (*timely.updates, *arrives.updates) if each.cell == at)
-                yield self._found(timely, declared_as(cell), what, lines)
+                yield self._finding(timely, declared_as(cell), what, lines)
 
     # Whether its broker runs
 
@@ -351,10 +365,11 @@ class _Locality:
             up = self._up[name].read()
             # A step may restart its broker. And where the twin runs too, the edit is not what allows it.
             may_run = ex.disjunction((up, substituted(up, effect(step)), twin.enabled if twin else ex.FALSE))
-            never = -self._one.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
-            if not self._holds(never) and not self._holds(never, *self._lemmas):  # the lemmas take time to prove
+            never_while_down = -self._one.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
+            # Try without the lemmas first, since they take time to prove.
+            if not self._holds(never_while_down) and not self._holds(never_while_down, *self._lemmas):
                 what = f"run while {role} is down. Add require(own.up) for that broker"
-                yield self._found(step, "replicas.up", what, [])
+                yield self._finding(step, "replicas.up", what, [])
 
     @cached_property
     def _lemmas(self) -> Collection[Literal]:
@@ -383,9 +398,9 @@ class _Locality:
                 if not touched:
                     continue
                 after = self._one.after(step.updates).holds
-                given = [*map(self._one.holds, (*kept, step.enabled, has_no_error(step)))]
-                if not self._holds(self._circuit.all_of(map(after, touched)), *given):
-                    kept = [each for each in kept if each not in touched or self._holds(after(each), *given)]
+                premises = [*map(self._one.holds, (*kept, step.enabled, has_no_error(step)))]
+                if not self._holds(self._circuit.all_of(map(after, touched)), *premises):
+                    kept = [each for each in kept if each not in touched or self._holds(after(each), *premises)]
         return [*map(self._one.holds, kept)]
 
     # The solver

@@ -1,4 +1,8 @@
-"""Stages the unedited machine beside a copy. Both have the original's variables, but may number the cells otherwise."""
+"""Stages the unedited machine beside a copy, as a `Pair`.
+
+Both have the original's variables, but may number the cells otherwise. `base` says which shipped machine the original
+is. `on_fetch` says that followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +73,9 @@ def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
 
 
 def stage_ahead(text: str, bounds: Mapping[str, int]) -> None:
-    """Stage the original whose stamp is in this text, for a later `Pair`. A wrong guess costs only time."""
+    """Stage the original that a copy's text names, as in `__original__ = "small 1"`, for a later `Pair`.
+
+    A wrong guess costs only time."""
     for stamp, base in STAMPED.items():
         if f'"{stamp}"' in text:
             _original(base, False, **bounds)
@@ -95,6 +101,7 @@ class Pair(Twins):
         on_fetch = truncates_on_fetch(copy.action_named)
         self.copy = copy
         self.base = base
+        #: The variant of Kafka's full model that the original equals.
         self.kafka = full_model(base, Bounds(**bounds), on_fetch)
         super().__init__(copy, _original(base, on_fetch, **bounds))
         #: The copy's number for each cell of the original.
@@ -106,6 +113,7 @@ class Pair(Twins):
         self.added = [cell for cell in copy.cells if cell.number not in self.shared]
         if base.is_typed:
             want_actors(copy, self.original)
+        # The machine of 0.6.0 names no actors, so there is nothing to compare a copy's `by=` with.
         elif with_actor := [each for each in copy.actions if each._by]:
             raise ModelError(
                 "the actors of this copy cannot be checked",

@@ -4,9 +4,13 @@ An edit can make a property hold without fixing anything. For example, if a comm
 no acknowledged record is ever lost. Such an edit *changes the question*, and the spec must declare it.
 
 `_core/restrictions` finds the original's steps that a copy blocks. The rules here are for the steps that it takes,
-including new ones and those that the original would refuse. Each gives the states from which a step breaks it, and the
-caller asks SAT whether there is such a state, reachable or not. `carried.py` leaves out some that are not, for a
-step that takes a record or a high watermark from a message.
+including new ones and those that the original would refuse. Each gives the states from which a step breaks it, as a
+`Weakening`, and the caller asks SAT whether there is such a state, reachable or not. For a step that takes a record or
+a high watermark from a message, `carried.py` leaves out some unreachable ones.
+
+The rules read the machines' variables. `quorum` is the controller, `requests` its announcement of each leader epoch,
+and `unread` the metadata log. A leader's `proposal` is its ISR request, which `stands` while its partition epoch is
+current. `late_copies` has the brokers that ISR requests from closed connections would add or remove.
 """
 
 from __future__ import annotations
@@ -127,6 +131,7 @@ def new_records_have_new_ids(state: Any, after: Any) -> Truth:
         record = own.log[at].id
         old_end = state.replicas[leader].log.length
         is_known = any_of(each.log.has(at) & (each.log[at].id == record) for each in state.replicas.values())
+        # Records that are appended in one step take the next ids in order.
         is_new = all_of(old_end <= at, record == state.next_record + at - old_end, record < after.next_record)
         return implies((own.leader == leader) & own.log.has(at), is_known | is_new)
 
@@ -174,7 +179,8 @@ def leaders_are_elected(state: Any, after: Any) -> Truth:
 def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     """A sender cannot take a request back. It ends with a new partition epoch, a refusal, or its sender's epoch."""
     brokers = [(state.replicas[each], after.replicas[each]) for each in state.replicas]
-    # The machine has no partition epoch: `change_isr` outdates every request, and one sender may learn of that at once.
+    # A new partition epoch shows in that no request stands afterwards. One sender may learn of that in the same step,
+    # and forget its request.
     forgotten = sum(where(old.proposal.isr == new.proposal.isr, 0, 1) for old, new in brokers)
     outdates_all = all_of(forgotten <= 1, *(~new.proposal.stands for _, new in brokers))
 
@@ -225,7 +231,7 @@ def only_running_brokers_are_unfenced(state: Any, after: Any) -> Truth:
     )
 
 
-#: Each with the variable to declare, and what an action does that breaks it.
+#: Each rule, with the variable that a spec names to declare a breach, and the words for what the action then does.
 RULES: Final = {
     commits_are_acknowledged: ("acknowledged", "commit a record without acknowledging it"),
     only_commits_are_acknowledged: ("acknowledged", "change acknowledged without a commit"),
@@ -247,6 +253,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     """Yield each way in which the copy may change the question, with the states in which it would."""
     copy = pair.copy
     applied = [each for each in RULES if pair.base.has_messages or each is not late_copies_stay_in_flight]
+    # To stage the rules on the copy's cells, make them the invariants of a protocol without actions.
     staged = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
     carried = Carried(pair)
     yield from _initial_values(pair, lines)
@@ -257,13 +264,14 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
         breaches: list[_Breach] = []
         if twin:
             breaches += _changes(pair, step, twin)
-        for rule, each in zip(applied, staged.invariants, strict=True):
-            violation = cast("StepInvariant", each).violation
+        for rule, staged_rule in zip(applied, staged.invariants, strict=True):
+            name, what = RULES[rule]
+            violation = cast("StepInvariant", staged_rule).violation
             # The original's steps break the rules only in unreachable states. There, a copy may do so too.
             states = ex.conjunction((violation(step), ex.negate(violation(twin)) if twin else ex.TRUE))
-            if rule in (commits_are_acknowledged, new_records_have_new_ids):
-                states = ex.conjunction((states, carried.unexcused(step, RULES[rule][0])))
-            breaches.append((*RULES[rule], states))
+            if rule in (commits_are_acknowledged, new_records_have_new_ids):  # a fetched value may only seem new
+                states = ex.conjunction((states, carried.unexcused(step, name)))
+            breaches.append((name, what, states))
         breaches += carried.inventions(step)
         breaches += _saves(pair, step)
         for name, what, states in breaches:
@@ -274,21 +282,25 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
 
 def _initial_values(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     """Yield a finding for each cell of history or of a counter that can start with a value that the original lacks."""
-    for usual, own in enumerate(pair.shared):
-        name = declared_as(pair.copy.cells[own])
-        new_values = {each[own] for each in pair.copy.initial} - {each[usual] for each in pair.original.initial}
+    for in_original, in_copy in enumerate(pair.shared):
+        name = declared_as(pair.copy.cells[in_copy])
+        new_values = {each[in_copy] for each in pair.copy.initial}
+        new_values -= {each[in_original] for each in pair.original.initial}
         if new_values and name in (*_HISTORY, "next_record", "next_epoch"):
             yield Weakening(START, name, f"set another initial value of {name}", lines.behind("initial", []), ex.TRUE)
 
 
 def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[_Breach]:
     """Yield where the step differs from its twin in a variable that is not the design's to choose."""
-    own = effect(step)
-    usual = effect(twin)
+    step_effect = effect(step)
+    twin_effect = effect(twin)
     # A crash must do the same even where the original's guard would refuse it.
     twin_runs = ex.TRUE if step.action == "lose_power" else twin.enabled
     both_run = ex.conjunction((step.enabled, twin_runs, has_no_error(step)))
-    for cell in (pair.copy.cells[at] for at in pair.shared if own.get(at) is not usual.get(at)):
+    for at in pair.shared:
+        if step_effect.get(at) is twin_effect.get(at):
+            continue
+        cell = pair.copy.cells[at]
         name = cell.path._variable
         new = value_after(step, cell)
         is_harmful = ex.TRUE
@@ -302,7 +314,7 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[_Breach]:
             why = "although the controller cannot tell a late copy from another request"
         elif name == "acknowledged":  # a step may commit more records than the original's, but not fewer
             why = "which may then lack a record"
-            is_harmful = ex.equal(new, ex.constant(cell.domain.low))
+            is_harmful = ex.equal(new, ex.constant(cell.domain.low))  # the record has no entry
         else:
             continue
         states = ex.conjunction((both_run, ex.negate(ex.equal(new, value_after(twin, cell))), is_harmful))
@@ -316,17 +328,17 @@ def _saves(pair: Pair, step: Step) -> Iterator[_Breach]:
     """
     cells = pair.copy.cells
     # What the step leaves in the original's variables.
-    left = {each.cell: each.value for each in step.updates if each.cell in pair.shared}
-    is_crash = step.action == "lose_power" or any(cells[at].path._variable in _BUDGETS for at in left)
+    surviving = {each.cell: each.value for each in step.updates if each.cell in pair.shared}
+    is_crash = step.action == "lose_power" or any(cells[at].path._variable in _BUDGETS for at in surviving)
     if not is_crash:
         return
     for at, value in effect(step).items():
-        if at in left:
+        if at in surviving:
             continue
         cell = cells[at]
         name = declared_as(cell)
         # The value must be the same if it is computed from what survives.
-        is_same = ex.equal(value, substituted(value, left))
+        is_same = ex.equal(value, substituted(value, surviving))
         yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(is_same)))
         if cell.path.names[0] in networks(pair.copy.variables):  # it may keep a message, or lose it
             is_new = (ex.negate(ex.equal(value, each)) for each in (cell.read(), lowest(cell)))

@@ -28,41 +28,41 @@ def comparable(node: object, renamed: Mapping[str, str]) -> str:
     return repr(node)
 
 
-def renamed_locals(own: ast.FunctionDef, usual: ast.FunctionDef) -> dict[str, str]:
+def renamed_locals(edited: ast.FunctionDef, original: ast.FunctionDef) -> dict[str, str]:
     """Return the original's name for each local that the copy's function has renamed.
 
     The pairing is a guess, but it cannot hide an edit. Each pair has two names that only one of the functions uses, so
     the renaming never changes what the copy does.
     """
-    ours = _names(own)
-    theirs = _names(usual)
-    if ours.keys() <= theirs.keys():
+    in_copy = _names(edited)
+    in_original = _names(original)
+    if in_copy.keys() <= in_original.keys():
         return {}
-    if any(isinstance(each, ast.Nonlocal) for each in ast.walk(own)):  # it may assign a name that is not its own
+    if any(isinstance(each, ast.Nonlocal) for each in ast.walk(edited)):  # it may assign a name that is not its own
         return {}
-    outer = _globals(symtable(ast.unparse(own), own.name, "exec"))
-    new = [name for name, is_bound in ours.items() if is_bound and name not in outer]
-    old = [name for name, is_bound in theirs.items() if is_bound]
+    global_names = _globals(symtable(ast.unparse(edited), edited.name, "exec"))
+    new = [name for name, is_bound in in_copy.items() if is_bound and name not in global_names]
+    old = [name for name, is_bound in in_original.items() if is_bound]
     # Align the two lists by the names that they share, and pair the others by position.
     pairs: list[tuple[str, str]] = []
     for _, new_start, new_end, old_start, old_end in SequenceMatcher(None, new, old, autojunk=False).get_opcodes():
         pairs += zip(new[new_start:new_end], old[old_start:old_end], strict=False)
-    return {name: other for name, other in pairs if name not in theirs and other not in ours}
+    return {name: other for name, other in pairs if name not in in_original and other not in in_copy}
 
 
 def _names(function: ast.FunctionDef) -> dict[str, bool]:
     """Return the names in a function in the order of its text, each with whether the function binds it."""
-    found: dict[str, bool] = {}
+    is_bound: dict[str, bool] = {}
     nodes = (each for each in ast.walk(function) if isinstance(each, ast.Name | ast.arg))
     for node in sorted(nodes, key=lambda each: (each.lineno, each.col_offset)):
         if isinstance(node, ast.arg):
-            found[node.arg] = True
+            is_bound[node.arg] = True
         else:
-            found[node.id] = found.get(node.id, False) or isinstance(node.ctx, ast.Store)
-    return found
+            is_bound[node.id] = is_bound.get(node.id, False) or isinstance(node.ctx, ast.Store)
+    return is_bound
 
 
 def _globals(table: SymbolTable) -> set[str]:
     """Return the names that are global in this scope, or in any scope inside it."""
-    own = {each.get_name() for each in table.get_symbols() if each.is_global()}
-    return own.union(*map(_globals, table.get_children()))
+    here = {each.get_name() for each in table.get_symbols() if each.is_global()}
+    return here.union(*map(_globals, table.get_children()))

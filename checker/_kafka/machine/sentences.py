@@ -17,17 +17,19 @@ from tidegauge.model.language.show import differences
 
 
 def edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[str, State | None, str] | None:
-    """Describe a step of an edited action, unless that has a sentence of its own. This is `Protocol._edited_step`.
+    """Describe a step of an edited action, unless it has a sentence in `describe`. This is `Protocol._edited_step`.
 
-    Return its actor, the next state for which the original's sentence is true, if any, and sentences on the rest.
+    Return three things: its actor, or "" for a fault; the state after the original's step, or None if the original's
+    sentence does not fit; and the sentences on what the edit does besides.
     """
     copy = pair.copy
     action = copy.action_named.get(step.action)
     if not action or action.describe or action.name not in pair.edited:
         return None
-    usual = pair.effect(step, before, after)
+    usual = pair.effect(step, before, after)  # the state after the original's step, or None if there is no such step
 
     # It "sets" the variables that the original's step does not cover: the new ones, or all if there is no such step.
+    # `unset` is the next state with those variables as they were.
     unset = tuple(before[at] if usual is None or at not in pair.shared else value for at, value in enumerate(after))
     sets = [
         f"{_owned(each.path)} to {each.after}"
@@ -43,6 +45,7 @@ def edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[st
         further += f" But the edit leaves {listed(leaves)}."
 
     twin = pair.twin(step)
+    # The original's sentence fits if its step has the same result, or could be taken here too.
     is_like_original = usual == after or (twin and evaluate(twin.enabled, before))
     actor = "" if action._is_fault else next(iter(pair.parties(step)), "")
     return actor, usual if is_like_original else None, further

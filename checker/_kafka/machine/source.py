@@ -1,4 +1,9 @@
-"""Loads and stages the machine of a spec with `protocol = "machine.py"`, which names a file and no function."""
+"""Loads and stages the machine of a spec with `protocol = "machine.py"`, which names a file and no function.
+
+Loading turns the file into one function, whose parameters are the bounds, and `_definition()` returns that. It is
+staged in three forms: `as_written` has only what the file says, `pair` puts the original beside that, and `protocol` is
+the *variant*, which also has Kafka's properties, lemmas and fairness.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +52,7 @@ class MachineSource(UserSource):
     losing: tuple[str, ...] = ()  # further kinds of message that the network loses
     only: frozenset[str] | None = None  # it has the steps of only these actions
     is_crowd: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
-    aids: Aids = NO_AIDS  # what it has for a proof, and for nothing else
+    aids: Aids = NO_AIDS  # the history of epochs and guessed lemmas, which only a proof may use
 
     @property
     def size(self) -> dict[str, int]:
@@ -61,7 +66,7 @@ class MachineSource(UserSource):
 
     @property
     def reads_history(self) -> bool:
-        """Whether its own lemmas or terms need the history of epochs."""
+        """Whether the file's lemmas need the history of epochs, or the terms that it restates for Kafka's lemmas do."""
         file = UserSource(self.name, self.path, self.function)
         return self.base is SMALL and _imports_facts(file, self._definition())
 
@@ -85,11 +90,14 @@ class MachineSource(UserSource):
         copy = self._with_all_steps() if self.only is None else in_part(partial(self.called, {}), self.only)
         if self.has_own_lemmas:
             return copy
+        # They cannot be staged without the history, so drop them.
         return replace(copy, lemma_sources=(), _terms={}, _as_given=((), {}))
 
     def _with_all_steps(self) -> Protocol:
+        """Stage every step of the copy, and those that lose the messages in `losing`."""
         copy = self._called_with(self._policy())
-        # Keep the margins of only those comparisons that involve an edit. The original's thresholds are not reported.
+        # A comparison's *margin* shows whether the bounds let it come out both ways. Only an edit's is reported, so
+        # drop the others. `site[1]` has the calls that lead to the comparison.
         involves_edit = self.lines().involves_edit
         margins = {
             owner: {site: uses for site, uses in sites.items() if involves_edit(site[1])}
@@ -125,6 +133,7 @@ class MachineSource(UserSource):
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
         Bounds(**{name: value for name, value in changes.items() if name in BOUNDS})  # refuses 0 replicas
+        # This bound raises every `per_pair`. No file declares it, so it is added on first use.
         if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():
             return replace(self, sizes=(*self.sizes, (EXTRA_PER_PAIR, 0))).with_bounds(changes, owner)
         return super().with_bounds(changes, owner)
@@ -144,6 +153,7 @@ def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, 
 @lru_cache(maxsize=2)
 def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
     """Compare the user's files with the original. `_function` is only part of the key, as for `_staged`."""
+    # `first=1` skips the copy's own file, and leaves those that it imports.
     return Lines(source.path, source._syntax(), [*source._syntax_of_files(first=1).items()])
 
 
@@ -164,13 +174,13 @@ def machine_source(name: str, path: Path) -> MachineSource:
     function = source._definition()
     if not callable(function):
         raise ModelError(f"{source.function} is no function", where=SourceLocation(str(path), 0))
-    own = _defaults(function)
-    usual = _defaults(definition_of(source.base))
+    in_copy = _defaults(function)
+    in_original = _defaults(definition_of(source.base))
     # The machine of 0.6.0 has other defaults than `BOUNDS`. A copy may have either, and is compared with the nearer.
-    differing = ([each for each in BOUNDS if own.get(each) != defaults[each]] for defaults in (BOUNDS, usual))
+    differing = ([each for each in BOUNDS if in_copy.get(each) != defaults[each]] for defaults in (BOUNDS, in_original))
     if changed := min(differing, key=len):
         raise _changed_bound(source, function, changed[0])
-    further = {key: value for key, value in own.items() if type(value) is int and key not in usual}
+    further = {key: value for key, value in in_copy.items() if type(value) is int and key not in in_original}
     return replace(source, sizes=tuple((BOUNDS | further).items()))
 
 

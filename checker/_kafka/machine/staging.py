@@ -1,4 +1,8 @@
-"""Two ways to stage less of a machine: only some actions of a copy, and an original's steps from the cache."""
+"""Two ways to stage less of a machine: only some actions of a copy, and an original's steps from the cache.
+
+A machine's file ends by calling `protocol`, which stages all its steps. While the switch `UNSTAGED` is set to a
+function, `protocol` passes its parts to that function instead.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.staging import protocol
 
-_KIND: Final = "originals"
+_KIND: Final = "originals"  # of the cache's entries
 
 
 class _StepsOf(frozenset[str]):
@@ -34,7 +38,7 @@ def _staged(
     only: _StepsOf, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any
 ) -> Protocol:
     """Stage `only` some steps. This takes the place of the call of `protocol` with which the file ends."""
-    with switched(UNSTAGED, None):
+    with switched(UNSTAGED, None):  # or this call would come back here
         return protocol(
             FUNCTION,
             variables=variables,
@@ -55,12 +59,13 @@ def with_kept_steps(run: Callable[[], Any], *identity: object) -> Protocol:
     cache = IN_USE.get()
     key = key_of(source_hash(), repr(identity)) if cache.directory else ""
     if kept := cache.load(_KIND, key):
-        bare = in_part(run, ())  # all but the steps is staged anew, since functions cannot be stored
+        stepless = in_part(run, ())  # the rest is staged anew, since functions cannot be stored
         steps, possible = pickle.loads(kept)  # the cache is trusted
-        actions = tuple(replace(each, possible=each.name in possible) for each in bare.actions)
-        return replace(bare, actions=actions, steps=steps)
-    whole: Protocol = run()
+        actions = tuple(replace(each, possible=each.name in possible) for each in stepless.actions)
+        return replace(stepless, actions=actions, steps=steps)
+    staged: Protocol = run()
     if cache.directory:
-        possible = [each.name for each in whole.actions if each.possible]
-        cache.store(_KIND, key, pickle.dumps((whole.steps, possible)))
-    return whole
+        # An action's flag `possible` is a result of staging its steps, so it is stored with them.
+        possible = [each.name for each in staged.actions if each.possible]
+        cache.store(_KIND, key, pickle.dumps((staged.steps, possible)))
+    return staged

@@ -9,6 +9,9 @@ sampled state refutes. Those must then be proved like any lemma.
 
 Throughout, `path` is the names that lead to a cell, such as `("replicas", "A", "up")`, and `text` is the Python for it,
 such as `state.replicas[replica].up`.
+
+An instance's *parties* are the brokers that it is about. A value is *new* if the copy has added it. A broker's *floor*
+is the oldest epoch in which it may still act. A *fact* is a function that reads the history of epochs.
 """
 
 from __future__ import annotations
@@ -67,21 +70,23 @@ class _Value(NamedTuple):
 
 #: The brokers of one instance, each by its *role*, which is the Python for it: `{"m.sender": "A", "m.receiver": "B"}`.
 _Parties = Mapping[str, str]
+#: Each atom's Python, with its expression in one instance.
 _Atoms = dict[Atom, ex.Expr]
 
 
 class Subjects:
     """Iterates over the subjects of a copy. `variables` are the copy's at the `DISTINCT` bounds.
 
-    `whole` is the protocol to be proved. If it has the history of epochs, the facts about that are atoms too.
+    `to_prove` is the protocol to be proved. If it has the history of epochs, the facts about that are atoms too.
     """
 
-    def __init__(self, pair: Pair, variables: Mapping[str, Domain], whole: Protocol) -> None:
-        self._whole = whole
-        self._has_history = VARIABLES.keys() <= {*whole._hidden}
+    def __init__(self, pair: Pair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
+        self._to_prove = to_prove
+        self._has_history = VARIABLES.keys() <= {*to_prove._hidden}
         self._fact = cache(self._staged_fact)
         self._pair = pair
         self._variables = variables
+        #: The names of the file's lemmas, and of those guessed so far.
         self._taken = {each.function.__name__ for each in pair.copy._as_given[0]}
         self._new = {cell.path.names for cell in pair.added}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
@@ -92,7 +97,8 @@ class Subjects:
         yield self._unchanging(brokers)
         yield self._of_brokers("brokers", [{"replica": name} for name in brokers], "for replica in state.replicas")
         # Pairs are of use only if a broker has a new variable with an entry for each broker.
-        if any(path[0] == "replicas" and {*path[2:]} & {*brokers} for path in self._new):
+        within_brokers = (name for path in self._new if path[0] == "replicas" for name in path[2:])
+        if any(name in brokers for name in within_brokers):
             pairs = [{"replica": one, "other": other} for one, other in permutations(brokers, 2)]
             loops = "for replica in state.replicas for other in state.replicas if other != replica"
             yield self._of_brokers("pairs", pairs, loops)
@@ -112,6 +118,7 @@ class Subjects:
 
         all_fit = "all(fits(replica) for replica in state.replicas)"
         source = _LEMMA.format(name=self._unused("constants"), parameters="replica: Replica", all_fit=all_fit)
+        # Without `has_pairs`, each clause has one literal.
         return replace(_subject(source, [(ex.TRUE, atoms(each)) for each in brokers]), has_pairs=False)
 
     def _lowest(self, domain: Domain, path: tuple[str, ...], text: str) -> Iterator[tuple[Atom, ex.Expr]]:
@@ -289,7 +296,8 @@ class Subjects:
         for one, other in permutations((each for each in values if each.domain.sort == INT), 2):
             # Compare an epoch only with an epoch, an offset with an offset, and so on.
             is_new = one.is_new or other.is_new
-            if (is_new or {one, other} <= remembered) and one.domain.high == other.domain.high:
+            is_of_interest = is_new or {one, other} <= remembered
+            if is_of_interest and one.domain.high == other.domain.high:
                 left = _as_number(one)
                 right = _as_number(other)
                 atoms[Atom(f"{left} < {right}", f"{right} <= {left}", is_new)] = ex.less(one.expr, other.expr)
@@ -314,19 +322,21 @@ class Subjects:
         for fact, types in FACTS.items():
             for arguments in product(*(typed[each] for each in types)):
                 texts, exprs = zip(*arguments, strict=True)
-                if len({*texts}) == len(texts):
+                if len({*texts}) == len(texts):  # no argument twice
                     call = f"{fact.__name__}(state, {', '.join(texts)})"
+                    # A fact about a message's fields alone stays true, but a restart ends `had_reached`.
                     lasts = fact is not had_reached and all(each.startswith("m.") for each in texts)
                     atoms[Atom(call, f"not {call}", is_new=True, lasts=lasts)] = self._fact(fact, *exprs)
         return atoms
 
     def _staged_fact(self, fact: Callable[..., Any], *arguments: ex.Expr) -> ex.Expr:
-        draft = Draft([cell.read() for cell in self._whole.cells])
+        """Return the expression of a fact for these arguments, by running it on a symbolic state."""
+        draft = Draft([cell.read() for cell in self._to_prove.cells])
         draft.mechanisms = {"rules": SimpleNamespace(has_history=True)}
         replica = self._replica
         with being_staged(draft):
             values = (Member(each, replica) if each.sort == replica.sort else number(each) for each in arguments)
-            return cast("ex.Expr", fact(view(Record(**self._whole.variables), draft, 0), *values).expr)
+            return cast("ex.Expr", fact(view(Record(**self._to_prove.variables), draft, 0), *values).expr)
 
 
 def _as_number(value: _Value) -> str:

@@ -1,4 +1,11 @@
-"""A copy in symbolic form: its file, run with unknown bounds, and Kafka's properties, lemmas and hints."""
+"""A copy in symbolic form: its file, run with unknown bounds, and Kafka's properties, lemmas and hints.
+
+A `Form` holds variables and unstaged functions, for the proof for all sizes and the export to TLA+. Its *claims* are
+the invariants and lemmas, and its *mechanisms* the rules that functions may take as arguments. A *term* is a notion of
+Kafka's lemmas, such as `electable`, which a copy may restate.
+
+The form must mean what ordinary staging does, so the first half of this file refuses code that could tell them apart.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +81,7 @@ def _want_protocol_last(source: MachineSource, tree: ast.Module) -> None:
         for each in tree.body:
             if isinstance(each, ast.FunctionDef) and each.name == FUNCTION:
                 last = each.body[-1]
-    called = getattr(getattr(last, "value", None), "func", None)
+    called = getattr(getattr(last, "value", None), "func", None)  # the `f` of `x = f(...)` or `return f(...)`
     if getattr(called, "id", "") != "protocol":
         what = "the machine does not end with protocol(...)"
         raise _refusal(source.path, last, what, "Move other statements before that call")
@@ -84,11 +91,11 @@ def _want_protocol_last(source: MachineSource, tree: ast.Module) -> None:
         what = "the annotation of the last statement is code"
         raise _refusal(source.path, last, what, "Write one name, or put it in quotes")
 
-    # So does the assignment, so no other code may use its names. Nor may any other code use `protocol`.
+    # The assignment to `name` comes after the call too, so no other code may use `name`. Nor may any use `protocol`.
     parts = [called, getattr(last, "target", None), *getattr(last, "targets", ())]
-    own = {node: node.id for part in filter(None, parts) for node in _names(part)}
+    reserved = {node: node.id for part in filter(None, parts) for node in _names(part)}
     for node in _names(tree):
-        if node.id in own.values() and node not in own:
+        if node.id in reserved.values() and node not in reserved:
             what = f"the machine uses {node.id} before its end"
             raise _refusal(source.path, node, what, "Use that name in the last statement only")
 
@@ -138,7 +145,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     size = Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
     if source.is_crowd:
-        unknown |= {CROWD: 1, QUORUM: 1}
+        unknown |= {CROWD: 1, QUORUM: 1}  # the number of brokers and min ISR, each at least 1
     copy = unstaged_copy(source, {name: bound(name, least) for name, least in unknown.items()})
     if source.is_crowd and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
@@ -147,6 +154,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)
     kafkas_claims = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]
+    # If the file's lemmas and terms need the history of epochs, a form without that leaves them out.
     written = [each for each in copy.functions if source.has_own_lemmas or not _is_for_proofs(each)]
     own_claims = [each for each in written if each.name not in MAIN and not isinstance(each, Restated)]
     terms = Terms(terms_among(written))
@@ -155,9 +163,9 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     def readings() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
         """Return the variants of Kafka's lemmas by name, each with its mechanisms."""
         lemmas = [each for each in kafkas_claims if each.role is Role.LEMMA]
-        found = other_readings(source.pair(), lemmas, mechanisms)
+        variants = other_readings(source.pair(), lemmas, mechanisms)
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
-        return {name: (each, rules) for name, each, rules in found if each is not enough_replicas_keep_commits}
+        return {name: (each, rules) for name, each, rules in variants if each is not enough_replicas_keep_commits}
 
     form = Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
@@ -170,7 +178,9 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         kafka.hint_functions,
         readings,
     )
-    return _with_history(form) if source.aids.has_history else form, unknown
+    if source.aids.has_history:
+        form = _with_history(form)
+    return form, unknown
 
 
 def _is_for_proofs(function: PredicateFunction) -> bool:
@@ -178,6 +188,7 @@ def _is_for_proofs(function: PredicateFunction) -> bool:
 
 
 def _with_history(form: Form) -> Form:
+    """Return the form with the history of epochs, which its initial state and each action then update."""
     return replace(
         form,
         variables={**form.variables, **history_variables(form.variables)},

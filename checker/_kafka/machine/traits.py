@@ -1,4 +1,12 @@
-"""What the checker asks about an edited machine."""
+"""What the checker asks about an edited machine.
+
+The checker knows nothing of Kafka, and asks through two interfaces in `spec/_internal/`. `MachineTraits` answers
+`Traits`, about the spec, mostly as Kafka's full model does. `MachineEdits` answers `Edits`, about how the user's copy
+differs from its original.
+
+A `Weakening` is a way in which an edit may change what a verdict means, such as a commit that is not recorded. A
+`Deviation` is an edit by which one step of a trace departs from the original, with the state if that edit is undone.
+"""
 
 from __future__ import annotations
 
@@ -100,31 +108,31 @@ class MachineTraits(Traits):
 
     def completed(self, document: Document) -> Document:
         """Fill in the spec's defaults: each property of the file is checked and must hold, and nothing is declared."""
-        known = self.source.vocabulary()
-        usual = spec_of(self.source.base)
+        in_file = self.source.vocabulary()
+        shipped = spec_of(self.source.base)
         # The default is a proof for all sizes, unless one of these keys shows that the spec is about certain sizes.
         sized = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
         is_sizeless = self.source.base.is_typed and not any(each in document.lines for each in sized)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
             "method": SIZELESS if is_sizeless else QUICK,
-            INVARIANTS: [*known.invariants],
-            PROGRESS: [RECOVERABILITY, *known.progress],
-            "reachable": [*known.witnesses],
-            "never_enabled": [name for name in usual.data.get("never_enabled", ()) if name in known.actions],
+            INVARIANTS: [*in_file.invariants],
+            PROGRESS: [RECOVERABILITY, *in_file.progress],
+            "reachable": [*in_file.witnesses],
+            "never_enabled": [name for name in shipped.data.get("never_enabled", ()) if name in in_file.actions],
             RESTRICTS: [],
         }
         data = {**defaults, **document.data}
         # A value of another type is left as it is, for the loader to report.
         if isinstance(chosen := data[INVARIANTS], list):  # naming one's own must not drop Durability
             data[INVARIANTS] = [*chosen, *(name for name in MAIN if name not in chosen)]
-        live = data[PROGRESS]
-        if isinstance(live, list) and live and RECOVERABILITY not in live:  # only [] leaves it out
-            data[PROGRESS] = [*live, RECOVERABILITY]
+        liveness = data[PROGRESS]
+        if isinstance(liveness, list) and liveness and RECOVERABILITY not in liveness:  # only [] leaves it out
+            data[PROGRESS] = [*liveness, RECOVERABILITY]
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(stated := data.get(EXPECT, {}), dict):
             data[EXPECT] = {str(name): "holds" for names in lists for name in names} | stated
-        inherited = {key: place for key, place in usual.lines.items() if key[0] == "never_enabled"}
+        inherited = {key: place for key, place in shipped.lines.items() if key[0] == "never_enabled"}
         return replace(document, data=data, lines={**inherited, **document.lines})
 
 
@@ -151,6 +159,7 @@ class MachineEdits:
         return self._source.pair()
 
     def in_any_cluster(self) -> MachineSource | None:
+        """Return the copy with an unknown number of brokers. Only the small machine has a proof for that."""
         return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
 
     def with_aids(self, aids: Aids) -> MachineSource:
@@ -164,6 +173,7 @@ class MachineEdits:
         return pair.base is SMALL and bool(pair.added) and VARIABLES.keys().isdisjoint(pair.copy.variables)
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
+        """Return the copy without the steps of these actions, unless they are crashes."""
         kept = self._pair.copy.action_named.keys() - actions
         return replace(self._source, only=frozenset(kept | self.world().crashes()))
 
@@ -171,6 +181,7 @@ class MachineEdits:
         return self.line("lose_power", None)
 
     def changed_assumption(self, fixed: Collection[str]) -> str:
+        """Return a warning if the crashes have Kafka's guard in this cluster, but perhaps not in others."""
         from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
 
         world = self.world()
@@ -179,6 +190,7 @@ class MachineEdits:
         return ""
 
     def like_the_original(self) -> Collection[str]:
+        """Return the actions that have exactly the original's steps, at these bounds."""
         pair = self._pair
         if not pair.base.is_typed:
             return ()
@@ -187,14 +199,17 @@ class MachineEdits:
         return pair.original.action_named.keys() - pair.edited - differing
 
     def with_action_at(self, place: SourceLocation) -> Protocol:
+        """Stage only the action whose function has this line, or all actions if it is in no action's."""
         owner = self._lines.owner(place)
         part = replace(self._source, only=frozenset([owner])).as_written()
         return part if owner in part.action_named else self.as_written()
 
     def variables(self) -> Collection[str]:
+        """Return what a spec may write after `ACTION:` under `restricts`."""
         return dict.fromkeys((*map(declared_as, self._pair.copy.cells), MERGED_REQUEST))
 
     def actions(self) -> Collection[str]:
+        """Return the actions that run an edited line."""
         return [*filter(self._lines.reaches_edit, self._pair.copy.action_named)]
 
     def new_actions(self) -> Collection[str]:
@@ -202,6 +217,7 @@ class MachineEdits:
         return [name for name in pair.copy.action_named if name not in pair.original.action_named]
 
     def largest_number(self) -> int:
+        """Return the largest number that the edit brings in. A check at lower bounds could miss what it does."""
         size = self._source.size
         numbers = [0, self._lines.largest_number()]
         numbers += (value for name, value in self._source.sizes if name not in size)
@@ -230,6 +246,7 @@ class MachineEdits:
         return self._source.with_bounds({EXTRA_PER_PAIR: extra + 1}, self._source.name)
 
     def subjects(self) -> list[Subject]:
+        """Return what lemmas may be guessed about, such as each new kind of message."""
         from tidegauge.checker._kafka.machine.subjects import DISTINCT, Subjects
         from tidegauge.checker._kafka.machine.symbolic import unstaged_copy
 
@@ -238,12 +255,15 @@ class MachineEdits:
         return [*Subjects(self._pair, unstaged_copy(self._source, DISTINCT).variables, self._source.protocol())]
 
     def terms_in(self, lemma: str) -> list[str]:
+        """Return the terms of one of Kafka's lemmas that the copy could restate, such as `electable`."""
         return terms_in(self._pair, self._source.protocol(), lemma)
 
     def plain_history(self) -> Expr:
+        """Return the condition that the history `visible` only repeats `acknowledged`, and need not be shown."""
         return repeats_acknowledged(self._source.protocol())
 
     def history(self, _state: State, /) -> Mapping[str, str]:
+        """Return what a report calls each variable that proofs add."""
         names = {VISIBLE: "first committed"}
         return names | VARIABLES if self._source.aids.has_history else names
 
@@ -251,16 +271,17 @@ class MachineEdits:
         return iter(_weakenings_of(self._source, self._pair))
 
     def _found_weakenings(self) -> Iterator[Weakening]:
+        """Yield the edits that change what is asked, and those that use what their actor cannot know."""
         from tidegauge.checker._kafka.machine.locality import remote_uses
 
         yield from weakenings(self._pair, self._lines)
         yield from remote_uses(self._pair, self._lines)
         if self.world().per_pair():
-            # A cheat may show only with one more slot, where it would blind the search for a loss. With one slot, for
-            # example, to discard and then send is just to send.
+            # A loss is also looked for with room for one more message between two actors, so check the edits there too.
+            # With room for only one, to take a message back and send another looks just like sending.
             edited = frozenset((*self.actions(), *self._pair.edited))
-            roomy = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited)
-            yield from remote_uses(roomy.pair(), self._lines, has_spare_slot=True)
+            with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited)
+            yield from remote_uses(with_room.pair(), self._lines, has_spare_slot=True)
 
     def is_of_the_question(self, variable: str) -> bool:
         return variable in OF_THE_QUESTION
@@ -269,6 +290,7 @@ class MachineEdits:
         return self._lines.behind(action, [place])
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
+        """Yield each edit by which a step of this trace departs from the original. Steps are numbered from 1."""
         pair = self._pair
         if steps and tuple(states[0][at] for at in pair.shared) not in pair.original.initial:
             yield Deviation(1, self.line("initial", None), None, "The original does not start in the state before it.")
@@ -309,6 +331,7 @@ class MachineEdits:
             yield Deviation(number, place, undone)
 
     def lacking(self, state: State) -> list[str]:
+        """Return the actions that the copy has removed, and that the original could take in this state."""
         pair = self._pair
         removed = (each for each in pair.twins() if each.action not in pair.copy.action_named)
         return [*dict.fromkeys(each.action for each in removed if evaluate(each.enabled, state))]

@@ -35,7 +35,7 @@ def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
         """Yield the conditions that the step commits the offset, each with its record. The last that holds counts."""
         at = ex.constant(offset)
         if is_typed:
-            for mark in reversed(high_watermarks):
+            for mark in reversed(high_watermarks):  # so the first broker counts, as in the symbolic form
                 passes = ex.conjunction((ex.at_most(mark.read(), at), ex.less(at, value_after(step, mark))))
                 record = by_path[*mark.path.names[:2], "log", str(offset), "id"]  # in the same broker's log
                 yield passes, value_after(step, record)
@@ -66,8 +66,8 @@ def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
     That is, `visible[offset] == record` just if `acknowledged[record] == offset`.
     """
     return ex.conjunction(
-        ex.equal(ex.equal(seen.read(), ex.constant(record)), ex.equal(at.read(), ex.constant(offset)))
-        for offset, seen in enumerate(cells_of(protocol, VISIBLE))
+        ex.equal(ex.equal(entry.read(), ex.constant(record)), ex.equal(at.read(), ex.constant(offset)))
+        for offset, entry in enumerate(cells_of(protocol, VISIBLE))
         for record, at in enumerate(cells_of(protocol, "acknowledged"))
     )
 
@@ -80,9 +80,9 @@ def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
         acknowledged = copy_of(state.acknowledged)
         before = copy_of(state.replicas)
         action.function(state, *arguments, **rules)
-        if state.acknowledged._term is acknowledged._term:
+        if state.acknowledged._term is acknowledged._term:  # the same formula, so the action has not assigned it
             return
-        if before._domain.key._is_crowd:
+        if before._domain.key._is_crowd:  # the number of brokers is unknown, so no loop can list them
             _note_crowd(state, before)
         elif is_typed:
             for each in list(before):
@@ -93,14 +93,14 @@ def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
     return replace(action, function=step)
 
 
-# In each of these, `entry` gives the new value of `visible` at the offset `at`, where the old one is `seen`.
+# In each of these, `entry` gives the new value of `visible` at the offset `at`, from the `old` one.
 
 
-def _note_broker(state: Any, start: Any, own: Any) -> None:
+def _note_broker(state: Any, start: Any, broker: Any) -> None:
     """Note the records that one broker's high watermark has passed since it was at `start`."""
 
-    def entry(at: Any, seen: Any) -> Any:
-        return where(seen.is_none & (start <= at) & (at < own.high_watermark), own.log[at].id, seen)
+    def entry(at: Any, old: Any) -> Any:
+        return where(old.is_none & (start <= at) & (at < broker.high_watermark), broker.log[at].id, old)
 
     state.visible = state.visible.mapped(entry)
 
@@ -109,14 +109,15 @@ def _note_crowd(state: Any, before: Any) -> None:
     """Note what any broker has committed, when their number is unknown. `before` is the brokers before the step."""
 
     def commit(each: Any, at: Any) -> tuple[Any, Any]:
-        own = state.replicas[each]
-        return (before[each].high_watermark <= at) & (at < own.high_watermark), own.log[at].id
+        broker = state.replicas[each]
+        return (before[each].high_watermark <= at) & (at < broker.high_watermark), broker.log[at].id
 
-    def entry(at: Any, seen: Any) -> Any:
-        return where(seen.is_none, first((commit(each, at) for each in before), otherwise=seen), seen)
+    def entry(at: Any, old: Any) -> Any:
+        return where(old.is_none, first((commit(each, at) for each in before), otherwise=old), old)
 
+    # `PUT(before, broker, value)` is the formula for a change of one broker. That needs no quantifier.
     now = state.replicas._term
-    if now.op is Op.PUT and now.args[0] is before._term:  # only one broker has changed, so no quantifier is needed
+    if now.op is Op.PUT and now.args[0] is before._term:
         broker = wrap(now.args[1])
         _note_broker(state, before[broker].high_watermark, state.replicas[broker])
     else:
@@ -127,7 +128,7 @@ def _note_acknowledged(state: Any) -> None:
     """Note at each offset the last record that `acknowledged` has there. -1 stands for none."""
     offsets = state.acknowledged
 
-    def entry(at: Any, seen: Any) -> Any:
-        return where(seen.is_none, maximum(where(offsets[each] == at, each, -1) for each in offsets), seen)
+    def entry(at: Any, old: Any) -> Any:
+        return where(old.is_none, maximum(where(offsets[each] == at, each, -1) for each in offsets), old)
 
     state.visible = state.visible.mapped(entry)

@@ -3,11 +3,14 @@
 A copy makes such assumptions without saying so. A new variable that a crash does not reset behaves as if it were on
 disk, and a message that no step can lose always arrives. `World` reads these off the staged steps, so that the verdict
 can state them: "assuming that a crash keeps replicas.flushed".
+
+A cell's *path* is the names that lead to it, such as `("replicas", "A", "up")`. A `Place` is the cells of one message,
+whose *ends* are its sender and its receiver. A `Pair` is the copy beside its original.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
@@ -20,7 +23,7 @@ from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.checker.spec._internal.meaning import in_flight_text
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
-from tidegauge.model.language._internal.messages import RECEIVER, SENDER, networks
+from tidegauge.model.language._internal.messages import RECEIVER, SENDER, Kind, networks
 from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
@@ -118,8 +121,10 @@ class World:
         For a cell that belongs to no broker, all crashes count.
         """
         effects = [effect for _, effect in self._crashes]
-        own = [effect for effect in effects if ("replicas", *cell.path.names[1:2], "up") in effect]
-        left = {effect.get(cell.path.names, cell.read()) for effect in own or effects}
+        its_broker_up = ("replicas", *cell.path.names[1:2], "up")
+        of_its_broker = [effect for effect in effects if its_broker_up in effect]
+        # The values that those crashes leave in the cell.
+        left = {effect.get(cell.path.names, cell.read()) for effect in of_its_broker or effects}
         return len(left) > 1 or not all(each.is_constant for each in left)
 
     def _read_by_crashes(self) -> list[Cell]:
@@ -138,16 +143,19 @@ class World:
         # To have used up the losses is a limit of the bounds, and not of the design.
         budget = cells_of(self._copy, "losses_left")[0]
         refilled = {budget.number: ex.constant(budget.domain.high)}
-        found = {name: substituted(self._without_crash(name), refilled) for name in brokers}
-        return {name: states for name, states in found.items() if states is not ex.FALSE}
+        by_broker = {name: substituted(self._without_crash(name), refilled) for name in brokers}
+        return {name: states for name, states in by_broker.items() if states is not ex.FALSE}
 
     def _without_crash(self, broker: str) -> ex.Expr:
-        """Return the states in which the broker cannot crash, but could without its new variables, as Kafka's can."""
-        own = {cell.number for cell in self._of_brokers if cell.path.names[1] == broker}
+        """Return the states in which the broker has no crash that can lose records, only because of its new variables.
+
+        That is, the conditions that do not read them allow such a crash, and so does the original.
+        """
+        new_cells = {cell.number for cell in self._of_brokers if cell.path.names[1] == broker}
         stops = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
         lossy = [step for step, effect in stops if step.action == "lose_power" or any("log" in path for path in effect)]
         could_otherwise = ex.disjunction(
-            ex.conjunction(each for each in conjuncts(step.enabled) if own.isdisjoint(ex.cells_read(each)))
+            ex.conjunction(each for each in conjuncts(step.enabled) if new_cells.isdisjoint(ex.cells_read(each)))
             for step in lossy
         )
         original_can = ex.disjunction(
@@ -159,25 +167,27 @@ class World:
 
     # The network
 
+    def _kinds(self) -> list[Kind]:
+        """Return the kinds of message of all the copy's `Messages` variables."""
+        return [kind for each in networks(self._copy.variables).values() for kind in each._kinds.values()]
+
     def lossless(self) -> list[str]:
         """Return the kinds of message that always arrive."""
-        kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
-        return [*dict.fromkeys(kind.name for kind in kinds if not kind.is_lossy)]
+        return [*dict.fromkeys(kind.name for kind in self._kinds() if not kind.is_lossy)]
 
     def drops(self) -> Iterator[tuple[Step, str, Place]]:
-        """Yield each crash with its broker and a place that it empties, as it does all of that kind for that broker.
+        """Yield (crash, broker, place) for each message to a broker that its crash drops.
 
         A crash closes its broker's connections, so what is on its way there may be lost. The crash must drop all of a
         kind, in every state, or it could choose what to keep. What the broker has sent is beyond its reach.
         """
         kinds = new_kinds(self._pair).values()
         for step, effect in self._crashes:
-            # The brokers that it stops. Such a path is `("replicas", broker, "up")`.
-            for broker in (path[1] for path in effect if path[::2] == ("replicas", "up") and effect[path] is ex.FALSE):
+            for broker in _stopped_by(effect):
                 for places in kinds:
-                    own = [each for each in places if _is_only(each, RECEIVER, broker)]
-                    if all(effect.get(cell.path.names) is lowest(cell) for each in own for cell in each.cells):
-                        yield from ((step, broker, each) for each in own)
+                    incoming = [each for each in places if _is_only(each, RECEIVER, broker)]
+                    if all(effect.get(cell.path.names) is lowest(cell) for each in incoming for cell in each.cells):
+                        yield from ((step, broker, each) for each in incoming)
 
     def dropped_kinds(self) -> list[str]:
         """Return the kinds of message that a crash drops on their way from another actor to its broker."""
@@ -185,12 +195,19 @@ class World:
         return [*dict.fromkeys(place.cells[0].path.names[1] for place in places)]
 
     def message_kinds(self) -> list[str]:
-        return [name for each in networks(self._copy.variables).values() for name in each._kinds]
+        return [kind.name for kind in self._kinds()]
 
     def per_pair(self) -> dict[str, int]:
         """Return for each kind that has `per_pair` how many of its messages can be in flight between two actors."""
-        kinds = (kind for each in networks(self._copy.variables).values() for kind in each._kinds.values())
-        return {kind.name: kind.per_pair for kind in kinds if kind.per_pair}
+        return {kind.name: kind.per_pair for kind in self._kinds() if kind.per_pair}
+
+
+def _stopped_by(effect: Mapping[tuple[str, ...], ex.Expr]) -> Iterator[str]:
+    """Yield the brokers whose `up` a crash with this effect sets to False."""
+    for path, value in effect.items():
+        match path:
+            case ("replicas", broker, "up") if value is ex.FALSE:
+                yield broker
 
 
 def _is_only(place: Place, end: str, broker: str) -> bool:
