@@ -1,4 +1,8 @@
-"""A search under symmetry compared with one without: `--symmetry=audit`."""
+"""A search under symmetry compared with one without: `--symmetry=audit`.
+
+An *orbit* is the states that differ only in the names of replicas. The `reduced` search must store one state of each,
+and the `full` search stores them all.
+"""
 
 from __future__ import annotations
 

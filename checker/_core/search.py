@@ -1,6 +1,10 @@
 """Proves, compiles and searches a protocol, and confirms the results of a finished search with the evaluator.
 
 Nothing that the search finds is believed before it was replayed.
+
+`searched` compiles and searches. A *certificate* is the proof of a symmetry or a reduction, by which the search may
+skip states. Under symmetry it stores one *representative* of each *orbit*, the states that differ only in the names of
+replicas. A `Packing` turns a state into machine words. A *model error* is a step that fails, as by leaving a domain.
 """
 
 from __future__ import annotations
@@ -243,6 +247,7 @@ class Ends(NamedTuple):
 def _ends(protocol: Protocol, options: Options) -> Ends:
     """When a search may end early: at a violation with `--fail-fast`, or once it has all that is asked for."""
     needs_every_state = protocol.invariants or protocol.progress or options.wants_all
+    # `(1 << n) - 1` is the mask of the first n predicates. Without invariants, the witnesses come first.
     stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
     return Ends(stop_mask, enough=0 if needs_every_state else (1 << len(protocol.witnesses)) - 1)
 
@@ -260,6 +265,7 @@ def searched(
     A protocol without properties is searched only until its witnesses are reached.
     """
     folder = states_folder(options)
+    # A checkpoint stores this, so that only the same search can resume from it.
     identity = {**_identity(protocol, certificate), **recorded(options._origin, protocol, certificate)}
     storage = _storage(folder, identity, options) if folder and not cluster else None
     prepared = compiled(protocol, certificate, options, clock)
@@ -267,7 +273,7 @@ def searched(
     members = _recruited(cluster, prepared, group, identity, options) if cluster else None
     with clock.phase("searching", minds_memory=True):
         stop_mask, enough = ends or _ends(protocol, options)
-        if options._until:
+        if options._until:  # the caller needs only these predicates
             names = (*protocol.invariant_names, *protocol.witness_names)
             enough = sum(1 << bit for bit, name in enumerate(names) if name in options._until)
         return prepared.search(

@@ -51,6 +51,7 @@ class Scope:
 
         Each bound must be equal or unbounded there. A larger number is not enough, since a rule may read a bound.
         """
+        # A scope for all sizes has no staged protocol, so then the rules are compared.
         is_alike = self.rules == other.rules if other.staged is None else self.staged == other.staged
         own = dict(self.bounds)
         wider = dict(other.bounds)

@@ -1,4 +1,8 @@
-"""The kinds of evidence that a method can yield, and `judged`, the one function that turns them into a verdict."""
+"""The kinds of evidence that a method can yield, and `judged`, the one function that turns them into a verdict.
+
+A *goal* is a property or a witness. A *scope* is a set of runs: those at fixed bounds, or those at all sizes. `a <= b`
+says that `b` includes all runs of `a`. A *model error* is a step that fails, such as one that leaves a domain.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,7 @@ class Reached(Evidence):
 
     trace: Trace
     method: str = SEARCH
-    trap: int | None = None
+    trap: int | None = None  # for a liveness property, the number of states to which every run is then confined
 
     def placed(self) -> Trace:
         """The trace, labelled with the scope's bounds. A trace of an unbounded search already has its own."""
@@ -106,9 +110,13 @@ class Recovers(Evidence):
 
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
-        """The evidence of a proof of recovery, with provisos on the actions that its plan relies on."""
+        """The evidence of a proof of recovery, with provisos on the actions that its plan relies on.
+
+        `has_qualifying` says that a state was seen in which the brokers must recover although one of them stays down.
+        """
         goal = certificate.goal
         used = certificate.actions
+        # The proof has more epochs than the bounds give, since recovery may need elections.
         spare = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
         provisos = [f"Recovery is possible, not guaranteed. {spare}"]
         if custom := [name for name in goal.custom if name in used]:
@@ -153,29 +161,29 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
     # Induction is about single states, so it says nothing about liveness.
     proofs = [each for each in relevant if isinstance(each, Inductive) and not is_liveness]
     # A search cannot show recovery: its steps include faults, and it has no spare epochs.
-    decisive = Recovers if isinstance(goal, Recovery) else Exhausted
-    searches: list[Evidence] = [each for each in relevant if isinstance(each, decisive)]
+    exhaustive_kind = Recovers if isinstance(goal, Recovery) else Exhausted
+    exhaustive: list[Evidence] = [each for each in relevant if isinstance(each, exhaustive_kind)]
     traces = [each for each in relevant if isinstance(each, Reached)]
-    if any(trace.carries_to(each.scope) for trace in traces for each in (*proofs, *searches)):
+    if any(trace.carries_to(each.scope) for trace in traces for each in (*proofs, *exhaustive)):
         raise InternalError(f"{goal.name} has both a proof and a counterexample")
 
-    complete = [*(each for each in proofs if each.in_domains or up_to_errors), *searches]
-    found = _best(traces) or next((each for each in complete if each.carries_to(scope)), None)
-    # Even an inconclusive verdict states the bounds at which the property is known to hold.
-    known = found or next(iter(complete), None)
+    complete = [*(each for each in proofs if each.in_domains or up_to_errors), *exhaustive]
+    deciding = _best(traces) or next((each for each in complete if each.carries_to(scope)), None)
+    # If the checker chose the bounds, the verdict states them. An inconclusive one states where the property holds.
+    known = deciding or next(iter(complete), None)
     bounds: tuple[tuple[str, int | str], ...] = ()
     if known and scope.is_chosen:
         bounds = known.scope.bounds
 
     outcome = partial(InvariantOutcome, goal.name, is_about_runs=is_liveness, _bounds=bounds)
-    if isinstance(found, Reached):
-        shown = found.placed() if bounds else found.trace
-        return outcome(Verdict.VIOLATED, shown, trap=found.trap, method=found.method)
-    if isinstance(found, Recovers):
-        return outcome(Verdict.HOLDS, method=PROOF, _provisos=found.provisos)
-    if isinstance(found, Exhausted):
-        return outcome(Verdict.HOLDS, remark=found.remark)
-    if found:
+    if isinstance(deciding, Reached):
+        shown = deciding.placed() if bounds else deciding.trace
+        return outcome(Verdict.VIOLATED, shown, trap=deciding.trap, method=deciding.method)
+    if isinstance(deciding, Recovers):
+        return outcome(Verdict.HOLDS, method=PROOF, _provisos=deciding.provisos)
+    if isinstance(deciding, Exhausted):
+        return outcome(Verdict.HOLDS, remark=deciding.remark)
+    if deciding:
         return outcome(Verdict.HOLDS, method=PROOF)
     return outcome(Verdict.INCONCLUSIVE)
 
@@ -186,7 +194,8 @@ def _is_about(evidence: Evidence, goal: Predicate, scope: Scope) -> bool:
     is_across = scope.staged is None or evidence.scope.staged is None
     is_about = any(each.name == goal.name for each in evidence.goals) if is_across else evidence.covers(goal)
     # A proof at fixed bounds does not decide a question about all sizes, but it is no error there.
-    if is_about and not (scope.staged is None and evidence.scope <= scope):
+    is_partial = scope.staged is None and evidence.scope <= scope
+    if is_about and not is_partial:
         evidence.require_for(scope)
     return is_about
 
@@ -196,6 +205,6 @@ def best_trace(goal: Predicate, evidence: Iterable[Evidence]) -> Reached | None:
     return _best([each for each in evidence if isinstance(each, Reached) and each.covers(goal)])
 
 
-def _best(found: Sequence[Reached]) -> Reached | None:
-    """The latest of the traces that are known to be shortest, or else the shortest of the others."""
-    return min(reversed(found), key=lambda each: (each.method != SEARCH, len(each.trace.steps)), default=None)
+def _best(traces: Sequence[Reached]) -> Reached | None:
+    """The shortest trace, and the latest of equals. One from the method `search` beats all others."""
+    return min(reversed(traces), key=lambda each: (each.method != SEARCH, len(each.trace.steps)), default=None)

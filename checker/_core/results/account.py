@@ -1,6 +1,6 @@
 """How a verdict was reached, or why it was not.
 
-Reports print this, and plans and caches read whether lemmas were learned.
+Reports print this, and plans and caches read whether lemmas were learned. A *claim* is an invariant or a lemma.
 """
 
 from __future__ import annotations
@@ -46,11 +46,12 @@ class Account:
     failure: str = ""  # a sentence on the step that induction failed on
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
-    to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
-    is_reviewed: bool = False  # whether `to_write` includes the states
+    #: Lines of advice after a failed proof: which lemmas are false, and for which claims the user must write one.
+    to_write: tuple[str, ...] = ()
+    is_reviewed: bool = False  # whether those lines also show the state from which a step breaks a claim
     ruled_out: RuledOut | None = None
 
     @property
     def aids(self) -> Aids:
-        """What a proof at other sizes needs beyond the machine's file."""
+        """What this proof added to the machine's file, and a proof at other sizes therefore needs too."""
         return Aids(self.has_history, self.guesses)

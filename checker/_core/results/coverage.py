@@ -2,7 +2,7 @@
 
 A *conjunct* is one condition of a guard, as written on a line of the source. It *decides alone* where it is false and
 the rest of the guard is true. A conjunct that never decides alone is redundant: without it, the same steps would be
-enabled in the same states.
+enabled in the same states. A *choice* is the condition of a `where`, which selects one of two values in an action.
 
 The counts are of pairs of a reachable state and a step. This file lists what to count and reads the counters, which
 machine code fills.
@@ -63,6 +63,7 @@ def guards_of(protocol: Protocol) -> tuple[ActionGuards, ...]:
 
 
 def _guards_of(protocol: Protocol, action: Action) -> ActionGuards:
+    """Number the action's conjuncts in the order in which its steps have them."""
     numbers: dict[Conjunct, int] = {}
     steps: list[dict[int, Expr]] = []
     for step in protocol.steps:
@@ -79,6 +80,7 @@ def _choices_of(
 ) -> tuple[tuple[Conjunct, ...], tuple[dict[int, tuple[Expr, ...]], ...]]:
     """Return an action's calls of `where`, in the order of their lines, and each step's conditions for them."""
     steps = [step for step in protocol.steps if step.action == action.name]
+    # A choice is identified by its line and its `site`, which tells it from others on that line.
     # In reverse, so that the first occurrence of a choice overwrites the later ones.
     first = {(each.place, each.site): each.expr for step in reversed(steps) for each in reversed(step.choices)}
     order = sorted(first, key=lambda key: _source_order(*key))
@@ -91,21 +93,22 @@ def _choices_of(
     numbers = {key: number for number, key in enumerate(order)}
     chosen: list[dict[int, tuple[Expr, ...]]] = []
     for step in steps:
-        found: dict[int, tuple[Expr, ...]] = {}
+        conditions: dict[int, tuple[Expr, ...]] = {}
         for each in step.choices:
             number = numbers[each.place, each.site]
-            found[number] = (*found.get(number, ()), each.expr)
-        chosen.append(found)
+            conditions[number] = (*conditions.get(number, ()), each.expr)
+        chosen.append(conditions)
     several = (replace(each, is_one_of_several=on_line[each.place] > 1) for each in choices)
     return tuple(several), tuple(chosen)
 
 
 def _source_order(place: SourceLocation | None, site: tuple[int, int]) -> tuple[str, int, tuple[int, int]]:
     if place is None:
-        return "None", 0, site
+        return "None", 0, site  # any fixed name serves for code without a file
     return str(place.file), place.line, site
 
 
+#: A conjunct's line, and its number among those on that line.
 _Key: TypeAlias = "tuple[SourceLocation | None, int]"
 
 

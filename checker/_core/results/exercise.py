@@ -1,7 +1,7 @@
 """Finds out whether an invariant that holds was *exercised*: whether the search reached states that could violate it.
 
-An invariant may declare such situations. They join the search as ordinary witnesses, so symmetry and reductions are
-proved to preserve them. Afterwards they are removed from the outcome.
+An invariant may declare such *situations*, such as "a record is acknowledged". They join the search as ordinary
+witnesses, so symmetry and reductions are proved to preserve them. Afterwards they are removed from the outcome.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
     """The protocol with a witness for each situation of its invariants, up to the limit on predicates."""
     if resume is not None and was_begun_as(protocol, resume):
         return protocol
+    # A situation that is constant, or that a witness has already, needs no further one.
     known = {TRUE, FALSE, *(witness.expr for witness in protocol.witnesses)}
     added = []
     for invariant in protocol.invariants:
@@ -37,6 +38,7 @@ def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
 def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
     """Whether the checkpoint is of exactly this protocol. If so, it must resume without situations or reductions."""
     with suppress(OSError):
+        # An `identity` file names what was searched. It is in the checkpoint's folder, or one level below.
         files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
         return any(file.is_file() and protocol.content_hash.encode() in file.read_bytes() for file in files)
     return False
@@ -51,30 +53,34 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
     exercises = {invariant.name: _exercise(invariant, reached) for invariant in protocol.invariants}
 
     def rebased(trace: Trace) -> Trace:
+        """Return the same trace as one of `protocol`."""
         if trace.bounds and trace.protocol.steps != protocol.steps:
             return trace  # an unbounded search replayed it at other bounds
         return replace(trace, protocol=protocol)
 
-    def restored(found: InvariantOutcome) -> InvariantOutcome:
-        exercise = exercises.get(found.name) if found.verdict is Verdict.HOLDS else None
-        return replace(found, exercise=exercise, trace=found.trace and rebased(found.trace))
+    def restored(result: InvariantOutcome) -> InvariantOutcome:
+        exercise = exercises.get(result.name) if result.verdict is Verdict.HOLDS else None
+        return replace(result, exercise=exercise, trace=result.trace and rebased(result.trace))
 
-    own = protocol.witness_names
+    asked_for = protocol.witness_names
     return replace(
         outcome,
         invariants=tuple(map(restored, outcome.invariants)),
-        witnesses={name: steps for name, steps in outcome.witnesses.items() if name in own},
-        reached=tuple(rebased(trace) for trace in outcome.reached if trace.predicate.name in own),
+        witnesses={name: steps for name, steps in outcome.witnesses.items() if name in asked_for},
+        reached=tuple(rebased(trace) for trace in outcome.reached if trace.predicate.name in asked_for),
     )
 
 
 def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcome:
-    """Mark properties that hold as not exercised. `missing` has, by name, the user's threshold that is out of reach."""
-    found = (
+    """Mark properties that hold as not exercised, because a number in a user's comparison is beyond the bounds.
+
+    `missing` describes that number, by the property's name.
+    """
+    marked = (
         replace(each, exercise=missing[each.name]) if each.verdict is Verdict.HOLDS and each.name in missing else each
         for each in outcome.invariants
     )
-    return replace(outcome, invariants=tuple(found))
+    return replace(outcome, invariants=tuple(marked))
 
 
 def _exercise(invariant: Predicate, reached: Mapping[Expr, bool]) -> Exercise | None:

@@ -77,7 +77,7 @@ class Mutant:
         return next((head["name"] for head in heads if head and len(head["indent"]) < depth), "")
 
 
-#: The part of a guard, or the assignment, that a mutant of an action changes.
+#: What a mutant of an action changes: the line, how, and the number of the part on that line. An assignment is part 1.
 _Spot: TypeAlias = "tuple[SourceLocation, Change, int]"
 
 #: A part of a guard, its place, and its number among the parts on that line.
@@ -180,6 +180,7 @@ def _with_mutants(protocol: Protocol, step: Step, spots: Mapping[_Spot, Expr]) -
 
 
 def _guarded(condition: Condition, parts: Sequence[_Numbered], spots: Mapping[_Spot, Expr]) -> Condition:
+    """The condition with the mutations of all its parts."""
     weakened = [_weakened(part, place, number, spots) for part, place, number in parts]
     if all(new is part for new, (part, _, _) in zip(weakened, parts, strict=True)):
         return condition
@@ -187,6 +188,7 @@ def _guarded(condition: Condition, parts: Sequence[_Numbered], spots: Mapping[_S
 
 
 def _weakened(part: Expr, place: SourceLocation, number: int, spots: Mapping[_Spot, Expr]) -> Expr:
+    """The part, which is true where the selector drops it, and has `<=` for `<` where the selector loosens it."""
     dropped = spots.get((place, Change.DROPPED, number), ex.FALSE)
     loosened = spots.get((place, Change.LOOSENED, number), ex.FALSE)
     if loosened is not ex.FALSE and part.op is Op.LESS:
@@ -195,6 +197,7 @@ def _weakened(part: Expr, place: SourceLocation, number: int, spots: Mapping[_Sp
 
 
 def _assigned(protocol: Protocol, update: Update, spots: Mapping[_Spot, Expr]) -> Update:
+    """The assignment, which keeps the old value where the selector omits it. Its range is no longer `proved`."""
     if update.place is None:
         return replace(update, proved=False)
     forgotten = spots.get((update.place, Change.FORGOTTEN, 1), ex.FALSE)

@@ -2,6 +2,10 @@
 
 The verdict depends only on what was found. A limit that was hit, a state space without steps, or a witness that was not
 reached turns `holds` into `inconclusive`. Nothing turns `violated` into anything else.
+
+A check has a *method*. `search` is breadth-first search alone. `auto` tries a proof first, and its search stops as
+`SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be shortest ones.
+*Findings* are the warnings and assumptions that qualify a verdict. A *scenario* is a run that a spec lists as a test.
 """
 
 from __future__ import annotations
@@ -80,7 +84,7 @@ class Exercise:
     reached: bool
     situation: str = ""
     bound: str = ""
-    _threshold: str = field(default="", repr=False, kw_only=True)  # the line of one that is out of reach
+    _threshold: str = field(default="", repr=False, kw_only=True)  # the line of a number that is beyond the bounds
 
     @property
     def text(self) -> str:
@@ -190,8 +194,9 @@ class Outcome:
     _seen: tuple[str, ...] = field(default=(), repr=False)
     _unseen: tuple[str, ...] = field(default=(), repr=False)
     _account: Account = field(default_factory=Account, repr=False, compare=False, kw_only=True)
+    #: The findings about the spec and its custom code.
     _found: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)  # once it is finished
-    #: What its plans have met on the way.
+    #: Further findings, which methods have noted during the check.
     _noted: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     #: Whether its plan was one for all sizes, however far that got.
     _is_sizeless: bool = field(default=False, repr=False, compare=False, kw_only=True)
@@ -212,7 +217,7 @@ class Outcome:
 
     def _vacuity(self) -> Iterator[Caveat]:
         """Yield a caveat for each of the public fields that can make `holds` vacuous."""
-        if names := [found.name for found in self.invariants if found.unexercised]:
+        if names := [result.name for result in self.invariants if result.unexercised]:
             text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
             yield Caveat(CaveatKind.UNEXERCISED, text)
         yield from idle_caveats(self.never_enabled, self._unseen)
@@ -228,7 +233,7 @@ class Outcome:
 
     def without_traces(self) -> Outcome:
         """Return the outcome without its traces, so that it can be sent to another process."""
-        invariants = tuple(found.without_trace() for found in self.invariants)
+        invariants = tuple(result.without_trace() for result in self.invariants)
         account = replace(self._account, counterexample=None)
         return replace(self, invariants=invariants, reached=(), endings={}, _account=account)
 
@@ -236,14 +241,14 @@ class Outcome:
     def verdict(self) -> Verdict:
         """The verdict of the whole check. A failed scenario or an unreachable condition is a violation too."""
         is_refuted = self.unreachable or any(each.failure for each in self._scenarios)
-        if is_refuted or any(found.verdict is Verdict.VIOLATED for found in self.invariants):
+        if is_refuted or any(result.verdict is Verdict.VIOLATED for result in self.invariants):
             return Verdict.VIOLATED
         return Verdict.INCONCLUSIVE if self._is_open else Verdict.HOLDS
 
     @property
     def _is_open(self) -> bool:
         """Whether anything is left undecided."""
-        return any(found.verdict is Verdict.INCONCLUSIVE for found in self.invariants) or bool(self.reasons)
+        return any(result.verdict is Verdict.INCONCLUSIVE for result in self.invariants) or bool(self.reasons)
 
     @property
     def _is_reusable(self) -> bool:
@@ -337,8 +342,10 @@ def surprise(spec: Spec, found: InvariantOutcome) -> str:
     if expected._run and found.verdict is Verdict.VIOLATED:  # a listed run need not be a shortest one
         return ""
     # A trace from `quick` may be longer than the shortest one. The length of a stall is never compared.
-    if found.method == QUICK and expected.steps and (found._is_stall or expected.steps <= (found.steps or 0)):
-        return ""
+    if found.method == QUICK and expected.steps:
+        length = found.steps or 0  # it has no trace if it holds
+        if found._is_stall or expected.steps <= length:
+            return ""
     if expected.verdict == found.verdict and expected.steps == found.steps:
         return ""
     return expected.text

@@ -1,6 +1,8 @@
 """Explains why a run makes no progress, by finding a guard or an effect without which it would.
 
-`stuck.py` defines benign runs, milestones, heights and stalls. No verdict depends on this file.
+No verdict depends on this file. Recovery is a list of *milestones*, such as "there is a leader", and a state's *height*
+is how many of them it meets in order. A *stall* is a set of states from which *benign* steps, those that are no faults,
+never meet them all. Its `runs` take such steps, and `runs.clause` lists the steps and the milestones (`stuck.py`).
 
 It works by experiment. A *suspect* is a step in a state of the stall or of the trace. It is tried with its false
 conditions ignored, or with the effect that it has in Kafka. If a short search then gets above the stall's height, the
@@ -36,7 +38,6 @@ _MOST_VALUES: Final = 4  # values, or lines, that a sentence lists
 _MOST_UNMET: Final = 2  # false conditions of a suspect's guard
 #: A guard that is registered as a lambda is quoted by its body.
 _HANDLER = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$"
-_BODY = r"\1"
 
 
 class _Suspect(NamedTuple):
@@ -68,6 +69,7 @@ class Obstacle(NamedTuple):
 
 def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
     """Present the cycle of a liveness counterexample as a stall, whose one milestone is the property's goal."""
+    # The benign steps are the fair ones, each where it is fair. Without fairness, they are all steps.
     fair = tuple((step, step.fair_where) for some in protocol.awaited for step in some)
     steps = fair if liveness.wants_fairness and fair else tuple((step, TRUE) for step in protocol.steps)
     runs = Runs(protocol, Clause((liveness,), steps))
@@ -79,6 +81,7 @@ def never_text(stall: Stall) -> str:
     runs = stall.runs
     state = _furthest(stall)[0]
     missed = runs.clause.milestones[stall.states[state]]
+    # An `unmarked` step is the user's, and is not counted as benign here since it is not marked fair.
     enabled = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helping = (each.step.action for each in enabled if _distance(runs, state, stall.states[state], each))
     text = f"{runs.clause.setting}, {missed.summary}.{futile_text(stall)}"
@@ -113,8 +116,11 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
     known = set(stall.states)
     for number in range(len(states) - 1, 0, -1):
         try:
-            applies = evaluate(stall.runs.clause.qualifies, states[number - 1])
-            if not applies or (more := stall.runs.trap(states[number - 1], known)) is None:
+            before = states[number - 1]
+            if not evaluate(stall.runs.clause.qualifies, before):  # recovery is not required from there
+                return number, True
+            more = stall.runs.trap(before, known)
+            if more is None:  # it can recover
                 return number, True
         except (UndecidedTraceError, ModelFault):
             return number, False
@@ -127,23 +133,23 @@ def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usu
 
     `steps` and `history` are those of the trace. It ends in a stuck state if `is_stuck`, and otherwise in a cycle.
     """
-    found = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
-    is_ahead = found and found.state in stall.states  # and not only in the trace before the stall
-    goal = found.state if found and is_ahead else _furthest(stall)[0]
+    culprit = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
+    is_ahead = culprit and culprit.state in stall.states  # and not only in the trace before the stall
+    goal = culprit.state if culprit and is_ahead else _furthest(stall)[0]
     attempt: tuple[Step, ...] = ()
     if is_stuck:
         attempt = _benign_path(stall.runs, history[-1], goal)
-    if found is None:
+    if culprit is None:
         return Obstacle("", attempt)
-    text, remarks = _text(stall.runs, found, history, usual)
-    if not found.unmet:
+    text, remarks = _text(stall.runs, culprit, history, usual)
+    if not culprit.unmet:  # its effect is to blame
         if is_ahead and is_stuck:
-            attempt += (found.step,)
-        return Obstacle(text, attempt, changed=found.step)
-    place = found.place if usual.is_users(found.place) else None
-    if usual.edits and usual.after(found.step, found.state, found.state):
-        place = usual.edits.line(found.step.action, found.place)
-    return Obstacle(text, attempt, found.step, place, remarks=remarks)
+            attempt += (culprit.step,)
+        return Obstacle(text, attempt, changed=culprit.step)
+    place = culprit.place if usual.is_users(culprit.place) else None
+    if usual.edits and usual.takes(culprit.step, culprit.state):
+        place = usual.edits.line(culprit.step.action, culprit.place)
+    return Obstacle(text, attempt, culprit.step, place, remarks=remarks)
 
 
 def _benign_path(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
@@ -154,7 +160,8 @@ def _benign_path(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
         if goal in paths or len(paths) > MOST_STATES:
             break
         for step in runs.enabled(state):
-            if (new := runs.after(step, state)) not in paths:
+            new = runs.after(step, state)
+            if new not in paths:
                 paths[new] = (*paths[state], step)
                 queue.append(new)
     return paths.get(goal, ())
@@ -163,8 +170,9 @@ def _benign_path(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
 def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_Suspect]:
     """Yield the steps that may be to blame for the stall, the likeliest first.
 
-    If only the last milestone is missing, the refused writes come first. Next are the steps that would help if they had
-    Kafka's effect, and last the disabled steps that would help if they were enabled.
+    The last milestone is that a write is possible. If only that is missing, the refused writes come first. Next are the
+    steps that would help if they had Kafka's effect, and last the disabled steps that would help if they were enabled.
+    `taken` has the steps of the trace.
     """
     runs = stall.runs
     states = _furthest(stall)
@@ -173,7 +181,8 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
         return  # nothing is in the way, and the run only avoids the goal
 
     def is_users(each: _Suspect) -> bool:
-        return usual.is_users(each.place) or bool(usual.after(each.step, each.state, each.state))
+        """Whether the user's code disables the step: the false condition is theirs, or Kafka would take it."""
+        return usual.is_users(each.place) or usual.takes(each.step, each.state)
 
     if height == len(runs.clause.milestones) - 1:
         refused = _suspects(runs, states[:1], runs.clause.writes, usual)
@@ -183,11 +192,11 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
     enabled = (_Suspect(step, state) for state in states for step in runs.enabled(state))
     # An effect is to blame if it differs from Kafka's, and the step is futile or only Kafka's leads higher.
     for each in (*futile, *enabled, *taken[::-1]):
-        own = runs.after(each.step, each.state)
-        kafkas = usual.after(each.step, each.state, own) or own
-        if kafkas == own:
+        in_design = runs.after(each.step, each.state)
+        in_kafka = usual.after(each.step, each.state, in_design) or in_design
+        if in_kafka == in_design:
             continue
-        if each in futile or (_distance(runs, kafkas, height) and not _distance(runs, own, height)):
+        if each in futile or (_distance(runs, in_kafka, height) and not _distance(runs, in_design, height)):
             yield each
 
     # The cells that decide each milestone that is reached, and the next one.
@@ -196,10 +205,11 @@ def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_
     def rank(each: _Suspect) -> tuple[int, ...]:
         """The user's guards come first. Then prefer steps that change what is missing, and little that is reached."""
         cells = {one.cell for one in each.step.updates}
-        aim = not cells & missed, sum(bool(cells & one) for one in met)
+        is_irrelevant = not cells & missed
+        disturbed = sum(bool(cells & one) for one in met)
         if is_users(each):
-            return (0, len(each.unmet), *aim)
-        return (1, each.state != states[0], *aim, len(each.unmet))
+            return (0, len(each.unmet), is_irrelevant, disturbed)
+        return (1, each.state != states[0], is_irrelevant, disturbed, len(each.unmet))
 
     # If a step is futile or was deleted, that is the fault. Ignoring a guard of Kafka's would only get around it.
     is_detour = futile or usual.other.action_named.keys() - usual.own.action_named.keys()
@@ -267,12 +277,13 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     now = dict(show_state(protocol, state))
     before = [dict(show_state(protocol, each)) for each in history]
     cells = sorted({cell for each in unmet for cell in deciding(each, state)})
-    lines = {each.place for one, _ in runs.clause.benign for each in one.updates if each.cell in cells}
+    assigning_lines = {each.place for one, _ in runs.clause.benign for each in one.updates if each.cell in cells}
 
     def since(path: str) -> int:
         """The step since which the variable has had its present value."""
         return max((at + 1 for at, each in enumerate(before) if each[path] != now[path]), default=0)
 
+    # List the values that changed last. If there are too many, drop those that never changed.
     paths = sorted(deciding_paths(protocol, state, unmet), key=since)
     if len(paths) > _MOST_VALUES:
         paths = [*filter(since, paths)] or paths
@@ -288,17 +299,18 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     if unmet:
         text += ", which is disabled"
     if place and not difference:
-        text += f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}"
+        guard = re.sub(_HANDLER, r"\1", quoted(place))
+        text += f" by `{guard}` in {place.portable}"
     if values:
         text += f", where {listed(values[-_MOST_VALUES:])} before the step"
     text += "."
 
-    assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
+    assigned = listed(sorted(each.portable for each in assigning_lines if each and usual.is_users(each))[:_MOST_VALUES])
     remarks = ""
     if difference:
         text += f" {difference}"
     elif assigned:
         remarks = f" It may be waiting for {assigned} to run."
-    if unmet and usual.after(step, state, state):
+    if unmet and usual.takes(step, state):
         remarks += " Kafka takes this step."
     return text + remarks, remarks

@@ -13,9 +13,9 @@ from tidegauge.model.language.show import to_json
 def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], Trace], is_lasso: bool) -> Trace:
     """Return the trace that `follow` gives from some initial state. `start` is the stored initial state, as JSON.
 
-    Any trace that is found is real. A failure refutes the stored trace only if some initial state extends the stored
-    one, and is otherwise an `UndecidedTraceError`. The failure of a lasso is always undecided, since a new variable may
-    merely have made its cycle longer.
+    Any trace that is found is real. A failure refutes the stored trace only if some initial state equals the stored one
+    apart from new fields. Otherwise it is an `UndecidedTraceError`. For a *lasso*, a trace that ends in a cycle, a
+    failure is always undecided, since a new variable may merely have made the cycle longer.
     """
     matching = [state for state in protocol.initial if _extends(to_json(protocol, state), start)]
     failures = []

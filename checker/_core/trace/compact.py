@@ -62,20 +62,24 @@ def step_named(protocol: Protocol, text: str) -> Step:
 
     action = text.partition("(")[0].strip()
     of_action = [name for name, step in steps.items() if step.action == action]
+    # Under `per_pair`, a step that takes the oldest message has no argument for the number that it overtakes.
     if default_argument := re.search(rf"\w+_{OVERTAKES}=0\b", text):
         instead = f"Leave out {default_argument[0]}"
     elif action in protocol.action_named and not of_action:
         instead = f"No state allows any step of {action}"
     else:
         # Prefer a step that shares an argument, so that the suggestion does not swap two roles.
-        given = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
-        fitting = [name for name in of_action if given.intersection(re.findall(_ARGUMENT, name))]
+        written = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
+        fitting = [name for name in of_action if written.intersection(re.findall(_ARGUMENT, name))]
         instead = nearest(wanted, fitting or of_action or steps)
     raise UsageError(f"{text!r} is not a possible step at these bounds", instead=instead)
 
 
 def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate) -> Trace:
-    """Replay a compact document. Raises `TraceError` unless it is a walk or a counterexample in this protocol."""
+    """Replay a compact document.
+
+    Raises `TraceError` unless it is a counterexample in this protocol, or a *walk*, which may end anywhere.
+    """
     texts = document["steps"]
     start = document.get("start", 0)
     loop = document.get("loop")

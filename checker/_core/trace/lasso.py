@@ -1,6 +1,8 @@
 """Lassos: traces that return to one of their own states, and so can repeat forever.
 
-The evaluator decides here, state by state, whether such a run violates a liveness property.
+The evaluator decides here, state by state, whether such a run violates a liveness property. Its `expr` is the
+*goal*, which must follow its `premise`, if it has one. A step is *awaited* where it is fair and changes the state.
+`protocol.awaited` has the groups of steps that share one fairness condition.
 """
 
 from __future__ import annotations
@@ -35,6 +37,8 @@ def refutes(
     missed = [not evaluate(liveness.expr, state) for state in states]
     if states[-1] != states[loop] or not _is_fair(protocol, steps[loop:], states[loop:]):
         return False
+    # A protocol that `goes_on` may stop only where no step changes anything. An `undisturbed` property is only about
+    # runs that end in awaited steps alone.
     must_go_on = protocol.goes_on and not liveness.undisturbed
     if must_go_on and loop == len(steps) and any(changes(protocol, step, states[-1]) for step in protocol.steps):
         return False  # the run stops, although it could go on
@@ -93,18 +97,21 @@ def left_undone(
     There is one each for steps without fairness, steps whose fairness other steps satisfy, and steps that weak fairness
     does not force.
     """
-    idle: list[Step] = []
+    unfair: list[Step] = []
     passed_over: list[Step] = []
     interrupted: list[Step] = []
     already_fair = {step for group in protocol.awaited if any(step in steps for step in group) for step in group}
     for step in (each for each in protocol.steps if each not in steps):
         waits = [awaited(protocol, step, state) for state in states]
         if any(waits):
-            (passed_over if step in already_fair else interrupted).append(step)
+            if step in already_fair:
+                passed_over.append(step)
+            else:
+                interrupted.append(step)
         elif not liveness.undisturbed and all(changes(protocol, step, state) for state in states):
-            idle.append(step)
-    if idle:
-        yield f"Continuously enabled, but not fair: {_named(protocol, idle)}."
+            unfair.append(step)
+    if unfair:
+        yield f"Continuously enabled, but not fair: {_named(protocol, unfair)}."
     if passed_over:
         what = _named(protocol, passed_over)
         yield f"Enabled, but fairness is satisfied by other steps of the same action: {what}."

@@ -4,6 +4,9 @@ A staged step is only expressions, and does not say which function returned what
 Python's profiler watching its calls, and each result is evaluated in the state at hand (`Calls`). The same is done for
 Kafka's step. A rule's result is compared with the one that the same *call site*, the line that called it, received
 there. That gives sentences such as "elect (mine.py:9) returns B; Kafka's rule returns C."
+
+A *rule* is a function of the model that a user may replace. In *plain Python*, staging runs every branch of a function,
+and the function's `Flow` notes each `return`.
 """
 
 from __future__ import annotations
@@ -39,8 +42,9 @@ from tidegauge.model.language.show import differences, show_state
 class Calls:
     """The function calls that one step makes in one state.
 
-    `results` has the values that each call site received. `custom` has each call into the user's `files` from outside
-    them: its name, line and result, and the call sites on the stack, the innermost first.
+    `results` has the values that each call site received, in order. `custom` has each call into the user's `files` from
+    outside them: its name, line and result, and the call sites on the stack, the innermost first. Each site has its
+    *turn*, the position in `results` of the value that it was then waiting for.
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
@@ -58,7 +62,8 @@ class Calls:
         """Yield the user's lines in this step, each with a sentence, the likeliest to be wrong first.
 
         The order is: a rule whose result differs from that in `other`, an assignment whose value differs from that in
-        the state `right`, a custom action, and last any other function that the step runs.
+        the state `right`, a custom action, and last any other function that the step runs. `after` is the state after
+        the step, and `right` what it should be. `who` is what the sentences call `other`.
         """
         protocol = self._protocol
         theirs = other.results if other else {}
@@ -74,7 +79,9 @@ class Calls:
             )
             if not value:
                 ran.append((line, f"The step runs {name} ({line})."))
-            elif not (usual := next(counterparts, "")):
+                continue
+            usual = next(counterparts, "")
+            if not usual:
                 ran.append((line, f"{name} ({line}) returns {value}."))
             elif usual != value:
                 yield line, f"{name} ({line}) returns {value}; {who} returns {usual}."
@@ -84,7 +91,8 @@ class Calls:
                 line = each.place.portable
                 path = unit_of(str(protocol.cells[each.cell].path), shown)
                 yield line, f"{line} sets {path} to {shown[path]}."
-        if (place := protocol.action_named[self._step.action].place) and not place.is_ours:
+        place = protocol.action_named[self._step.action].place
+        if place and not place.is_ours:
             yield place.portable, f"The step is {self._step.action} ({place.portable})."
         yield from reversed(ran)
 
@@ -92,7 +100,8 @@ class Calls:
         """Record a call's result. Python's profiler calls this while the step is staged."""
         code = frame.f_code
         caller = frame.f_back
-        if code is step_of.__code__:  # a second run may follow, on values that no state has
+        # `step_of` ends the staging. Stop there, since a second run may follow, on values that no state has.
+        if code is step_of.__code__:
             sys.setprofile(None)
         # Note the line of the `return` that this state takes.
         if code is Flow.end.__code__ and caller and frame.f_locals["kind"] == "Return" and self._is_reached():
@@ -106,6 +115,7 @@ class Calls:
         if self._is_users(code.co_filename) and self._is_reached():
             sites = [(each.f_code, each.f_lineno) for each, _ in walk_stack(caller)]
             if not any(self._is_users(each.co_filename) for each, _ in sites):
+                # Name the `return` that is taken, or the `def` if there is no result to show.
                 taken = (self._returns.get(each) for each in frame.f_locals.values() if isinstance(each, Flow))
                 number = next(filter(None, taken), frame.f_lineno) if value else code.co_firstlineno
                 line = SourceLocation(code.co_filename, number).portable
@@ -135,14 +145,15 @@ class Calls:
 def edit_behind(edits: Edits, found: Sequence[Deviation], details: Sequence[Deviation]) -> tuple[list[str], list[str]]:
     """Return the edited lines by which a step departs from the original, and their diff.
 
-    `found` are the step's deviations. For a new action, `details` has one for each line that matters, and those are
-    quoted instead.
+    Each deviation in `found` names one such line. For a new action, `details` has one for each line that matters, and
+    those are quoted instead.
     """
     places = [each.place for each in details or found]
     if details:
         diff = edits.quote(places)
     else:
-        diff = [text for hunk in dict.fromkeys((*edits.diff(each),) for each in places) for text in hunk]
+        hunks = dict.fromkeys(tuple(edits.diff(each)) for each in places)  # several lines may be in one
+        diff = [text for hunk in hunks for text in hunk]
     return [*dict.fromkeys(each.portable for each in places)], diff
 
 
@@ -188,7 +199,8 @@ class Usual(Beside):
             self._code = spec.code
             traits = traits_of(spec.protocol_source)
             base = traits.without_code(spec.document) or spec.protocol_source
-            base = next((each.source for each in traits_of(base).other_choices()), base)  # of a policy
+            # If there is still a custom policy or feature, take the first alternative to it.
+            base = next((each.source for each in traits_of(base).other_choices()), base)
             with prints_aside(), sized_for_proofs():
                 other = base.protocol()
                 self.edits = traits.edits()
@@ -205,6 +217,10 @@ class Usual(Beside):
             return self.as_own(apply(self.other, twin, before), own)
         return None
 
+    def takes(self, step: Step, state: State) -> bool:
+        """Whether Kafka's version of the step is enabled in this state."""
+        return bool(self.after(step, state, state))
+
     def is_users(self, place: SourceLocation | None) -> bool:
         """Whether the user wrote or edited this line."""
         if place is None:
@@ -220,18 +236,20 @@ class Usual(Beside):
         """
         after = state if guard else apply(self.own, step, state)
         twin = self.twin(step)
-        if not (twin and (right := self.after(step, state, after))):
+        right = self.after(step, state, after)  # the state after Kafka's step
+        if not (twin and right):
             return ""
         if self.edits and guard:
             return f"The edit at {self.edits.line(step.action, guard).portable} is in the way."
         if self.edits:
+            # A cause with a text is about a guard or the initial state, and not about the effect.
             lines = [each.place.portable for each in self.edits.causes([step], [state, after]) if not each.text]
             return f"The edit at {' and '.join(lines)} changes its effect."
         theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
-        found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
-        text = "" if self.is_users(guard) else next((text for _, text in found), "")
+        blamed = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
+        text = "" if self.is_users(guard) else next((text for _, text in blamed), "")
         changes = differences(self.own, right, after)
         left = ", ".join(f"{each.path}={each.before} (here {each.after})" for each in changes)
-        if guard or "rule returns" in text:
+        if guard or "rule returns" in text:  # that says already what Kafka does
             return text
         return f"{text} Kafka leaves {left}.".lstrip()

@@ -34,6 +34,7 @@ def stage_again(protocol: Protocol, step: Step, observe: Callable[[FrameType, st
     stager: Any = protocol._stagers.get(step.action)
     with suppress(TidegaugeError), prints_aside(), watched_by(observe):
         if stager:
+            # It is a `partial`, whose first argument says what to stage. Narrow that to this step.
             stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
 
 
@@ -48,7 +49,8 @@ def chosen(expr: Expr, state: State) -> Expr:
 class OwnNames:
     """The locals at the first `require` of one of the `conditions`, or else at the step's last one.
 
-    `numbers` has the locals on that line that hold a number. `argument` counts the line's conditions before that one.
+    `numbers` describes the locals on that line that hold a number, as in `offset is 1`. A call may have several
+    conditions, as in `require(a, b)`, and `argument` is the position of that one.
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State, conditions: Collection[Expr]) -> None:
@@ -68,6 +70,7 @@ class OwnNames:
         return _in_words(name, shown)
 
     def _observe(self, frame: FrameType, event: str, _: object) -> None:
+        """Note the caller's locals at each `require`, and stop at a wanted one. Python's profiler calls this."""
         if event != "call" or frame.f_code is not Draft.require.__code__:
             return
         caller = next(each for each, _ in walk_stack(frame) if not is_language(each.f_code.co_filename))
@@ -79,6 +82,7 @@ class OwnNames:
         for name, value in caller.f_locals.items():
             if isinstance(value, RecordValue):
                 self._note_record(name, value)
+            # A number counts if the line has its name as a whole word, and not as an attribute.
             elif is_wanted and isinstance(value, Number) and re.search(rf"(?<![\w.]){name}\b", line.source()):
                 self.numbers.append(_in_words(name, value.domain.show(evaluate(value.expr, self._state))))
         if is_wanted:
@@ -88,11 +92,13 @@ class OwnNames:
         """Find which part of the state a local is, by the cell that its first value reads."""
         first = chosen(record._source.load(record._base), self._state)
         if first.op is Op.READ:
+            # The record's path is that of its first cell, without the cell's path within the record.
             inner = next(iter(leaves(record._domain))).path
             self._records[str(self._protocol.cells[first.value].path).removesuffix(f".{inner}")] = name
 
 
 def _in_words(name: str, shown: str) -> str:
-    if shown.startswith("{("):  # messages; a line is never broken within braces
+    """Return a phrase such as `own.up is True`, for a value as a trace shows it."""
+    if shown.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
         return f"{name} has {shown[1:-1]}"
     return f"{name} is {_IN_PYTHON.get(shown, shown)}"

@@ -6,6 +6,9 @@ as a replica or an offset. The result lists what the failing part reads, and wha
 
 A condition is quoted as its author wrote it, however many lines it takes. The false comparison in it is stated in the
 names of the protocol's variables.
+
+A `Formula` is a condition with the structure in which it was written, and its `expr` is the simplified expression. A
+*binding* is the value of one quantified variable. The *scope* of a failure is the innermost part that binds one.
 """
 
 from __future__ import annotations
@@ -71,6 +74,7 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
     A step invariant is explained for the step from `before` to `state`.
     """
     if isinstance(predicate, StepInvariant) and before is not None:
+        # It is an ordinary invariant of a protocol whose state is a pair of states.
         one = Record(**protocol.variables)
         both = replace(protocol, variables={"before": one, "after": one})
         relation = Predicate(predicate.name, predicate.relation, predicate.place, predicate.summary)
@@ -156,6 +160,7 @@ def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
     unmet = _unmet(step, state)
     kinds = protocol.action_named[step.action]._messages.values()
+    # The language adds the condition that a message is there, so that has no line.
     if unmet.place is None and any(each.per_pair for each in kinds):
         return "No such message is in flight"
     comparison = _comparison(protocol, unmet.expr, state)
@@ -174,8 +179,8 @@ def _unmet(step: Step, state: State) -> Condition:
 def descend(formula: Formula, state: State) -> tuple[tuple[Binding, ...], list[Formula], Formula, Formula]:
     """Walk down to the innermost part that makes a formula false.
 
-    Returns the bindings on the way, the premises above the first binding, the part that has the last binding, and that
-    innermost part.
+    Returns the bindings on the way, the premises above the first binding, the scope, and that innermost part. Without
+    any binding, the scope is the innermost part too.
     """
     bindings = list(formula.bindings)
     scope = formula
@@ -245,18 +250,20 @@ def deciding(root: Expr, state: State) -> frozenset[int]:
     One false conjunct decides a conjunction, one true disjunct a disjunction, and only the branch that is taken counts.
     """
     memo: Memo = {}
-    found: dict[Expr, frozenset[int]] = {}
-    for node in walk([root]):
+    cells: dict[Expr, frozenset[int]] = {}
+    for node in walk([root]):  # the operands come first
         value = evaluate(node, state, memo)
         parts = node.args
         if node.op is Op.IF:
-            parts = (parts[0], parts[1] if memo[parts[0]] else parts[2])
+            condition, then, otherwise = parts
+            parts = (condition, then if memo[condition] else otherwise)
         elif node.op is (Op.OR if value else Op.AND):
-            parts = (min((each for each in parts if memo[each] == value), key=lambda each: len(found[each])),)
-        found[node] = frozenset().union(*(found[each] for each in parts))
+            decisive = (each for each in parts if memo[each] == value)
+            parts = (min(decisive, key=lambda each: len(cells[each])),)
+        cells[node] = frozenset().union(*(cells[each] for each in parts))
         if node.op is Op.READ:
-            found[node] |= {node.value}
-    return found[root]
+            cells[node] |= {node.value}
+    return cells[root]
 
 
 def unit_of(path: str, units: Iterable[str]) -> str:
@@ -270,12 +277,12 @@ def unit_of(path: str, units: Iterable[str]) -> str:
 def quoted(place: SourceLocation) -> str:
     """The source of the expression that begins on this line, joined into one line. Without one, the line itself."""
     try:
-        found = _written_at(source_text(place.file), place.line)
+        text = _written_at(source_text(place.file), place.line)
     except (ValueError, SyntaxError):  # the file has changed since the call that staged it
-        found = ""
-    found = found or place.source()
-    # In tidegauge's own rules, `_leads(…)` is `leads(…)` to a reader.
-    return re.sub(r"(?<![\w.])_(\w+\.(?=\w+\())?(?=[a-z])", "", found) if place.is_ours else found
+        text = ""
+    text = text or place.source()
+    # In tidegauge's own rules, drop what is private: `_leads(…)` and `_rules.leads(…)` both become `leads(…)`.
+    return re.sub(r"(?<![\w.])_(\w+\.(?=\w+\())?(?=[a-z])", "", text) if place.is_ours else text
 
 
 @lru_cache(maxsize=256)  # explaining twenty disabled steps reads the same few files repeatedly
@@ -299,7 +306,9 @@ def _expressions_at(text: str, line: int) -> Iterator[ast.expr]:
 
 # The comparison that is false
 
+#: By an operation and the value that it should have, the relation that should hold.
 _RELATIONS: Final = {(Op.EQUAL, True): "=", (Op.EQUAL, False): "≠", (Op.LESS, True): "<", (Op.LESS, False): "≥"}
+#: The same with its sides exchanged.
 _TURNED: Final = {"<": ">", "≥": "≤"}
 
 
@@ -324,6 +333,7 @@ def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
 def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
     """The smallest part that alone makes the whole false, and whether it should be true."""
     wanted = True
+    # One part is to blame for a conjunction that should be true, or for a disjunction that should be false.
     while expr.op is Op.NOT or expr.op is (Op.AND if wanted else Op.OR):
         if expr.op is Op.NOT:
             expr = expr.args[0]
@@ -343,6 +353,7 @@ def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:
 
 
 def _value(protocol: Protocol, expr: Expr, state: State, other: Expr | None = None) -> str:
+    """The value of one side of a comparison, named as the variable on either side would name it."""
     value = evaluate(expr, state)
     if expr.op is Op.READ:
         return protocol.cells[expr.value].domain.show(value)

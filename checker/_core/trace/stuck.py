@@ -2,6 +2,10 @@
 
 Recovery is a list of *milestones*, and a state's *height* is the number of them that it has reached in order. The
 evaluator tries every benign run. This check is trusted, unlike the heuristics that suggest stuck states.
+
+`Recoverability` has two *clauses*: in one every broker restarts, and in the other stopped brokers stay down. Each lists
+its milestones, and its benign steps with the condition under which each counts. It demands recovery only from a state
+that `qualifies`, such as one with enough running brokers. Where `at_bound` holds, a bound alone may disable a step.
 """
 
 from __future__ import annotations
@@ -39,9 +43,10 @@ def _remembering(expr: Expr) -> Callable[[State], int]:
 
     def value(state: State) -> int:
         key = read(state)
-        if (found := known.get(key)) is None:
-            found = known[key] = evaluate(expr, state)
-        return found
+        result = known.get(key)
+        if result is None:
+            result = known[key] = evaluate(expr, state)
+        return result
 
     return value
 
@@ -52,7 +57,9 @@ class Runs:
     def __init__(self, protocol: Protocol, clause: Clause) -> None:
         self.protocol = protocol
         self.clause = clause
+        #: `value(expr)(state)` evaluates an expression, and remembers the result.
         self.value = cache(_remembering)
+        #: Each benign step, the test of whether it counts, and each condition of its guard with its test.
         self._guards = [
             (step, self.value(is_benign), [(part, self.value(part)) for part in conjuncts(step.enabled)])
             for step, is_benign in clause.benign
@@ -94,25 +101,27 @@ class Runs:
             negated_height, _, state = heappop(queue)
             yield state, -negated_height
             for step in self.enabled(state, waived):
-                if (successor := self.after(step, state)) not in seen:
+                successor = self.after(step, state)
+                if successor not in seen:
                     seen.add(successor)
                     heappush(queue, (-self.height(successor), len(seen), successor))
 
     def trap(self, start: State, known: Collection[State] = ()) -> dict[State, int] | None:
         """The heights of all states that benign runs reach from `start`, or None if one of them has recovered.
 
-        Raises `UndecidedTraceError` if there are too many, or if a bound may be what prevents recovery.
+        The `known` states are stuck, and are left out. Raises `UndecidedTraceError` if there are too many others, or if
+        a bound may be what prevents recovery.
         """
-        found: dict[State, int] = {}
+        heights: dict[State, int] = {}
         for state, height in self.reach([start], known):
             if height == len(self.clause.milestones):
                 return None
-            found[state] = height
-            if len(found) > MOST_STATES:
+            heights[state] = height
+            if len(heights) > MOST_STATES:
                 raise UndecidedTraceError(f"more than {MOST_STATES:,} states follow the trace, so it may not be stuck")
-        if any(map(self.value(self.clause.at_bound), found)):
+        if any(map(self.value(self.clause.at_bound), heights)):
             raise UndecidedTraceError("a bound stops the recovery after the trace, so it may not be stuck")
-        return found
+        return heights
 
 
 class Stall(NamedTuple):
@@ -135,7 +144,8 @@ def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | No
     """
     undecided = None
     for clause in (each for each in recovery.clauses if evaluate(each.qualifies, state)):
-        if state not in (known := _known(clause)):
+        known = _known(clause)
+        if state not in known:
             try:
                 runs = Runs(protocol, clause)
                 trap = runs.trap(state)

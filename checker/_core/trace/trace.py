@@ -2,6 +2,9 @@
 
 `replay` is the only way to make one, so a trace cannot be inconsistent, and whatever is shown, stored or exported has
 been confirmed by the protocol's meaning and not only by the engine that found it.
+
+A counterexample to `Recoverability` ends in a *stuck* state, from which no run without faults recovers. The states that
+can follow it are its *stall*, and the *obstacle* is the guard or effect that is likeliest to blame.
 """
 
 from __future__ import annotations
@@ -104,7 +107,10 @@ class Trace:
             return self._course
         undone = left_undone(self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :])
         final_stall = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
-        return " ".join((self._course, *undone)) + (futile_text(final_stall) if self.loop == len(self.steps) else "")
+        text = " ".join((self._course, *undone))
+        if self.loop == len(self.steps):  # the run stops, so name a step that should help but changes nothing
+            text += futile_text(final_stall)
+        return text
 
     @property
     def _course(self) -> str:
@@ -137,9 +143,9 @@ class Trace:
             stall = self._stall or stall_of_cycle(self.protocol, self.predicate, cycle)
             compared_with = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
             try:
-                self._guards[key] = compared_with(
-                    Usual(self.protocol, self._spec and self._spec._resized(dict(self.bounds)))
-                )
+                # With a spec, `Usual` compares the user's design with Kafka at the trace's bounds.
+                spec = self._spec and self._spec._resized(dict(self.bounds))
+                self._guards[key] = compared_with(Usual(self.protocol, spec))
             except TidegaugeError:  # a file may have changed since, or Kafka's step may fail in the design's state
                 self._guards[key] = compared_with(Usual(self.protocol))
         return self._guards[key]
@@ -167,8 +173,8 @@ class Trace:
 
 def model_hash(protocol: Protocol, predicate: str) -> str:
     """The content hash of the protocol with only this predicate, so that adding another makes no trace stale."""
-    invariants = {predicate} & {each.name for each in protocol.properties}
-    witnesses = {predicate} & set(protocol.witness_names)
+    invariants = {each.name for each in protocol.properties if each.name == predicate}
+    witnesses = {name for name in protocol.witness_names if name == predicate}
     return protocol.selecting(list(invariants), list(witnesses)).content_hash
 
 

@@ -4,6 +4,10 @@ A file says which model it is about (a variant and features, or a custom protoco
 content hash. Loading stages today's model and replays the steps; the states in the file are compared with what the
 replay gives. So a trace from an older model is either confirmed, with a warning, or refused at the first step that no
 longer applies.
+
+A trace leads to a violation, to a witness, or, as a *walk*, nowhere in particular. A *lasso* ends in a cycle. A *query*
+is a condition that the user gave as text, in place of a named predicate. The shipped traces are in a *compact* form
+without states (`compact.py`).
 """
 
 from __future__ import annotations
@@ -51,13 +55,13 @@ _KEYS = ("schema", "model_hash", "spec", "bounds", "steps", "states")
 INVARIANT = "invariant"
 WITNESS = "witness"  # instead of an invariant
 WALKED = "walk"  # instead of both
-_SHORTEST = "shortest"  # only ever false
+_SHORTEST = "shortest"  # written only as false, for a trace that may not be a shortest one
 _SCENARIO = "scenario"
 LOOP = "loop"  # of a lasso only
 _OF_KAFKA = ("variant", "features")  # or else `protocol`
 SUFFIX = ".json"
 MOST_NAMED = 8  # shipped counterexamples that an error message lists
-MOST_OF_QUERY = 24  # characters of it that a file's name has
+MOST_OF_QUERY = 24  # characters of a query in a file's name
 LARGEST_FILE = 64 * 2**20  # bytes
 
 
@@ -86,6 +90,7 @@ def trace_path(name: str) -> Path:
     meant = _ending(shipped, wanted)
     if len(meant) == 1:
         return shipped[meant[0]]
+    # It may be the name of a spec, which is any part of a stem between hyphens.
     of_spec = [stem for stem in shipped if f"-{wanted}-" in f"-{stem}"]
     what = f"{name!r} is neither a file nor a shipped counterexample"
     if 0 < len(of_spec) <= MOST_NAMED:
@@ -224,9 +229,11 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
     except TidegaugeError as error:
         if known != NOTHING_KNOWN and isinstance(error, ModelError):
             raise  # it knows its own line
-        # A model error leaves open whether the trace still applies.
-        fallback_kind = UndecidedTraceError if isinstance(error, ModelFault) else TraceError
-        kind = type(error) if isinstance(error, TraceError) else fallback_kind
+        kind = TraceError
+        if isinstance(error, TraceError):
+            kind = type(error)
+        elif isinstance(error, ModelFault):  # a model error leaves open whether the trace still applies
+            kind = UndecidedTraceError
         raise kind(error.what, where=SourceLocation(str(path), 0), why=error.why, instead=error.instead) from error
 
 
@@ -245,8 +252,9 @@ def _with_files(stored: StoredTrace, known: Known, base: object) -> StoredTrace:
 def reread(text: str, spec: Spec) -> StoredTrace:
     """Rebuild a trace that was just found in `spec` from the text of its file. Workers pass traces on as text."""
     document = json.loads(text)
-    if (bounds := document.get("bounds")) in (None, spec.used_bounds()):
-        bounds = {}  # otherwise the checker chose them
+    bounds = document.get("bounds")
+    if bounds in (None, spec.used_bounds()):  # keep only bounds that the checker chose in place of the spec's
+        bounds = {}
     stored = _replayed(document, spec._resized(bounds) if bounds else spec)
     return replace(stored, trace=replace(stored.trace, bounds=tuple(bounds.items()), _spec=spec if spec.code else None))
 
@@ -314,14 +322,17 @@ def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = 
     if document["schema"] == compact.SCHEMA:
         return StoredTrace(replace(compact.replayed(document, protocol, predicate), _may_be_long=is_long), spec, "")
     is_same = document["model_hash"] == model_hash(protocol, predicate.name)
-    if not (is_same or is_given) and (older := _uncorrected(document, spec, predicate.name)):
-        return _replayed(document, older)
+    if not is_same and not is_given:
+        older = _uncorrected(document, spec, predicate.name)
+        if older:
+            return _replayed(document, older)
     steps = [_step(protocol, position, item) for position, item in enumerate(_list(document, "steps"), start=1)]
     states = _states(protocol, document["states"], is_same)
     loop = _loop(document)
 
     def follow(initial: State) -> Trace:
         trace = replay(protocol, predicate, initial, steps, loop)
+        # It must be a counterexample just if it names an invariant.
         if trace.is_counterexample is not (INVARIANT in document):
             ends = "is not reached" if trace.is_of_witness else "holds"
             raise StaleTraceError(f"the steps still apply, but {predicate.name} {ends} in the last state")
@@ -356,6 +367,7 @@ def _compared(document: dict[str, Any], trace: Trace, states: list[State]) -> st
 
 
 def _predicate(protocol: Protocol, document: dict[str, Any]) -> Predicate:
+    """The invariant or witness that the document names. Raises `UndecidedTraceError` if the protocol lacks it."""
     if WALKED in document:
         return WALK
     kind, known = (WITNESS, protocol.witnesses) if WITNESS in document else (INVARIANT, protocol.properties)
@@ -377,15 +389,15 @@ def _states(protocol: Protocol, items: Any, same_model: bool) -> list[State]:
     """Parse the stored states. Returns none if the model has changed and they no longer fit its variables."""
     if not isinstance(items, list) or not items:
         raise TraceError("states is not a list of at least one state")
-    found = []
+    states = []
     for position, data in enumerate(items):
         try:
-            found.append(from_json(protocol, data))
+            states.append(from_json(protocol, data))
         except ValueError as error:
             if same_model or not isinstance(data, dict):
                 raise TraceError(f"state {position} does not fit the model: {error}") from error
             return []
-    return found
+    return states
 
 
 def _step(protocol: Protocol, position: int, item: Any) -> Step:

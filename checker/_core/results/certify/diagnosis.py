@@ -1,4 +1,8 @@
-"""Why a proof failed: where the failure began, a small counterexample to induction, and which claims are false."""
+"""Why a proof failed: where the failure began, a small counterexample to induction, and which claims are false.
+
+A *claim* is an invariant or a lemma. The prover *drops* each claim that a step breaks, until the rest are inductive,
+and records the state and the step in a `Dropped`. A step can also fail by leaving a variable's domain.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +52,7 @@ def root_cause(
     """
     exprs = {each.name: each.expr for each in (*lemmas, *goals)}
     dropped = [each for each in certificate.dropped if each.name in exprs]
+    # If no goal was dropped, the proof failed by a step that leaves a domain.
     cause = next((each for each in dropped if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
     while cause is not None and cause.state is not None and cause.step is not None:
         earlier = dropped[: dropped.index(cause)] if cause in dropped else dropped
@@ -64,6 +69,7 @@ def counterexample(
     """Return a minimised counterexample to induction, which the evaluator has confirmed.
 
     Return None if no step is known to break the claim. With `_as_it_is`, the solver's state is not minimised.
+    Otherwise it satisfies as many conditions in `_preferring` as it can.
     """
     if cause.state is None or cause.step is None:
         return None
@@ -100,6 +106,7 @@ def _minimised(
         broken = (now.holds(claim.violation(step)),)
     with SatSolver(now, _CONFLICTS_TO_SIMPLIFY) as solver:
         solver.assume(now.holds(hypothesis), now.holds(step.enabled), *broken)
+        # To find a state with some condition, ask the solver to prove that there is none.
         for each in preferred:
             if isinstance(answer := solver.prove(-now.holds(each)), Refuted):
                 state = answer.state

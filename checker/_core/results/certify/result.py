@@ -1,4 +1,4 @@
-"""What an attempt at an inductive proof found."""
+"""What an attempt at an inductive proof found, as `tidegauge certify` reports it."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Status(enum.Enum):
     NOT_INDUCTIVE = "not inductive"
     FALSE = "false"  # in an initial state, or in one that a search reached
     UNKNOWN = "unknown"  # the solver's budget or a limit ran out
-    LIVENESS = "liveness"
+    LIVENESS = "liveness"  # induction does not decide such a property
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,27 +77,29 @@ class Certification:
     spec: Spec
     invariants: tuple[Claim, ...]
     lemmas: tuple[Claim, ...] = ()
-    in_domains: bool = False
-    searchable: bool = True  # whether a state fits the limit of searches
+    in_domains: bool = False  # whether it is proved that no step leaves a variable's domain
+    searchable: bool = True  # whether a state is small enough for a search to store
     steps: int = 0
-    steps_checked: int = 0
-    group: str = "trivial"
+    steps_checked: int = 0  # the others follow by symmetry
+    group: str = "trivial"  # of that symmetry
     cause: str = ""
     counterexample: InductionCounterexample | None = None
     search: SmallSearch | None = None
     stopped: Stopped | None = None
     phases: Mapping[str, float] = field(default_factory=dict)
     suggestion: Suggestion | None = None  # only for a spec with custom code
-    #: Of a proof for all sizes: the bounds that it lifts. `spec` then has the small values at which it began.
+    #: Of a proof for all sizes: the bounds that it leaves unknown. `spec` then has the small values at which it began.
     any_size: tuple[str, ...] = ()
     obstacle: str = ""  # why such a proof does not show that values stay in their domains
-    inherited: tuple[str, ...] = field(default=(), kw_only=True)  # the counts that it keeps as the spec's base does
+    #: The bounds, such as `crashes`, that stay fixed because they do in the proof of the spec that this one extends.
+    inherited: tuple[str, ...] = field(default=(), kw_only=True)
     _learned: int = field(default=0, kw_only=True)  # the number of learned lemmas
     _is_deep: bool = field(default=False, kw_only=True)  # an invariant is false at `spec`'s bounds, beyond the `search`
     #: Actions with custom code that never run, and those that were only not seen to.
     _idle: tuple[str, ...] = field(default=(), kw_only=True)
     _unseen: tuple[str, ...] = field(default=(), kw_only=True)
-    _thresholds: tuple[str, ...] = field(default=(), kw_only=True)  # a sentence for each that is out of reach
+    #: A sentence for each number in a user's comparison that is beyond the bounds.
+    _thresholds: tuple[str, ...] = field(default=(), kw_only=True)
     _review: tuple[str, ...] = field(default=(), kw_only=True)  # of a machine: lines on what to write next
 
     @property
@@ -108,6 +110,7 @@ class Certification:
 
     @cached_property
     def _design(self) -> Findings:
+        """What the user's code restricts or assumes, and the other caveats."""
         return findings_of(self.spec, self.stopped, self.any_size)
 
     @property

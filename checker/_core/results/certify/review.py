@@ -1,4 +1,8 @@
-"""What is left to do after a failed proof: the claims that the invariants need, each with the reason why it fails."""
+"""What is left to do after a failed proof: the claims that the invariants need, each with the reason why it fails.
+
+A *claim* is an invariant or a lemma, and a `Setback` is one that is not proved. A `Review` collects those, and words
+them for the user. The *history* is the variables that only proofs have.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +38,8 @@ class Fate(enum.Enum):
 class Setback:
     """A claim that is not proved, and why.
 
-    `terms` are the terms of Kafka's argument that it uses. `counterexample` is a function because minimising a state
-    takes time.
+    `is_own` says that the user wrote it. `run` refutes it, or else `actions` break it. `terms` are the notions in it
+    that a machine may restate, such as `electable`. `counterexample` is a function because minimising takes time.
     """
 
     name: str
@@ -74,7 +78,7 @@ class Review:
             if each.fate is Fate.LOST:
                 continue
             # Of Kafka's lemmas that the same actions break, one is enough.
-            is_repeated = not each.is_own and any(each.actions == one.actions != () for one in shown)
+            is_repeated = not each.is_own and each.actions and any(each.actions == one.actions for one in shown)
             if len(shown) < most and not is_repeated:
                 shown.append(each)
                 yield from self._details(each)
@@ -99,36 +103,36 @@ class Review:
             if setback.is_own:
                 yield "  It ends in this state (other values are as initially):"
                 yield from self._values(run.protocol, run.protocol.initial[0], run.states[-1])
-        elif found := setback.counterexample():
+        elif example := setback.counterexample():
             yield f"  Broken by {listed(setback.actions)}, for example from this state (others are as initially):"
-            yield from self._step(found)
+            yield from self._step(example)
         else:
             yield f"  The solver could not decide whether {listed(setback.actions)} preserves it."
         if setback.terms:
             yield f"  Its terms: {listed(setback.terms)}."
 
-    def _step(self, found: InductionCounterexample) -> Iterator[str]:
+    def _step(self, example: InductionCounterexample) -> Iterator[str]:
         """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false.
 
         Of the history, the state has only what makes the claim false.
         """
-        protocol = found.protocol
-        claim = found.predicate
-        after = found.after
+        protocol = example.protocol
+        claim = example.predicate
+        after = example.after
         read: list[str] = []
         if claim and after and not isinstance(claim, StepInvariant):
             read = deciding_paths(protocol, after, [claim.expr])
-        history = [each for each in read if each.partition("[")[0] in self.history(found.before)]
-        yield from self._values(protocol, protocol.initial[0], found.before, history)
-        step = step_text(protocol, found.step)
-        lines, diff = self._edit(found)
-        if place := listed(lines) or custom_place(protocol, found.step.action):
+        history = [each for each in read if each.partition("[")[0] in self.history(example.before)]
+        yield from self._values(protocol, protocol.initial[0], example.before, history)
+        step = step_text(protocol, example.step)
+        lines, diff = self._edit(example)
+        if place := listed(lines) or custom_place(protocol, example.step.action):
             step += f" at {place}"
         if after is None:
-            yield f"  {step}: {found.fault}."
+            yield f"  {step}: {example.fault}."
             return
         yield f"  {step} then sets:"
-        yield from self._values(protocol, found.before, after)
+        yield from self._values(protocol, example.before, after)
         if diff:
             yield from ("  The edit:", *(f"    {each}" for each in diff))
         if claim and read:
@@ -136,15 +140,16 @@ class Review:
             case = reason.bindings_text and f" for {reason.bindings_text}"
             is_own = claim.place and not claim.place.is_ours  # Kafka's source has names that the reader has not met
             part = f"`{reason.condition}`" if is_own else "the lemma"
-            yield f"  Then {part} is false{case}{reason.where and f' at {reason.where}'}, where:"
+            at_line = reason.where and f" at {reason.where}"
+            yield f"  Then {part} is false{case}{at_line}, where:"
             yield from self._values(protocol, after, after, read)
 
-    def _edit(self, found: InductionCounterexample) -> tuple[list[str], list[str]]:
+    def _edit(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
         """Return the lines by which the step departs from the original, and their diff."""
-        if not (self.edits and found.after):
+        if not (self.edits and example.after):
             return [], []
         # One without a `usual` state only says that the first state is not initial.
-        causes = [each for each in self.edits.causes([found.step], [found.before, found.after]) if each.usual]
+        causes = [each for each in self.edits.causes([example.step], [example.before, example.after]) if each.usual]
         return edit_behind(self.edits, causes, [one for each in causes for one in each.details])
 
     def _values(self, protocol: Protocol, old: State, new: State, read: Collection[str] = ()) -> Iterator[str]:
@@ -160,10 +165,13 @@ def by_owner(
     """
     changed = {each.path: each.after for each in differences(protocol, old, new)}
     values: dict[str, list[str]] = {}
-    for whole, value in show_state(protocol, new):
-        if whole in changed or whole in read:
-            variable, bracket, rest = whole.partition("[")
-            *owner, path = f"{(names or {}).get(variable) or variable}{bracket}{rest}".split(".", 1)
-            heading = f"{owner[0]}: " if owner else ""
-            values.setdefault(heading, []).append(f"{path}={changed.get(whole, value)}")
+    for path, value in show_state(protocol, new):
+        if path not in changed and path not in read:
+            continue
+        variable, bracket, rest = path.partition("[")
+        renamed = f"{(names or {}).get(variable) or variable}{bracket}{rest}"
+        # `replicas[A].log` goes under the heading `replicas[A]`, and a path without a dot under none.
+        *owner, name = renamed.split(".", 1)
+        heading = f"{owner[0]}: " if owner else ""
+        values.setdefault(heading, []).append(f"{name}={changed.get(path, value)}")
     return (f"  {owner}{', '.join(some)}" for owner, some in values.items())
