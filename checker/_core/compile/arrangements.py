@@ -1,6 +1,7 @@
 """Emits code that tries every order of the members whose keys tie, and keeps the smallest state.
 
-This is step 3 of `canonical.py`. The members are already sorted, so those that tie are neighbours, and form *runs*.
+The *members* are interchangeable, such as the replicas, and each has a *key* that does not depend on their names. This
+is step 3 of `canonical.py`. The members are already sorted by key, so those that tie are neighbours, and form *runs*.
 Each order differs from the one before by one swap of neighbours. For a run of three:
 
     ABC -> ACB -> CAB -> CBA -> BCA -> BAC
@@ -146,9 +147,9 @@ class Arrangements:
         radix = self._get(self.radix, place)
         direction = self._get(self.direction, place)
         offset = self._get(self.offset, word(0))
-        left = build.icmp_unsigned("==", self._next(), radix)
-        offset = build.add(offset, build.zext(left, WORD))
-        run_ends = build.icmp_unsigned("==", radix, word(2))
+        is_at_left_end = build.icmp_unsigned("==", self._next(), radix)
+        offset = build.add(offset, build.zext(is_at_left_end, WORD))
+        run_ends = build.icmp_unsigned("==", radix, word(2))  # radix 2 is a run's first digit, which is tried last
         self._put(self.offset, word(0), build.select(run_ends, word(0), offset))
         self._put(self.direction, place, build.neg(direction))
         self._put(self.digit, word(0), place)
@@ -196,10 +197,12 @@ class Arrangements:
         return [self.build.append_basic_block(name) for name in names]
 
     def _array(self, size: int) -> ir.Value:
+        """Reserve so many words on the stack. A single variable is an array of one."""
         with self.build.goto_entry_block():
             return self.build.alloca(WORD, size)
 
     def _read(self, array: ir.Value) -> list[ir.Value]:
+        """Load the state that an array holds."""
         return load_words(self.build, array, len(self.words))
 
     def _get(self, array: ir.Value, place: ir.Value) -> ir.Value:

@@ -28,6 +28,7 @@ def constant(kind: ir.Type, value: int) -> ir.Constant:
 
 @lru_cache(maxsize=2**12)
 def _constant(bits: int, lanes: int, value: int) -> ir.Constant:
+    """An integer of so many bits, or a vector of `lanes` equal ones if that is not 0."""
     kind = ir.IntType(bits)
     if not lanes:
         return ir.Constant(kind, int(value))
@@ -54,6 +55,7 @@ class _Instruction:
 
 
 def _binary(operation: str) -> Callable[..., ir.Value]:
+    """Make the method for an operation on two values of one type, such as `add`."""
     def write(self: Builder, left: ir.Value, right: ir.Value, flags: Sequence[str] = ()) -> ir.Value:
         operands = f"{left.type} {left.get_reference()}, {right.get_reference()}"
         return self._pure(left.type, " ".join((operation, *flags, operands)))
@@ -62,6 +64,7 @@ def _binary(operation: str) -> Callable[..., ir.Value]:
 
 
 def _comparison(sign: str) -> Callable[..., ir.Value]:
+    """Make the method that compares signed (`s`) or unsigned (`u`) numbers."""
     names = {relation: name.format(sign) for relation, name in _RELATIONS.items()}
 
     def write(self: Builder, relation: str, left: ir.Value, right: ir.Value) -> ir.Value:
@@ -72,6 +75,7 @@ def _comparison(sign: str) -> Callable[..., ir.Value]:
 
 
 def _conversion(operation: str) -> Callable[..., ir.Value]:
+    """Make the method that narrows (`trunc`) or widens (`zext`) a number."""
     def write(self: Builder, value: ir.Value, kind: ir.Type) -> ir.Value:
         if value.type == kind:
             return value
@@ -82,6 +86,7 @@ def _conversion(operation: str) -> Callable[..., ir.Value]:
 
 @cache
 def _bits(lanes: int) -> ir.VectorType:
+    """The type of a comparison of two vectors: a bit for each lane."""
     return ir.VectorType(_BIT, lanes)
 
 
@@ -112,6 +117,7 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
         return self.sub(constant(value.type, 0), value)
 
     def ctpop(self, value: ir.Value) -> ir.Value:
+        """Count the bits that are set."""
         kind = value.type
         suffix = f"v{kind.count}{kind.element}" if isinstance(kind, ir.VectorType) else str(kind)
         intrinsic = self.module.declare_intrinsic(f"llvm.ctpop.{suffix}", (), ir.FunctionType(kind, [kind]))
@@ -133,18 +139,21 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
 
 
 class QuickBuilder(Builder):
-    """A builder for code that will not be optimised. It neither compares nor selects single bits.
+    """A builder for code that will not be optimised. It writes `select` and `==` on single bits with AND and XOR.
 
-    LLVM's fast instruction selection cannot do that, and would leave the whole block to the slow one.
+    LLVM has two translators from IR to machine instructions. The fast one lacks those two operations on single bits,
+    and would leave a whole block that has one to the slow translator.
     """
 
     def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
         if then.type == _BIT:
-            # Flip `otherwise` where the condition holds and the two differ.
-            return self.xor(otherwise, self.and_(condition, self.xor(then, otherwise)))
+            # The result is `otherwise`, flipped if the condition holds and `then` differs from it.
+            differ = self.xor(then, otherwise)
+            must_flip = self.and_(condition, differ)
+            return self.xor(otherwise, must_flip)
         return super().select(condition, then, otherwise)
 
     def icmp_signed(self, relation: str, left: ir.Value, right: ir.Value) -> ir.Value:
         if relation == "==" and left.type == _BIT:
-            return self.not_(self.xor(left, right))
+            return self.not_(self.xor(left, right))  # two bits are equal unless exactly one is set
         return super().icmp_signed(relation, left, right)

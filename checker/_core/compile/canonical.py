@@ -1,5 +1,7 @@
 """Emits `canonical`, which maps all states of an orbit to one representative.
 
+An *orbit* is the states that differ only in the names of the *members* of a scalarset, such as the replicas.
+
     canonical(state, out)            reads `state`, then writes `out`; they may be the same
     canonical_many(states, count)    the same for one or more consecutive states, in place
 
@@ -11,8 +13,10 @@
 Two states of one orbit have the same keys, in another order. After step 2 they differ at most in the order of tied
 members, and after step 3 not at all. Keys that tie by chance only cost time.
 
-The same writers produce scalar and vector code, since each takes its width from its operands. In vector code every lane
-goes through steps 1 and 2, and the few lanes whose order is still open go on to scalar code.
+The same writers produce scalar and vector code, since each takes its width from its operands. Vector code has a *lane*
+for each of several states. All go through steps 1 and 2, and the few whose order is still open go on to scalar code.
+
+A reduced protocol also has *rewrites*, such as resetting a value that nothing will read. They come before step 1.
 """
 
 from __future__ import annotations
@@ -92,7 +96,7 @@ def _still_open(
     builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
 ) -> ir.Value:
     """The lanes in which a swap of tied neighbours changes the state. A swap is skipped if it ties in no lane."""
-    found = []
+    open_lanes = []
     lanes = ir.IntType(VECTOR_LANES)
     for swap, tie in zip(swaps, ties, strict=True):
         before = builder.block
@@ -100,8 +104,8 @@ def _still_open(
             changes = SwapWriter(builder).changes_any(words, [swap], [tie])
             inside = builder.block
         # Where the test was skipped, `tie` is false in every lane, and so is the result.
-        found.append(joined(builder, {before: tie, inside: changes}))
-    return reduce(builder.or_, found)
+        open_lanes.append(joined(builder, {before: tie, inside: changes}))
+    return reduce(builder.or_, open_lanes)
 
 
 def emit_one_by_one(module: ir.Module, packing: Packing) -> None:
@@ -120,6 +124,7 @@ def _declare_many(module: ir.Module) -> ir.Function:
 
 
 def _begin(module: ir.Module, name: str) -> tuple[ir.IRBuilder, ir.Value, ir.Value]:
+    """Start a function of a state and an output. Returns its builder and those two arguments."""
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType()] * 2), name)
     state, out = function.args
     return Builder(function.append_basic_block("entry")), state, out
@@ -169,6 +174,7 @@ class KeyWriter:
         return constant(self.words[0].type, value)
 
     def _key_word(self, part: KeyWord) -> ir.Value:
+        """One word of a key: bits that are copied from the state, and counts of bits, each shifted to its place."""
         build = self.builder
         gathered = [
             build.and_(move(build, self._source(each.source), each.distance), self._word(each.mask))
@@ -183,6 +189,7 @@ class KeyWriter:
         return reduce(build.add, bits)
 
     def _source(self, source: Source) -> ir.Value:
+        """The word that a part of a key reads: one of the state, or one that says which cells name a member."""
         if not isinstance(source, Naming):
             return self.words[source]
         if source not in self._namings:

@@ -15,6 +15,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import rebuilt
 from tidegauge.model.language.expr import Expr, Op
 
+#: Each is a cell's number and its new value.
 Updates: TypeAlias = Sequence[tuple[int, Expr]]
 
 #: With fewer updates that test the index, a branch costs more than it saves.
@@ -57,6 +58,7 @@ def _indexes(value: Expr) -> Iterator[Expr]:
     if value.op is Op.EQUAL and value.args[1].is_constant:
         yield value.args[0]
     elif value.op in (Op.IF, Op.NOT, Op.AND, Op.OR):
-        for condition in value.args[:1] if value.op is Op.IF else value.args:
+        conditions = value.args[:1] if value.op is Op.IF else value.args
+        for condition in conditions:
             if condition.op in (Op.EQUAL, Op.NOT):
                 yield from _indexes(condition)

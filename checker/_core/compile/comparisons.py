@@ -51,7 +51,7 @@ class Copies:
         return Copies(self.word, self.source, self.distance, self.mask | other.mask)
 
 
-_Asked = TypeVar("_Asked", Bits, Copies)
+_Mergeable = TypeVar("_Mergeable", Bits, Copies)
 
 Test: TypeAlias = "Bits | Copies | Expr"
 
@@ -74,7 +74,7 @@ class Conjunction:
                 self.others.append(test)
 
 
-def _merge(known: list[_Asked], new: _Asked) -> None:
+def _merge(known: list[_Mergeable], new: _Mergeable) -> None:
     """Add a test to the list, merged into the first one that it fits, if any."""
     for index, old in enumerate(known):
         if old.fits(new):
@@ -85,11 +85,11 @@ def _merge(known: list[_Asked], new: _Asked) -> None:
 
 def conjunction_of(conjuncts: Iterable[Expr], packing: Packing) -> Conjunction:
     """Sort the conjuncts by how they are best tested."""
-    found = Conjunction()
+    tests = Conjunction()
     for conjunct in conjuncts:
         for part in conjuncts_of(conjunct):
-            found.add(test_of(part, packing))
-    return found
+            tests.add(test_of(part, packing))
+    return tests
 
 
 def conjuncts_of(expr: Expr) -> Iterator[Expr]:
@@ -107,7 +107,7 @@ def conjuncts_of(expr: Expr) -> Iterator[Expr]:
 def test_of(expr: Expr, packing: Packing) -> Test:
     """The expression as a test on words, or the expression itself if it has no such form."""
     match expr.op:
-        case Op.READ:
+        case Op.READ:  # a Boolean cell, which is true if its bit is set
             position = packing.positions[expr.value]
             return Bits(position.word, position.mask, position.mask)
         case Op.NOT:

@@ -65,7 +65,7 @@ class _Expand:
         self.emitter = Emitter(self.builder, packing, number_type(computed, assigned), self.words)
         self.writer = WordWriter(self.emitter)
         self.fault = function.append_basic_block("fault")
-        self.faults: dict[ir.Block, ir.Value] = {}
+        self.faults: dict[ir.Block, ir.Value] = {}  # for each block that may jump to `fault`, the result to return
 
     def emit(self) -> None:
         count = self._nodes(plan(self.protocol.steps), word(0))
@@ -77,6 +77,7 @@ class _Expand:
             self.builder.unreachable()
 
     def _nodes(self, nodes: Iterable[Node], count: ir.Value) -> ir.Value:
+        """Emit these parts of the tree in turn. Returns the number of successors after them."""
         for node in nodes:
             count = self._branch(node, count)
         return count
@@ -90,11 +91,11 @@ class _Expand:
         self.builder.cbranch(condition, inside, after)
         self.builder.position_at_end(inside)
         with self.emitter.branch():
-            more = self._nodes(node.inside, count) if isinstance(node, Branch) else self._leaf(node, count)
+            count_inside = self._nodes(node.inside, count) if isinstance(node, Branch) else self._leaf(node, count)
         last = self.builder.block
         self.builder.branch(after)
         self.builder.position_at_end(after)
-        return joined(self.builder, {before: count, last: more})
+        return joined(self.builder, {before: count, last: count_inside})
 
     def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
         """Emit one enabled step. Returns the number of successors after it."""

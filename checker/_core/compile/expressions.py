@@ -2,6 +2,8 @@
 
 A node is computed where it is first needed, and reused in every block which that block dominates. So code that opens a
 branch must call `Emitter.branch`, which forgets the values that are computed inside.
+
+`nsw` tells LLVM that a signed operation does not overflow, which `number_type` ensures.
 """
 
 from __future__ import annotations
@@ -126,6 +128,7 @@ class Emitter:
                 assert_never(expr.op)
 
     def _read(self, expr: Expr) -> ir.Value:
+        """Extract a cell from its word. It is stored as its value minus the lowest of its domain."""
         position = self.packing.positions[expr.value]
         if expr.sort == BOOL:
             return self._bits(Bits(position.word, position.mask, position.mask))
@@ -151,18 +154,20 @@ class Emitter:
         """A bit that says whether all parts are true (`and`), or whether some part is false (`or`)."""
         is_and = kind == "and"
         same = "==" if is_and else "!="
-        found = [self._bits(bits, same) for bits in parts.bits]
-        found += [self._copies(copies, same) for copies in parts.copies]
-        found += [self.value(part if is_and else negate(part)) for part in parts.others]
-        if not found:
+        results = [self._bits(bits, same) for bits in parts.bits]
+        results += [self._copies(copies, same) for copies in parts.copies]
+        results += [self.value(part if is_and else negate(part)) for part in parts.others]
+        if not results:
             return constant(self.bit, is_and)
-        return reduce(self.builder.and_ if is_and else self.builder.or_, found)
+        return reduce(self.builder.and_ if is_and else self.builder.or_, results)
 
     def _bits(self, bits: Bits, same: str = "==") -> ir.Value:
+        """Compare the masked bits of a word with a constant. `same` is the relation: `==` or `!=`."""
         masked = self.builder.and_(self.words[bits.word], constant(self.word, bits.mask))
         return self.builder.icmp_unsigned(same, masked, constant(self.word, bits.bits))
 
     def _copies(self, copies: Copies, same: str = "==") -> ir.Value:
+        """Compare the masked bits of a word with those of another, shifted word."""
         moved = self.shifted(copies.source, copies.distance)
         difference = self.builder.xor(moved, self.words[copies.word])
         masked = self.builder.and_(difference, constant(self.word, copies.mask))

@@ -32,6 +32,7 @@ def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Valu
             parts.append(parts[-1])
         pairs = zip(parts[::2], parts[1::2], strict=True)
         parts = [_picked(builder, one, other, range(2 * one.type.count)) for one, other in pairs]
+    # `parts[0]` now has all vectors end to end. Pick its lanes state by state.
     order = (number * lanes + lane for lane in range(lanes) for number in range(len(words)))
     builder.store(_picked(builder, parts[0], parts[0], order), states, align=_ALIGNMENT)
 
@@ -55,7 +56,7 @@ def each_lane(builder: ir.IRBuilder, condition: ir.Value) -> Iterator[ir.Value]:
     builder.cbranch(builder.icmp_unsigned("!=", remaining, word(0)), inside, after)
     builder.position_at_end(inside)
     # Take the lowest bit that is set, and clear it after the body.
-    yield builder.cttz(remaining, BIT(1))
+    yield builder.cttz(remaining, BIT(1))  # counts trailing zeros; the flag promises that the word is not 0
     remaining.add_incoming(builder.and_(remaining, builder.sub(remaining, word(1))), builder.block)
     builder.branch(test)
     builder.position_at_end(after)

@@ -65,7 +65,7 @@ class PortableProtocol:
     source: str
     words: int
     max_successors: int
-    symmetric: bool
+    symmetric: bool  # whether it has `canonical`, for a symmetry or for rewrites
 
     def compile(self, cache: Cache) -> NativeProtocol:
         """Compile optimised machine code for this host."""
@@ -107,6 +107,7 @@ def _merges(protocol: Protocol, orbits: Orbits | None) -> bool:
 
 
 def _orbits(packing: Packing, group: Group | None) -> Orbits | None:
+    """The plan for the canonical form, or None if there is nothing to permute."""
     return None if group is None or group.is_trivial else Orbits(packing, group)
 
 
@@ -124,6 +125,7 @@ def _functions(symmetric: bool) -> dict[str, Signature]:
 
 
 def _native(loaded: LoadedObject, words: int, successors: int, cached: bool, start: float) -> NativeProtocol:
+    """Describe loaded code, whose compilation began at the time `start`."""
     return NativeProtocol(
         words=words,
         max_successors=successors,

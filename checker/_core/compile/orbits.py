@@ -148,10 +148,10 @@ class Orbits:
             named = named_by(cell.domain)
             if named is not None and position.bits:
                 lowest[named, position.word, position.bits, cell.domain.low] |= 1 << position.shift
-        found: dict[str, list[Fields]] = defaultdict(list)
+        by_scalarset: dict[str, list[Fields]] = defaultdict(list)
         for (named, word, bits, low), mask in lowest.items():
-            found[named].append(Fields(word, bits, low, mask))
-        return {named: tuple(fields) for named, fields in found.items()}
+            by_scalarset[named].append(Fields(word, bits, low, mask))
+        return {named: tuple(fields) for named, fields in by_scalarset.items()}
 
     def component_of(self, scalarset: str, member: int) -> int | None:
         """The number of the component that moves this member."""
@@ -194,6 +194,7 @@ class _Mover:
         self.numbers = {cell.path: cell.number for cell in self.cells}
 
     def at_once(self) -> list[Exchange]:
+        """The exchanges that take each cell straight to its image."""
         return self._exchanges({cell.number: self.permutation.path(cell.path) for cell in self.cells})
 
     def in_turn(self) -> list[Exchange]:
@@ -239,8 +240,9 @@ class _Mover:
 
     def _places(self, cell: Cell) -> list[int]:
         """Which parts of the cell's path stand for members of the permuted scalarset."""
-        found = ((place, individual(part)) for place, part in enumerate(cell.path.parts))
-        return [place for place, who in found if who is not None and who[0] == self.permutation.scalarset]
+        individuals = ((place, individual(part)) for place, part in enumerate(cell.path.parts))
+        # `who` is a scalarset's name and a member, or None for a part such as a field.
+        return [place for place, who in individuals if who is not None and who[0] == self.permutation.scalarset]
 
     def _single_changes(self, cell: Cell) -> Iterator[Path]:
         """Yield the cell's path with just one of its members permuted, for each in turn."""
@@ -291,11 +293,11 @@ class _Keys:
 
     def _by_pattern(self, member: int) -> dict[Pattern, list[Cell]]:
         """Group the cells by what their paths look like from this member."""
-        found: dict[Pattern, list[Cell]] = defaultdict(list)
+        cells: dict[Pattern, list[Cell]] = defaultdict(list)
         for cell in self.orbits.packing.protocol.cells:
             if self._position(cell).bits:
-                found[self._pattern(cell.path, member)].append(cell)
-        return found
+                cells[self._pattern(cell.path, member)].append(cell)
+        return cells
 
     def _pattern(self, path: Path, member: int) -> Pattern:
         return tuple(self._opened(part, member) for part in path.parts)
@@ -351,12 +353,12 @@ class _Keys:
 
     def _counted(self, member: int) -> list[tuple[tuple[Source, int], ...]]:
         """The counters of a member's key, each as its sources with their masks."""
-        found = []
+        counters = []
         for pattern in self.patterns[self.members[0]]:
             if not _is_single(pattern):
                 cells = self.patterns[member][pattern]
-                found += [tuple(sources.items()) for sources in self._counts(cells, pattern, member)]
-        return found
+                counters += [tuple(sources.items()) for sources in self._counts(cells, pattern, member)]
+        return counters
 
     def _counts(self, cells: Sequence[Cell], pattern: Pattern, member: int) -> Iterator[dict[Source, int]]:
         """Yield what to count over a pattern's cells: how many name the member, or else each bit of their codes."""
@@ -379,10 +381,11 @@ def _is_own(pattern: Pattern) -> bool:
 
 
 def _masks(bits: Iterable[tuple[Source, int]]) -> dict[Source, int]:
-    found: dict[Source, int] = defaultdict(int)
+    """Merge the masks of each source."""
+    masks: dict[Source, int] = defaultdict(int)
     for source, mask in bits:
-        found[source] |= mask
-    return found
+        masks[source] |= mask
+    return masks
 
 
 def _counter_bits(sources: Iterable[tuple[Source, int]]) -> int:

@@ -53,13 +53,14 @@ class Packing:
     @cached_property
     def positions(self) -> tuple[Position, ...]:
         """The position of each cell, in the order of the cells."""
-        found: dict[int, Position] = {}
+        by_cell: dict[int, Position] = {}
         for word, chunks in enumerate(_fewest_words(self.protocol.cells)):
             shift = 0
             for cell in itertools.chain.from_iterable(chunks):
-                found[cell.number] = Position(word, shift, cell.domain.bits)
+                by_cell[cell.number] = Position(word, shift, cell.domain.bits)
                 shift += cell.domain.bits
-        return tuple(found.get(cell.number, Position(0, 0, 0)) for cell in self.protocol.cells)
+        # A cell with only one value takes no bits.
+        return tuple(by_cell.get(cell.number, Position(0, 0, 0)) for cell in self.protocol.cells)
 
     @cached_property
     def words(self) -> int:
@@ -130,21 +131,25 @@ def _fewest_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
 
 def _groups(cells: Sequence[Cell]) -> list[Chunk]:
     """Group the cells that should stay side by side. Those with only one value take no bits, and are left out."""
-    found: dict[object, list[Cell]] = {}
+    groups: dict[object, list[Cell]] = {}
     for cell in cells:
         if cell.domain.bits > WORD_BITS:
             raise ModelError(f"{cell.path} has too many values for a machine word: {cell.domain}")
         if cell.domain.bits:
-            found.setdefault(_group_of(cell), []).append(cell)
-    return [tuple(group) for group in found.values()]
+            groups.setdefault(_group_of(cell), []).append(cell)
+    return [tuple(group) for group in groups.values()]
 
 
 def _group_of(cell: Cell) -> object:
     """The individual that the cell belongs to, or the record it is a part of. A set stays whole."""
     parts: tuple[Part, ...] = cell.path.parts
-    if isinstance(parts[-1], Key) and isinstance(cell.domain, Bool):
+    if isinstance(parts[-1], Key) and isinstance(cell.domain, Bool):  # a member of a set, such as `isr[B]`
         parts = parts[:-1]
-    return next(filter(None, map(individual, parts)), parts[:-1])
+    for part in parts:
+        owner = individual(part)
+        if owner is not None:
+            return owner
+    return parts[:-1]
 
 
 def individual(part: Part) -> tuple[str, int] | None:
@@ -152,7 +157,7 @@ def individual(part: Part) -> tuple[str, int] | None:
     if not isinstance(part, Key):
         return None
     named = named_by(part.domain)
-    if named is None or part.code < 0:
+    if named is None or part.code < 0:  # the code of None is -1
         return None
     return named, part.code
 

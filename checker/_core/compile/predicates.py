@@ -38,6 +38,7 @@ def emit_predicates(module: ir.Module, protocol: Protocol, packing: Packing) -> 
 
 
 def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> None:
+    """Emit `violated_by_any`."""
     builder = Builder(function.append_basic_block("entry"))
     conditions = list(_conditions(protocol))
     lanes = ir.IntType(LANES)
@@ -45,8 +46,8 @@ def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> N
     words = words_of_many(builder, function.args[0], packing.words)
     emitter = Emitter(builder, packing, number_type(conditions), words)
     for bit, condition in enumerate(conditions):
-        some = builder.icmp_unsigned("!=", builder.bitcast(emitter.value(condition), lanes), lanes(0))
-        mask = builder.or_(mask, builder.shl(builder.zext(some, WORD), word(bit)))
+        in_any_lane = builder.icmp_unsigned("!=", builder.bitcast(emitter.value(condition), lanes), lanes(0))
+        mask = builder.or_(mask, builder.shl(builder.zext(in_any_lane, WORD), word(bit)))
     builder.ret(mask)
 
 

@@ -44,4 +44,5 @@ def emit_rewrites(
 
 
 def _updated(emitter: Emitter, step: Step) -> list[ir.Value]:
+    """Emit a rewrite's updates, without its guard, and return the new words."""
     return WordWriter(emitter).words_changed(emitter.words, [(each.cell, each.value) for each in step.updates])

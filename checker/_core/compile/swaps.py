@@ -70,11 +70,11 @@ class SwapWriter:
     def changes_any(self, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]) -> ir.Value:
         """Whether the swap of some tied neighbours changes the state. `ties` has a bit for each swap."""
         build = self.builder
-        found = []
+        changes = []
         for swap, tie in zip(swaps, ties, strict=True):
             difference = reduce(build.or_, map(build.xor, words, self.swapped(words, swap)))
-            found.append(build.and_(tie, build.icmp_unsigned("!=", difference, constant(difference.type, 0))))
-        return reduce(build.or_, found)
+            changes.append(build.and_(tie, build.icmp_unsigned("!=", difference, constant(difference.type, 0))))
+        return reduce(build.or_, changes)
 
     def swapped(self, words: Sequence[ir.Value], swap: Swap) -> list[ir.Value]:
         """The words of the state after the swap."""

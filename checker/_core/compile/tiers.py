@@ -19,7 +19,8 @@ from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object,
 WORTH_OPTIMISING_A_SCAN: Final = 2**23
 
 CANONICAL_MANY: Final = "canonical_many"
-#: States that it handles at once. It may overwrite memory up to the next multiple. Eight do not fit AVX2's registers.
+#: States that `canonical_many` takes at once. It may overwrite memory up to the next multiple.
+#: Eight do not fit AVX2's registers.
 VECTOR_LANES: Final = 4
 
 
@@ -32,7 +33,10 @@ class Signature(NamedTuple):
 
 @dataclass(slots=True)
 class Optimiser:
-    """Counts the states that unoptimised code has produced, and replaces the code when there are `enough`."""
+    """Counts the states that unoptimised code has produced, and replaces the code when there are `enough`.
+
+    `compiled` makes the optimised code. `pointers` has the address of each stub's pointer, by the function's name.
+    """
 
     enough: int
     compiled: Callable[[], LoadedObject]
@@ -56,6 +60,7 @@ class Optimiser:
 
 @dataclass(frozen=True, slots=True)
 class _Stubs(LoadedObject):
+    """Loaded code whose addresses are those of stubs, with what will optimise it."""
     optimiser: Optimiser = field(repr=False)
 
 
@@ -83,7 +88,8 @@ def tiered(
     They are optimised at once if the cache has that version, and otherwise after `enough` states. `source` returns
     their IR, given whether it is to be optimised.
     """
-    if (content := _kept_optimised(cache, kind, identity)) is not None:
+    content = _kept_optimised(cache, kind, identity)
+    if content is not None:
         return load_object(content, functions), True
     stubs = "".join(_stub(name, signature) for name, signature in functions.items())
     content, cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)
@@ -105,6 +111,7 @@ def object_for_scan(cache: Cache, kind: str, identity: Sequence[str], text: str,
 
 
 def _kept_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes | None:
+    """The optimised object file, if the cache has it."""
     return cache.load(kind, object_key(identity, None))
 
 

@@ -30,6 +30,7 @@ CODE_GENERATION_LEVEL = 2
 LONG_SOURCE: Final = 300_000
 LONG_BLOCK: Final = 30_000
 
+#: A line with a label, such as `loop:`.
 _BEGIN_OF_BLOCK: Final = re.compile(r"^\S+:$", re.MULTILINE)
 
 # The lines of IR that `simplified` drops: the name of the module and its target.
@@ -75,14 +76,19 @@ def compile_object(source: str, speed_level: int | None = None) -> bytes:
     A `speed_level` from 1 to 3 runs LLVM's standard pipeline, as translated kernels need, and 0 optimises nothing. None
     runs only the two passes that a protocol's code needs.
     """
-    if _may_take_long(source, speed_level) and (content := _compiled_apart(source, speed_level)):
-        return content
+    if _may_take_long(source, speed_level):
+        content = _compiled_apart(source, speed_level)
+        if content:  # otherwise the child process has failed, so compile here
+            return content
     return _compiled(source, speed_level)
 
 
 def _may_take_long(source: str, speed_level: int | None) -> bool:
     factor = 10 if speed_level == 0 else 1  # unoptimised code compiles about ten times as fast
-    return len(source) > LONG_SOURCE * factor or max(map(len, _BEGIN_OF_BLOCK.split(source))) > LONG_BLOCK * factor
+    if len(source) > LONG_SOURCE * factor:
+        return True
+    blocks = _BEGIN_OF_BLOCK.split(source)
+    return max(map(len, blocks)) > LONG_BLOCK * factor
 
 
 def _compiled_apart(source: str, speed_level: int | None) -> bytes:
@@ -97,6 +103,7 @@ def _compiled_apart(source: str, speed_level: int | None) -> bytes:
 
 
 def _compiled(source: str, speed_level: int | None) -> bytes:
+    """Compile in this process."""
     _initialise()
     module = llvm.parse_assembly(source)
     # LLVM 22.1.0 can give a masked vpternlog the wrong truth table. The search loops have no such instruction.

@@ -63,8 +63,8 @@ def _emit(module: ir.Module, packing: Packing, conditions: Sequence[Expr]) -> No
         emitter = Emitter(builder, packing, number_type(conditions), words)
         place = builder.udiv(index, word(LANES))
         for condition in conditions:
-            found = builder.bitcast(emitter.value(condition), _LANE_MASK)
-            builder.store(found, builder.gep(bits, [place], source_etype=_LANE_MASK))
+            truths = builder.bitcast(emitter.value(condition), _LANE_MASK)
+            builder.store(truths, builder.gep(bits, [place], source_etype=_LANE_MASK))
             place = builder.add(place, stride)
 
     loop(function, LANES, body)

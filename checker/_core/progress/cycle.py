@@ -1,11 +1,11 @@
 """Builds a short fair cycle in a strongly connected component.
 
-The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: a shortest path to where the fairness
-condition of a neglected step can be satisfied, and so on, and then a shortest path back.
+A *condition* is the fairness of one step, or of several of which any will do, and is known by its number. It is
+*awaited* in a state where such a step is enabled and fairness applies. A run *neglects* it if it never takes such a
+step, although it is awaited in all the run's states (weak fairness) or in some (strong fairness).
 
-A run *neglects* a step if it never takes it, although the step is awaited in all its states (weak fairness) or in some
-(strong fairness). A path is a list of edges, by their indices. Here a "step" is the number of a fairness condition,
-which several steps may share.
+The shortest cycle is taken if it is fair. Otherwise the cycle is built in stages: a shortest path to where a neglected
+condition can be satisfied, and so on, and then a shortest path back. A path is a list of edges, by their indices.
 """
 
 from __future__ import annotations
@@ -20,13 +20,13 @@ from tidegauge.checker._core.progress.graph import Graph, Marks, Nodes
 
 @dataclass(frozen=True)
 class Part:
-    """A strongly connected component that has a fair cycle. A step is *awaited* where fairness applies to it.
+    """A strongly connected component that has a fair cycle.
 
     inner       the component's edges
     nodes       marks its nodes
-    awaited     for each edge, the number of its step if that is awaited, or else -1
-    waits       for each such step, the nodes in which it is awaited
-    is_strong   for each such step, whether its fairness is strong
+    awaited     for each edge, its step's condition if that is awaited, or else -1
+    waits       for each condition, the nodes in which it is awaited
+    is_strong   for each condition, whether it is strong fairness
     """
 
     inner: Graph
@@ -55,38 +55,40 @@ class Part:
         return path + self._path_back(end, start)
 
     def _neglected(self, start: int, path: list[int], is_cycle: bool = False) -> list[int]:
-        """The steps whose fairness condition this path does not satisfy.
+        """The conditions that this path does not satisfy.
 
-        A finished cycle may ignore a strongly fair step that is never enabled on it. An unfinished path may not, since
-        the step may be enabled on the rest.
+        A finished cycle may ignore a strong condition that is never awaited on it. An unfinished path may not, since it
+        may be awaited on the rest.
         """
         nodes = [start, *map(int, self.inner.targets[path])]
         taken = set(self.awaited[path].tolist())
         neglected = []
-        for step, waiting in self.waits.items():
-            if step in taken:
+        for condition, waiting in self.waits.items():
+            if condition in taken:
                 continue
             is_awaited = np.isin(nodes, waiting)
-            if self.is_strong[step]:
+            if self.is_strong[condition]:
                 if not is_cycle or is_awaited.any():
-                    neglected.append(step)
+                    neglected.append(condition)
             elif is_awaited.all():
-                neglected.append(step)
+                neglected.append(condition)
         return neglected
 
     def _goals(self, neglected: list[int]) -> Marks:
-        """The nodes at which one of these steps is treated fairly: it can be taken, or is weakly fair and disabled."""
+        """The nodes at which one of these conditions is satisfied: its step can be taken, or is weakly fair and
+        disabled.
+        """
         goals = np.zeros(len(self.nodes), np.bool_)
         goals[self.inner.sources[np.isin(self.awaited, neglected)]] = True
-        for step in neglected:
-            if not self.is_strong[step]:
+        for condition in neglected:
+            if not self.is_strong[condition]:
                 disabled = self.nodes.copy()
-                disabled[self.waits[step]] = False
+                disabled[self.waits[condition]] = False
                 goals |= disabled
         return goals
 
     def _edge_taking(self, neglected: list[int], node: int) -> int:
-        """An edge from a node that takes one of these steps."""
+        """An edge from a node that takes a step of one of these conditions."""
         first = self.inner.starts[node]
         end = self.inner.starts[node + 1]
         return int(first + np.flatnonzero(np.isin(self.awaited[first:end], neglected))[0])

@@ -34,7 +34,7 @@ def fair_parts(region: Region, allowed: Marks) -> Nodes | None:
     """
     alive = allowed.copy()
     while True:
-        labels = components(region.bonds(alive))
+        labels = components(region.bonds(alive))  # of the graph on the nodes that have not been removed
         alive &= _in_candidate_component(labels, alive, region.missed)
         if not alive.any():
             return None
@@ -62,7 +62,7 @@ def _unfair_nodes(region: Region, labels: Nodes, alive: Marks) -> Nodes:
     # From here on, the arrays have an entry for each awaited edge that starts at a node that is alive.
     waiting = np.flatnonzero((region.awaited != OUTSIDE) & alive[sources])
     nodes = sources[waiting]
-    steps = region.awaited[waiting]
+    steps = region.awaited[waiting]  # each as the number of its fairness condition
     successors = targets[waiting]
     parts, sizes = _renumbered(labels, alive)
     keys = parts[nodes] * len(region.is_strong) + steps  # one for each pair of a component and a step
@@ -71,8 +71,8 @@ def _unfair_nodes(region: Region, labels: Nodes, alive: Marks) -> Nodes:
     counted_edges = _first_of_each(nodes, keys) if region.any_will_do else None
     is_everywhere = _counted(keys, counted_edges) == sizes[parts[nodes]]
     is_never_taken = _counted(keys, is_taken) == 0
-    found: Nodes = nodes[is_never_taken & (region.is_strong[steps] | is_everywhere)]
-    return found
+    unfair: Nodes = nodes[is_never_taken & (region.is_strong[steps] | is_everywhere)]
+    return unfair
 
 
 def _first_of_each(nodes: Nodes, keys: NDArray[np.int64]) -> Marks:

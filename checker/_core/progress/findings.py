@@ -29,7 +29,8 @@ from tidegauge.model.errors import InternalError, StaleTraceError
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty
 
-#: A counterexample with the size of its trap, or a remark on a property that has none.
+#: For a property that is violated, a counterexample with the size of its trap. For one that holds, a remark for the
+#: report, which is usually empty.
 _Found: TypeAlias = tuple[Trace, int] | str
 
 
@@ -59,29 +60,29 @@ class Findings:
 
     def _evidence(self, scope: Scope, clock: Clock) -> tuple[list[Evidence], InconclusiveReason | None]:
         """The evidence on each property, and the reason if that was interrupted. An incomplete search gives none."""
-        found: list[Evidence] = []
+        evidence: list[Evidence] = []
         if self.search.exploration.complete and self.search.protocol.progress:
             try:
                 with clock.phase("looking for progress"):
-                    found.extend(self._about(each, scope) for each in self.search.protocol.progress)
+                    evidence.extend(self._about(each, scope) for each in self.search.protocol.progress)
             except KeyboardInterrupt as interruption:
                 stopped = reason_of(interruption)
                 why = f"The liveness check is not complete: {stopped.text}."
-                return found, InconclusiveReason(ReasonKind.REQUEST, why, stopped)
-        return found, None
+                return evidence, InconclusiveReason(ReasonKind.REQUEST, why, stopped)
+        return evidence, None
 
     def _about(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
         """The evidence on one property."""
         if isinstance(liveness, Recovery):  # the graph has faults among its steps, and no spare epochs
-            return Exhausted(scope, ())
+            return Exhausted(scope, ())  # evidence that settles no property
         try:
-            found = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_reachability(liveness)
+            result = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_reachability(liveness)
         except StaleTraceError as error:
             what = f"the search says that {liveness.name} is violated, and the evaluator does not agree: {error}"
             raise InternalError(what) from error
-        if isinstance(found, str):
-            return Exhausted(scope, (liveness,), remark=found)
-        trace, trap = found
+        if isinstance(result, str):
+            return Exhausted(scope, (liveness,), remark=result)
+        trace, trap = result
         return Reached(scope, (liveness,), trace, trap=trap)
 
     @cached_property
@@ -104,10 +105,10 @@ class Findings:
     def _of_conjuncts(self, liveness: LivenessProperty) -> _Found:
         """Check each conjunct, up to the first violation. A remark is kept only if it is true of all of them."""
         remarks = set()
-        for found in map(self._of_runs, liveness.conjuncts):
-            if not isinstance(found, str):
-                return found
-            remarks.add(found)
+        for result in map(self._of_runs, liveness.conjuncts):
+            if not isinstance(result, str):
+                return result
+            remarks.add(result)
         return remarks.pop() if len(remarks) == 1 else ""
 
     def _of_runs(self, liveness: LivenessProperty) -> _Found:

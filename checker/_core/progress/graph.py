@@ -13,6 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 Nodes: TypeAlias = "NDArray[np.int32]"
+#: A Boolean for each node, or for each edge.
 Marks: TypeAlias = "NDArray[np.bool_]"
 
 
@@ -61,19 +62,19 @@ class Graph:
 
     def ahead(self, first: Nodes) -> Marks:
         """Mark the nodes that can be reached from `first`, themselves included."""
-        found = np.zeros(len(self), np.bool_)
+        is_reached = np.zeros(len(self), np.bool_)
         place = np.empty(len(self), np.int32)
-        found[first] = True
+        is_reached[first] = True
         level = first
         while len(level):
             reached = self.targets[self.edges_from(level)]
-            reached = reached[~found[reached]]
-            found[reached] = True
+            reached = reached[~is_reached[reached]]
+            is_reached[reached] = True
             # Drop duplicates without sorting: only one write to each entry of `place` survives.
             numbers = np.arange(len(reached), dtype=np.int32)
             place[reached] = numbers
             level = reached[place[reached] == numbers]
-        return found
+        return is_reached
 
     def way(self, start: int, goals: Marks) -> list[int] | None:
         """The edges of a shortest path from `start` to one of the goals, by index, or None if there is no path.

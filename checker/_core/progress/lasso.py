@@ -6,6 +6,9 @@ system may simply stop there.
 The `Region` (`region.py`) has the states in which the goal is *pending*, as nodes. For `leads_to(P, Q)`, the stem must
 pass through a state with the premise P, and have no Q from there on. `fair.py` finds the components in which a fair run
 can stay, and `cycle.py` a cycle in one of them.
+
+A step is *awaited* where it is enabled and fairness applies to it. `OUTSIDE` is -1, and stands for "none" in an array
+of nodes, edges or distances.
 """
 
 from __future__ import annotations
@@ -116,12 +119,14 @@ def _stems(graph: StoredGraph, region: Region) -> Stems:
 
 def _stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[Words, tuple[int, ...]]:
     """The initial state and the steps from there to a node."""
+    # Walk back within the region to a node with the premise. The path that the search stored leads to that one.
     last: list[int] = []
     while (edge := int(stems.edges[node])) != OUTSIDE:
         last.append(int(region.steps[edge]))
         node = region.whole.source_of(edge)
     path = graph.store.path(int(region.states[node]))
-    return path[0][0], (*(step for _, step in path if step is not None), *reversed(last))
+    initial, _ = path[0]
+    return initial, (*(step for _, step in path if step is not None), *reversed(last))
 
 
 def _part(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:

@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 from tidegauge.checker._core.explore.core.edges import Edges, chosen
 from tidegauge.checker._core.explore.core.search_loop import LinkLoop
 from tidegauge.checker._core.progress.graph import Graph, Marks, Nodes
-from tidegauge.checker._core.progress.stored import Some, StoredGraph
+from tidegauge.checker._core.progress.stored import StateIndices, StoredGraph
 from tidegauge.model.language.expr import TRUE
 from tidegauge.model.language.protocol import Course, Fairness, LivenessProperty, Protocol
 
@@ -51,6 +51,7 @@ class FairSteps:
         numbers = np.full(len(protocol.steps), OUTSIDE, np.int32)
         for number, steps in enumerate(protocol.awaited):
             numbers[[step.number for step in steps]] = number
+        # A step's `fair_where` is the condition on the state under which its fairness applies.
         conditions = list(dict.fromkeys(step.fair_where for step in fair if step.fair_where is not TRUE))
         marks = dict(zip(conditions, graph.marks(conditions), strict=True)) if conditions else {}
         only_in = {step.number: marks[step.fair_where] for step in fair if step.fair_where in marks}
@@ -59,12 +60,13 @@ class FairSteps:
 
     def awaited(self, edges: Edges, sources: Nodes) -> NDArray[np.int32]:
         """For each edge, the number of its fairness condition if that applies in the edge's source, or else -1."""
-        found = self.numbers[edges.steps]
+        numbers = self.numbers[edges.steps]
         for step, states in self.only_in.items():
             places = np.flatnonzero(edges.steps == step)
-            is_idle = ~states[edges.sources[sources[places]]]
-            found[places[is_idle]] = OUTSIDE
-        return found
+            # `sources` gives an edge's node, and `edges.sources` that node's state.
+            is_exempt = ~states[edges.sources[sources[places]]]
+            numbers[places[is_exempt]] = OUTSIDE
+        return numbers
 
 
 @dataclass(frozen=True)
@@ -84,7 +86,7 @@ class Region:
     loop          the compiled code that filters edges
     """
 
-    states: Some
+    states: StateIndices
     whole: Graph
     steps: NDArray[np.uint16]
     awaited: NDArray[np.int32]
@@ -99,8 +101,8 @@ class Region:
     @cached_property
     def inside(self) -> Marks:
         """The edges that stay in the region."""
-        found: Marks = self.whole.targets != OUTSIDE
-        return found
+        is_inside: Marks = self.whole.targets != OUTSIDE
+        return is_inside
 
     @cached_property
     def rounds(self) -> Marks:
@@ -118,8 +120,8 @@ class Region:
         before = np.zeros(len(self.awaited) + 1, np.int32)
         np.cumsum((self.awaited != OUTSIDE) | self.goes_on, out=before[1:])
         counts = before[self.whole.starts]
-        found: Marks = counts[1:] == counts[:-1]
-        return found
+        is_resting: Marks = counts[1:] == counts[:-1]
+        return is_resting
 
     @property
     def with_weak_fairness(self) -> Region:
@@ -152,7 +154,7 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
 
 def _renumbered(edges: Edges, is_pending: Marks) -> Nodes:
     """The targets of edges, as nodes of the region."""
-    if len(edges.sources) == len(is_pending):
+    if len(edges.sources) == len(is_pending):  # the region has every state, so the numbers stay
         return edges.targets.view(np.int32)
     places = np.cumsum(is_pending, dtype=np.int32) - 1
     places[~is_pending] = OUTSIDE

@@ -25,8 +25,10 @@ from tidegauge.model.language.expr import Expr
 #: For each state of a search, by its index, whether something holds.
 Marks: TypeAlias = "NDArray[np.bool_]"
 #: Some states, by their indices, ascending.
-Some: TypeAlias = "NDArray[np.uint32]"
+StateIndices: TypeAlias = "NDArray[np.uint32]"
+Some: TypeAlias = StateIndices  # its released name
 
+#: The signature of the compiled conditions: the states and their number, then the result and the bytes in each row.
 _TRUTHS: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p, ctypes.c_uint64)
 
 
@@ -64,16 +66,16 @@ class StoredGraph:
         states = self.store.states
         row_bytes = -(-count // LANES)  # a bit for each state, rounded up
         bits = np.zeros((len(conditions), row_bytes), np.uint8)
-        whole = count // LANES * LANES
+        in_full_vectors = count // LANES * LANES
         # The machine code reads `LANES` states at a time, so the remainder is padded and passed separately.
-        for first, batch in ((0, states[:whole]), (whole, _padded(states[whole:]))):
+        for first, batch in ((0, states[:in_full_vectors]), (in_full_vectors, _padded(states[in_full_vectors:]))):
             if len(batch):
                 address = bits[:, first // LANES :].ctypes.data
                 _TRUTHS(native.truths)(batch.ctypes.data, len(batch), address, bits.shape[1])
         return [np.unpackbits(row, count=count, bitorder="little").view(np.bool_) for row in bits]
 
-    def edges(self, sources: Some, each: int | None = None) -> Edges:
-        """The edges from these states. With `each`, at most that many from each state."""
+    def edges(self, sources: StateIndices, each: int | None = None) -> Edges:
+        """The edges from these states. `each`, if given, is a limit: the most edges to return for one state."""
         return edges_of(self.store, sources, each, self.cache)
 
 
@@ -81,6 +83,6 @@ def _padded(states: NDArray[np.uint64]) -> NDArray[np.uint64]:
     """The last few states, padded with zeros to a whole vector of `LANES` states."""
     if not len(states):
         return states
-    whole = np.zeros((LANES, states.shape[1]), np.uint64)
-    whole[: len(states)] = states
-    return whole
+    padded = np.zeros((LANES, states.shape[1]), np.uint64)
+    padded[: len(states)] = states
+    return padded

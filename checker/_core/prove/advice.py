@@ -13,7 +13,7 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.prove.certificate import Finding
@@ -51,6 +51,13 @@ def advised(
         yield replace(result, place=place, suggestion=suggestion)
 
 
+class _Guess(NamedTuple):
+    """Further declarations, and where the proof stops with them. That is None if it succeeds."""
+
+    chosen: tuple[Candidate, ...]
+    stops_at: str | None
+
+
 class _LateAdvice:
     """Tries declarations for the custom action at which the proof stops, then for the next, and so on."""
 
@@ -65,15 +72,15 @@ class _LateAdvice:
     def suggestion(self, timely: str, late: str) -> Suggestion:
         """Return advice for a proof in which the action `late` could not be moved before the action `timely`."""
         cause = f"A late step of {late} cannot be moved before {self._named(timely)}.{self._conflict(timely, late)}"
-        found = self._extended((), timely)
-        if found is None:
+        guess = self._extended((), timely)
+        if guess is None:
             tried = f"None of the existing @late conditions could be proved for {timely}. " if self._trials else ""
             hint = "Late steps are skipped only if the order of the two does not matter, or both are late."
             return Suggestion(f"{cause} {tried}{hint}")
-        chosen, failure = found
+        chosen, stops_at = guess
         verdict = "The declaration below restores late steps (verified at these bounds)."
-        if failure:
-            verdict = f"The declaration below is only a guess: with it, the proof stops at {failure}."
+        if stops_at:
+            verdict = f"The declaration below is only a guess: with it, the proof stops at {stops_at}."
         sources = [each.source for each in chosen]
         names = [each.mark.function.__name__ for each in chosen]
         if any(map(is_shipped, self._declared._late_marks)):
@@ -84,31 +91,34 @@ class _LateAdvice:
         else:
             where = f"Paste it beside the other @late conditions, and add {listed(names)} to the reductions:"
         declaration = textwrap.indent("\n\n".join(sources), "    ")
-        return Suggestion(f"{cause} {verdict} {where}", declaration, verified=not failure)
+        return Suggestion(f"{cause} {verdict} {where}", declaration, verified=stops_at is None)
 
-    def _extended(self, chosen: tuple[Candidate, ...], action: str) -> tuple[tuple[Candidate, ...], str] | None:
+    def _extended(self, chosen: tuple[Candidate, ...], action: str) -> _Guess | None:
         """Add a declaration for the action to those `chosen`, and then for each action at which the proof stops.
 
-        Return the declarations, and where the proof stops with them, which is empty if it succeeds. Return None if no
-        declaration gets the proof past this action.
+        Return the first guess that completes the proof, or else the first that gets it past this action, or else None.
         """
         if not self._is_open(action, chosen):
             return None
         best = None
         for candidate in candidates(self._protocol, self._declared._late_marks, self._protocol.action_named[action]):
-            more = (*chosen, candidate)
-            if self._trials == _MOST_TRIALS or (failure := self._failure(more)) is None:
+            if self._trials == _MOST_TRIALS:
+                break
+            try:
+                guess = self._tried((*chosen, candidate))
+            except ModelError:  # the copied condition cannot be staged for this action
                 continue
-            if not failure:
-                return more, ""
-            late, _, timely = failure.partition(" after ")
-            found = self._extended(more, timely)
-            if found and not found[1]:  # a complete proof
-                return found
-            best = best or found
-            stops_elsewhere = timely and {late, timely}.isdisjoint(each.action for each in more)
+            if guess.stops_at is None:
+                return guess
+            late, _, timely = guess.stops_at.partition(" after ")  # `timely` is empty unless a swap has failed
+            longer = self._extended(guess.chosen, timely)
+            if longer and longer.stops_at is None:
+                return longer
+            best = best or longer
+            # A failed swap of two other actions suggests that these declarations are right, and more are needed.
+            stops_elsewhere = timely and {late, timely}.isdisjoint(each.action for each in guess.chosen)
             if not best and stops_elsewhere:
-                best = more, failure
+                best = guess
         return best
 
     def _is_open(self, action: str, chosen: Sequence[Candidate]) -> bool:
@@ -117,11 +127,8 @@ class _LateAdvice:
         is_declared = action in declared or any(each.action == action for each in chosen)
         return not is_declared and bool(custom_place(self._protocol, action))
 
-    def _failure(self, chosen: Sequence[Candidate]) -> str | None:
-        """Try the proof with these further declarations, and return where it stops.
-
-        The result is empty if the proof succeeds, and None if the declarations cannot be staged.
-        """
+    def _tried(self, chosen: tuple[Candidate, ...]) -> _Guess:
+        """Try the proof with these further declarations. Raises `ModelError` if they cannot be staged."""
         from tidegauge.checker._core.prove.reductions.late_steps import LateSteps
         from tidegauge.checker._core.prove.reductions.obligations import NotProved
 
@@ -132,10 +139,8 @@ class _LateAdvice:
             self._trials += 1
             LateSteps(self._prover, replace(self._declared, late=late), invariant).prove()
         except NotProved as failure:
-            return failure.about
-        except ModelError:
-            return None
-        return ""
+            return _Guess(chosen, failure.about)
+        return _Guess(chosen, stops_at=None)
 
     @cached_property
     def _prover(self) -> Prover:
@@ -144,15 +149,18 @@ class _LateAdvice:
         return Prover(self._protocol, self._group, self._budget)
 
     def _named(self, action: str) -> str:
+        """Return the action's name, with its place in the user's code if it has one."""
         place = custom_place(self._protocol, action)
         return f"{action} ({place})" if place else action
 
     def _conflict(self, timely: str, late: str) -> str:
         """Return a sentence on the variables that one action reads and the other writes, if they are few."""
         for reader, writer in ((timely, late), (late, timely)):
-            # A long list would not help to find the conflict.
-            if names := self._shared(reader, writer):
-                return f" {reader} reads {listed(names)}, which {writer} writes." if len(names) <= 3 else ""
+            names = self._shared(reader, writer)
+            if len(names) > 3:  # a long list would not help to find the conflict
+                return ""
+            if names:
+                return f" {reader} reads {listed(names)}, which {writer} writes."
         return ""
 
     def _shared(self, reader: str, writer: str) -> list[str]:
@@ -164,5 +172,5 @@ class _LateAdvice:
         names = []
         for cell in sorted(read & written):
             fields = [part.name for part in self._protocol.cells[cell].path.parts if isinstance(part, Field)]
-            names.append(".".join(fields[:2]))
+            names.append(".".join(fields[:2]))  # a variable and its field, such as `replicas.log`
         return list(dict.fromkeys(names))

@@ -3,6 +3,10 @@
 A `SymmetryCertificate` can be made by the prover only (`prover.py`); code that prunes takes one as an
 argument. It holds the permutations tried and the result for each part of the protocol; the group is *computed* from
 that, so a certificate cannot claim more than was proved.
+
+An `Obligation` is the result for one part of the protocol, such as an action. An `Attempt` has those of one
+permutation. A *scalarset* is a set of interchangeable members, such as the replicas, and the `seal` is a token that
+only the prover passes.
 """
 
 from __future__ import annotations
@@ -65,9 +69,9 @@ class Attempt:
     @property
     def finding(self) -> Finding:
         """The worst result of any part."""
-        found = {obligation.finding for obligation in self.obligations}
+        findings = {obligation.finding for obligation in self.obligations}
         for worst in (Finding.REFUTED, Finding.UNKNOWN):
-            if worst in found:
+            if worst in findings:
                 return worst
         return Finding.PROVED
 

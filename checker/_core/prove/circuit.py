@@ -57,7 +57,7 @@ class Integer(NamedTuple):
         return self.thresholds[index] if index < len(self.values) else FALSE
 
     def rungs(self) -> Iterator[tuple[int, Literal]]:
-        """Yield each value with its threshold."""
+        """Yield each value with its threshold, from the lowest value up."""
         return zip(self.values, self.thresholds, strict=True)
 
     def negated(self) -> Integer:
@@ -169,7 +169,7 @@ class Circuit:
 
     def conjuncts(self, literal: Literal) -> list[Literal]:
         """Split a literal into its conjuncts, none of which is a conjunction itself."""
-        found = []
+        parts = []
         seen = set()
         stack = [literal]
         while stack:
@@ -179,8 +179,8 @@ class Circuit:
                 if part > 0 and self.gates[part][0] == AND:
                     stack.extend(self.gates[part][1:])
                 else:
-                    found.append(part)
-        return sorted(found, key=abs)
+                    parts.append(part)
+        return sorted(parts, key=abs)
 
     # Integers
 
@@ -207,6 +207,7 @@ class Circuit:
         return known
 
     def equal(self, left: Integer, right: Integer) -> Literal:
+        """Return the literal of `left == right`: the one that `renamed` has noted, if any."""
         return self._equalities.get((left, right)) or self.both(self.at_most(left, right), self.at_most(right, left))
 
     def within(self, number: Integer, low: int, high: int) -> Literal:
@@ -276,6 +277,7 @@ class Circuit:
 
 
 def _want_few(pairs: int) -> None:
+    """Raise `TooWide` if an operation would need a gate for too many pairs of values."""
     if pairs > MOST_PAIRS:
         what = f"a sum or product has {pairs:,} cases, and a proof can encode at most {MOST_PAIRS:,}"
         raise TooWide(what, instead="Use smaller ranges")

@@ -1,6 +1,9 @@
 """Equivariance by z3: which parts of a protocol a permutation leaves unchanged, in every type-correct state.
 
-Small numbers go to z3's SAT core in the order encoding, where structural hashing settles most claims. A protocol with
+This only chooses the encoding and the solver. `symmetry_obligations.Trial` states what must be proved. The *order
+encoding* writes a number as the Booleans x >= 1, x >= 2 and so on, in a circuit that makes each gate only once.
+
+Small numbers go to z3's SAT core in the order encoding, where most claims compare a gate with itself. A protocol with
 wide numbers is encoded in bit-vectors. So is one that the SAT core leaves undecided: it cannot reorder a long sum.
 """
 
@@ -45,9 +48,9 @@ class Equivariance:
         start = time.perf_counter()
         if isinstance(self.states, InOrderEncoding):
             with suppress(TooWide):  # the circuit can give a number more values than staging does
-                made = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
-                if made.finding is not Finding.UNKNOWN:
-                    return made
+                result = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
+                if result.finding is not Finding.UNKNOWN:
+                    return result
             self.states = TypeCorrect(self.protocol, self._budget)
         return Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
 
@@ -62,6 +65,7 @@ class Equivariance:
         return tuple(trial.obligations())
 
     def _plainest(self, harms: Test, state: State) -> State:
+        """Simplify a state that refutes the symmetry, for the report. `harms` tests whether a state does."""
         return plainest(harms, self.states.admits, state, self.protocol.initial[0])
 
 

@@ -3,9 +3,11 @@
 The *history* is further variables that record the past, so that lemmas can speak of it. Here it is whatever the *rich*
 protocol has and the plain one lacks.
 
-If each plain step has a twin with the same guard and the same effect on the plain variables, and each plain initial
-state has one too, then each plain run is a run with history. That also needs the history to stay in its domain, which
-the proof itself must have shown. Only staged forms are compared.
+If each plain step has a *twin* in the rich protocol, with the same guard and the same effect on the plain variables,
+and each plain initial state has one too, then each plain run is a run with history. That also needs the history to stay
+in its domain, which the proof itself must have shown.
+
+`want_erasable` compares two protocols at given bounds, and `align` two with unknown bounds. Neither needs a solver.
 """
 
 from __future__ import annotations
@@ -23,6 +25,7 @@ if TYPE_CHECKING:
 
 
 def _want(is_so: bool, harm: str) -> None:
+    """Raise `ModelError` unless the condition is true. `harm` says what the history does otherwise."""
     if not is_so:
         raise ModelError(f"the history that the proof adds {harm}")
 
@@ -43,9 +46,9 @@ def want_erasable(plain: Protocol, rich: Protocol) -> None:
 
 
 def align(plain: System, rich: System) -> None:
-    """Check the same of two symbolic forms, and give each step of `rich` the model errors of its twin.
+    """Check the same of two symbolic forms, and give each step of `rich` its twin's conditions for model errors.
 
-    The history itself needs no such checks. Its formulas have a value in every state, and any value will do.
+    The history itself needs no such conditions. Its formulas have a value in every state, and any value will do.
     """
     from tidegauge.checker._core.prove.all_sizes.outline import Outline
 
@@ -62,6 +65,7 @@ def _twins(plain: System, steps: Sequence[Step], others: Sequence[Step]) -> list
     for step in steps:
         _want(str(step) in named, f"removes {step}")
         twin = named[str(step)]
+        # Each system has its own variables for arguments. Put the twin's into the plain step, so that they compare.
         pairs = zip(step.arguments, twin.arguments, strict=True)
         own = step.given({one: other for one, other in pairs if not isinstance(one, int)})  # type: ignore[misc]  # both are variables
         kept = {name: twin.after[name] for name in plain.before}

@@ -1,5 +1,8 @@
 """Symmetry groups: the product of the full permutation groups of components.
 
+A *scalarset* is a set of numbered members, such as the replicas A, B and C. A *component* is a part of it whose members
+are interchangeable. If only B and C are, the group has two elements: the identity, and their swap.
+
 >>> group = Group((Component("Replica", (1, 2)),), (Scalarset("Replica", 3),))
 >>> group.name, group.order, [permutation.image for permutation in group.transpositions()]
 ('Sym(B, C)', 2, [(0, 2, 1)])
@@ -52,6 +55,7 @@ class Group:
 
     @property
     def order(self) -> int:
+        """The number of the group's elements."""
         return prod(factorial(len(part.members)) for part in self.components)
 
     @property
@@ -95,6 +99,7 @@ class Group:
         return product(*(self._arrangements(part) for part in self.components))
 
     def _arrangements(self, part: Component) -> Iterator[Permutation]:
+        """Yield each permutation that moves only members of this component."""
         for arrangement in permutations(part.members):
             image = list(range(self._count(part.scalarset)))
             for member, target in zip(part.members, arrangement, strict=True):

@@ -1,4 +1,8 @@
-"""The type-correct states in the order encoding, and z3's SAT core to decide claims about them."""
+"""The type-correct states in the order encoding, and z3's SAT core to decide claims about them.
+
+The *order encoding* (`circuit.py`) writes a number as the Booleans x >= 1, x >= 2 and so on. Both classes here replace
+only the encoding in their base classes, which use bit-vectors. So the proof of symmetry works with either.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +47,7 @@ class _ClauseSolver(Solver):
     def __init__(self, state: Symbolic, assuming: Literal, budget: int, context: Any) -> None:
         self._symbolic = state
         self._assuming = assuming
-        self._left = budget
+        self._left = budget  # z3's resource units, from which the inherited `_check` subtracts
         self._context = context
 
     def prove(self, claim: Literal) -> Answer:
@@ -56,6 +60,7 @@ class _ClauseSolver(Solver):
         lines = []
         for fact in (-claim, self._assuming):
             # The clauses that define the fact, and then the unit clause that asserts it.
+            # In DIMACS, a clause is a line of its literals that ends in 0.
             lines += [("%d " * len(clause) + "0\n") % clause for clause in self._clauses.below(fact)]
             lines.append(f"{self._clauses.names[fact]} 0\n")
         self._solver = z3.SolverFor("QF_FD", ctx=self._context)

@@ -3,6 +3,11 @@
 Candidates that are false initially are dropped. Then any that a step can break, from a state in which all remaining
 candidates hold, are dropped, until no step breaks any. What is left holds in every reachable state. A step that assigns
 a value outside its domain is a model error and has no successor; whether that can happen is proved separately.
+
+A *claim* is a candidate, or the *normal form* of sequences: that their unused places hold the lowest value. `given` is
+an earlier certificate, whose invariant is `known` and may be assumed. `now` is the arbitrary state before a step, as a
+SAT circuit, and to *lower* an expression is to add it to that circuit. The *orbit* of a step is the steps that differ
+from it only in the names of replicas.
 """
 
 from __future__ import annotations
@@ -33,6 +38,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 NORMAL_FORM: Final = "normal form of sequences"
 IN_DOMAINS: Final = "every value is in its domain"
+#: The token without which no certificate can be made.
 _ISSUER: Final = object()
 
 
@@ -140,8 +146,8 @@ def prove_inductive(
 
     problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
     with StepPool(problem, workers, now=now) as pool:
-        asked = StepCache(cache, problem, pool) if cache.directory else pool
-        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer, _on_drop)
+        checker = StepCache(cache, problem, pool) if cache.directory else pool
+        kept, broken, out_of_domain = _fixed_point(protocol, steps, known.expr, claims, checker, observer, _on_drop)
 
     proved = tuple(each for each in kept if each is not normal)
     lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
@@ -152,7 +158,7 @@ def prove_inductive(
         dropped=tuple(_at_its_step(protocol, each, named[each.name]) for each in lost),
         invariant=conjunction(each.expr for each in (known, *kept)),
         normal_form=normal in kept,
-        out_of_domain=escape,
+        out_of_domain=out_of_domain,
         group=group,
         steps_checked=len(steps),
         issuer=_ISSUER,
@@ -195,6 +201,7 @@ def without_history(
     count = len(plain.cells)
     normal = _claim(NORMAL_FORM, normal_form(plain.cells))
     asked = [each for each in (normal, *candidates) if all(cell < count for cell in cells_read(each.expr))]
+    # Only what the proof does not have already needs a question to the solver.
     known = {each.expr for each in given.proved}
     implied = with_consequences(rich, given, [each for each in asked if each.expr not in known], _now=given._now)
     true = {each.expr for each in implied.proved}
@@ -213,6 +220,7 @@ def without_history(
 
 
 def _claim(name: str, expr: Expr) -> Predicate:
+    """Wrap an expression as a predicate without a source location."""
     return Predicate(name, Formula(Shape.ATOM, expr), None, "")
 
 
@@ -271,7 +279,7 @@ def _fixed_point(
     order = _spread(steps)
     kept = tuple(range(len(claims)))
     dropped: list[Dropped] = []
-    escape = None
+    out_of_domain = None
     done = 0  # this many steps of `order` preserve the claims that are kept now
     rounds = 1
     while done < len(order):
@@ -282,7 +290,7 @@ def _fixed_point(
         step = protocol.steps[order[done]]
         assumed = [known, *(claims[index].expr for index in kept)]
         if DOMAINS in failures:
-            escape = escape or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
+            out_of_domain = out_of_domain or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
         if broken := [index for index in kept if index in failures]:
             if on_drop:
                 on_drop()
@@ -295,7 +303,7 @@ def _fixed_point(
             rounds += 1
         else:
             done += 1
-    return [claims[index] for index in kept], dropped, escape
+    return [claims[index] for index in kept], dropped, out_of_domain
 
 
 def _spread(steps: Sequence[Step]) -> list[int]:

@@ -1,6 +1,9 @@
 """Asks which claims one step can break, in this process or ahead of time in several others.
 
 Each question starts from the same circuit and a new solver, so its answer is the same wherever it is asked.
+
+A *claim* is a lemma or an invariant, and is known here by its index in `Problem.claims`. `kept` has the indices of
+those that induction has not dropped. Each is assumed before the step, and must hold after it.
 """
 
 from __future__ import annotations
@@ -57,6 +60,7 @@ class Problem:
         return cls(cells, plain, known, tuple(each.expr for each in claims), budget)
 
     def expressions(self) -> list[Expr]:
+        """Return every expression of the problem."""
         roots = [expr for guard, updates in self.steps.values() for expr in (guard, *updates.values())]
         return [self.known, *self.claims, *roots]
 
@@ -133,7 +137,7 @@ class StepPool:
     def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
         self._local = _Checker(problem, now)
         self._workers = processes_for(len(problem.steps), workers)
-        self._team = Team(_check_in_worker, float("inf"))
+        self._team = Team(_check_in_worker, float("inf"))  # no time limit
         self._asked: dict[_Question, int] = {}  # the number under which each question went to a worker
         self._answers: dict[int, Failures] = {}  # by that number
 
@@ -147,8 +151,9 @@ class StepPool:
         """Return what the first of the steps breaks. Idle workers start on the others, in case it breaks nothing."""
         work = len(self._local.now.circuit.gates) * len(steps)
         is_worth_sharing = work >= WORTH_SHARING and len(steps) > 1
-        while self._workers > 1 and (self._asked or is_worth_sharing):  # workers that have started stay in use
-            number = self._asked.get((steps[0], kept), -1)
+        # Workers that have started stay in use. If one fails, `_collect` sets their number to 1, which ends the loop.
+        while self._workers > 1 and (self._asked or is_worth_sharing):
+            number = self._asked.get((steps[0], kept))  # None until the question is handed out
             if number in self._answers:
                 return self._answers[number]
             self._hand_out(steps, kept, left)
@@ -186,6 +191,7 @@ def _checker_for(pickled: bytes) -> _Checker:
 def _check_in_worker(
     pickled: bytes, step: int, kept: tuple[int, ...], left: Left, most_memory: int | None
 ) -> Failures | None:
+    """Answer one question in a worker. Return None if a number is too wide, which the parent then finds for itself."""
     try:
         with limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
             return _checker_for(pickled).check(step, kept, left)

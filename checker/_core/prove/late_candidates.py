@@ -3,6 +3,8 @@
 Such a declaration is a function that says where a step could as well have come earlier, so that a reduced search may
 skip it. A guess is a copy of that function's source, with its parameters renamed to those of the new action.
 `advice.py` tries to prove each, and shows the user the source to paste.
+
+A *mark* is an existing declaration: the function, with the names of the actions that it is about.
 """
 
 from __future__ import annotations
@@ -39,7 +41,7 @@ def is_shipped(mark: Late) -> bool:
 
 def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> list[Candidate]:
     """Return the distinct declarations that the `marks` give for this action, in the order of the marks."""
-    found: dict[str, Candidate] = {}
+    by_source: dict[str, Candidate] = {}
     for mark in marks:
         if not mark.actions:
             continue
@@ -48,8 +50,8 @@ def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> lis
                 source = f'@late("{action.name}")\n{ast.unparse(function)}'
                 names = {**_visible_names(mark), "late": late}
                 exec(source, names)
-                found.setdefault(source, Candidate(action.name, source, names[function.name]))
-    return list(found.values())
+                by_source.setdefault(source, Candidate(action.name, source, names[function.name]))
+    return list(by_source.values())
 
 
 def _visible_names(mark: Late) -> dict[str, Any]:
@@ -68,19 +70,20 @@ def _adapted(protocol: Protocol, mark: Late, action: Action) -> Iterator[ast.Fun
     if (original := _syntax(mark)) is None:
         return
     domains = {each.name: each.domain for each in protocol.action_named[mark.actions[0]].parameters}
-    wanted = [each.arg for each in original.args.args[1:]]  # the first is the state
-    taken = {node.id for node in ast.walk(original) if isinstance(node, ast.Name)} - set(wanted)
-    for chosen in permutations(action.parameters, len(wanted)):
-        pairs = dict(zip(wanted, chosen, strict=True))
-        fits = all(domains[name] == new.domain and new.name not in taken for name, new in pairs.items())
+    old_names = [each.arg for each in original.args.args[1:]]  # the first is the state
+    other_names = {node.id for node in ast.walk(original) if isinstance(node, ast.Name)} - set(old_names)
+    for chosen in permutations(action.parameters, len(old_names)):
+        new_for = dict(zip(old_names, chosen, strict=True))
+        # A new name must not hide another name that the function uses.
+        fits = all(domains[name] == new.domain and new.name not in other_names for name, new in new_for.items())
         if fits:
             function = deepcopy(original)
             function.name = f"{action.name}_is_late"
             for node in ast.walk(function):
-                if isinstance(node, ast.Name) and node.id in pairs:
-                    node.id = pairs[node.id].name
-                elif isinstance(node, ast.arg) and node.arg in pairs:
-                    node.arg = pairs[node.arg].name
+                if isinstance(node, ast.Name) and node.id in new_for:
+                    node.id = new_for[node.id].name
+                elif isinstance(node, ast.arg) and node.arg in new_for:
+                    node.arg = new_for[node.arg].name
             yield function
 
 

@@ -1,7 +1,8 @@
 """The order encoding of `circuit`, with the interface of `smt.Terms` and `smt.SymbolicState`.
 
-So a claim about symmetry is written once for both encodings. Here, a term is a literal or an integer of the circuit.
-The methods are documented in `smt`.
+So a claim about symmetry is written once, for this and for bit-vectors. Here, a *term* is a literal of the circuit or
+an integer, which is a list of the literals x >= 1, x >= 2 and so on. A method that returns a `Literal` builds a claim,
+and does not decide it.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ class OrderTerms:
         self.circuit = circuit or Circuit()
 
     def arbitrary(self) -> OrderState:
+        """Return a state that stands for any within the domains."""
         return OrderState(self, arbitrary(self.protocol.cells, self.circuit))
 
     def renamed(self, permutation: Permutation, domain: Scalar, value: Integer) -> Integer:
@@ -42,6 +44,7 @@ class OrderTerms:
         return -term
 
     def same(self, left: Any, right: Any) -> Literal:
+        """Return the claim that two integers, or two literals, are equal."""
         return self.circuit.equal(left, right) if isinstance(left, Integer) else self.circuit.iff(left, right)
 
     def implies(self, premise: Literal, conclusion: Literal) -> Literal:
@@ -63,12 +66,14 @@ class OrderState:
         return self.symbolic.holds(step.enabled)
 
     def updates(self, step: Step) -> dict[int, Integer]:
+        """Return the new value of each cell that the step writes."""
         return {update.cell: self.symbolic.value(update.value) for update in step.updates}
 
     def with_cells(self, changed: Mapping[int, Integer]) -> OrderState:
         return OrderState(self.terms, self.symbolic.with_values(changed))
 
     def permuted(self, permutation: Permutation) -> OrderState:
+        """Return the state with the members renamed: each value moves to its cell's image, and is renamed itself."""
         protocol = self.terms.protocol
         moves = zip(protocol.cells, self.cells, protocol.moved_cells(permutation), strict=True)
         return self.with_cells(
@@ -76,6 +81,7 @@ class OrderState:
         )
 
     def in_domains(self, changed: Collection[int] | None = None) -> Literal:
+        """Return the claim that every cell, or every one among the `changed`, is within its domain."""
         cells = self.terms.protocol.cells
         if changed is not None:
             cells = tuple(cells[number] for number in changed)
@@ -85,6 +91,10 @@ class OrderState:
         )
 
     def in_normal_form(self, changed: Collection[int] | None = None) -> Literal:
+        """Return the claim that each place beyond a sequence's length holds the lowest value.
+
+        With `changed`, it is only about the places whose value or whose sequence's length is among those cells.
+        """
         cells = self.terms.protocol.cells
         circuit = self.terms.circuit
         return circuit.all_of(

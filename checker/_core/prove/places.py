@@ -1,4 +1,7 @@
-"""Finds the line at which a user's code takes part in an action."""
+"""Finds the line at which a user's code takes part in an action.
+
+A message about a failed proof points there, since the user cannot change a line of the shipped model.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +35,7 @@ def _places(protocol: Protocol, action: str) -> Iterator[SourceLocation | None]:
         yield from (each.place for each in step.guard)
         yield from (each.place for each in step.updates)
         yield from (each.place for each in step.choices)
+        # A guard's formula keeps the place of each of its parts, such as a call of the user's function.
         formulas = [each.formula for each in step.guard if each.formula]
         while formulas:
             formula = formulas.pop()

@@ -11,8 +11,9 @@ Then the reachable states are closed under renaming and one of each orbit is eno
 order, so this direction implies the other: what a step of the renamed state can do, some power of the permutation turns
 back into what the original can do.)
 
-For each scalarset, two permutations generate all: swapping the first two members and rotating all. If one of them is
-not proved, every swap of two members is tried, and the group shrinks to what those generate.
+For each scalarset (a set of interchangeable members, such as the replicas), two permutations generate all: swapping the
+first two members and rotating all. If one of them is not proved, every swap of two members is tried, and the group
+shrinks to what those generate. An `Attempt` has the results for one permutation.
 """
 
 from __future__ import annotations
@@ -132,9 +133,9 @@ def _attempts(protocol: Protocol, attempt: Callable[[Permutation], Attempt]) -> 
     for scalarset in protocol.scalarsets:
         tried: dict[Permutation, Finding] = {}
         for permutation in _plan(scalarset, tried):
-            made = attempt(permutation)
-            tried[permutation] = made.finding
-            attempts.append(made)
+            result = attempt(permutation)
+            tried[permutation] = result.finding
+            attempts.append(result)
     return tuple(attempts)
 
 
@@ -167,6 +168,7 @@ def _follows(scalarset: Scalarset, tried: dict[Permutation, Finding], pair: tupl
 
 
 def _issued(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]) -> SymmetryCertificate:
+    """Make a certificate, with the seal that shows that it comes from the prover."""
     return SymmetryCertificate(protocol.content_hash, protocol.scalarsets, normal_form, attempts, SYMMETRY_SEAL)
 
 

@@ -4,12 +4,14 @@ The goal is a list of *milestones*. A state is on *rung* n if it satisfies the f
 *plan* is a list of benign steps, each skipped where it is disabled. If every state of an inductive invariant has a plan
 that takes it to a higher rung, then each reaches the goal.
 
-`Recoverability` has several *clauses*, each with its own milestones and the states that *qualify* for it. The plans
-come from a heuristic, and `certify` checks them with one SAT question for each rung: does every state on it reach a
-higher rung by one of the plans?
+`Recoverability` is a list of *clauses*. Each says: from any reachable state that meets the condition `qualifies`, the
+clause's benign steps can reach all its milestones. Each benign step comes with the condition under which it is one.
+
+The plans come from a heuristic, and `certify` checks them with one SAT question for each rung: does every state on it
+reach a higher rung by one of the plans?
 
 Recovery may need further epochs, so the proof is about a *roomy* protocol: the spec's own with spare bounds. It must
-contain every run of the spec's own protocol.
+contain every run of the spec's own protocol. A state `has_room` if enough of those bounds is left to recover in.
 """
 
 from __future__ import annotations
@@ -75,7 +77,7 @@ class Effects:
     def __init__(self, now: Symbolic, clause: Clause) -> None:
         self._known: dict[Plan, Symbolic] = {(): now}
         benign = clause.for_proofs.benign
-        self._benign = {step.number: (step, ex.conjunction((step.enabled, counts))) for step, counts in benign}
+        self._benign = {step.number: (step, ex.conjunction((step.enabled, is_benign))) for step, is_benign in benign}
 
     def after(self, plan: Plan) -> Symbolic:
         """Return the state after the plan. Raises `Unproved` if one of its steps is not benign."""
@@ -118,35 +120,36 @@ def certify(
     digest = Digests(roomy.cells)
     hypothesis = Hypothesis(now.circuit, [invariant])
     used: set[str] = set()
-    for at, clause in enumerate(recovery.clauses):
+    for clause_number, clause in enumerate(recovery.clauses):
         step_digests = {}
-        for step, counts in clause.for_proofs.benign:
+        for step, is_benign in clause.for_proofs.benign:
             updates = {each.cell: each.value for each in step.updates}
-            step_digests[step.number] = digest.of_step(ex.conjunction((step.enabled, counts)), updates)
+            step_digests[step.number] = digest.of_step(ex.conjunction((step.enabled, is_benign)), updates)
         for number, milestone in enumerate(clause.milestones):
             start, target = rung(recovery, clause, number)
-            own = plans.get((at, number), ())
+            rung_plans = plans.get((clause_number, number), ())
             obligation = (
                 digest.of(lemmas.invariant),
                 digest.of(start),
                 digest.of(target),
-                [[*map(step_digests.get, plan)] for plan in own],
+                [[*map(step_digests.get, plan)] for plan in rung_plans],
             )
             key = key_of(code_hash(__name__), version_of("python-sat"), repr(obligation))
             if not cache.load(_KIND, key):
                 with now.scratch():
                     effects = Effects(now, clause)
                     here = now.holds(start)
-                    climbs = now.circuit.any_of([effects.after(plan).holds(target) for plan in own])
+                    climbs = now.circuit.any_of([effects.after(plan).holds(target) for plan in rung_plans])
                     # MiniSat answers easy questions sooner, and CaDiCaL gets the others.
                     if not (hypothesis.confirms(here, [climbs], BUDGET) or _follows(now, [invariant, here], climbs)):
                         raise Unproved(f"the plans do not rule out that {milestone.summary}")
                 cache.store(_KIND, key, b"climbs")
-            used.update(roomy.steps[step].action for plan in own for step in plan)
+            used.update(roomy.steps[step].action for plan in rung_plans for step in plan)
     return RecoveryCertificate(protocol, recovery_of(protocol), frozenset(used), _ISSUER)
 
 
 def _follows(now: Symbolic, premises: Sequence[Literal], claim: Literal) -> bool:
+    """Whether CaDiCaL proves that the premises imply the claim."""
     with SatSolver(now) as solver:
         solver.assume(*premises)
         return solver.prove(claim) == Proved()
@@ -159,16 +162,16 @@ def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate)
     of its states must also have room to recover. Custom code that reads a bound could break that.
     """
     lemmas.require_for(roomy)
-    own = {str(cell.path): cell.number for cell in protocol.cells}
+    cell_numbers = {str(cell.path): cell.number for cell in protocol.cells}
     # For each roomy cell, its number in the protocol if it has one, and else the value at which it stays
-    sources = [(own.get(str(cell.path)), roomy.initial[0][cell.number]) for cell in roomy.cells]
-    starts = {tuple(idle if at is None else state[at] for at, idle in sources) for state in protocol.initial}
+    sources = [(cell_numbers.get(str(cell.path)), roomy.initial[0][cell.number]) for cell in roomy.cells]
+    starts = {tuple(initial if at is None else state[at] for at, initial in sources) for state in protocol.initial}
     if not starts <= set(roomy.initial):
         return "spare epochs change the initial state"
 
     def embedded(state: Symbolic) -> Symbolic:
         """Return the roomy state that stands for a state of the protocol."""
-        values = (constant(idle) if at is None else state.values[at] for at, idle in sources)
+        values = (constant(initial) if at is None else state.values[at] for at, initial in sources)
         return Symbolic(state.circuit, roomy.cells, tuple(values))
 
     small = arbitrary(protocol.cells)

@@ -2,6 +2,9 @@
 
 z3 proposes a state, which is evaluated in plain Python before it is believed. A state *harms* an obligation if the
 obligation is false in it. Each cell is then reset to its initial value, as long as the state still does harm.
+
+The *twin* of a step is the same action with renamed arguments. In the messages' code, `here` is about the state itself
+and `there` about the renamed state.
 """
 
 from __future__ import annotations
@@ -248,13 +251,13 @@ def _initial_finding(renaming: Renaming, state: State) -> _Finding:
 
 
 def _predicate_finding(renaming: Renaming, obligation: Obligation, state: State) -> _Finding:
-    found = _predicate(renaming.protocol, obligation.name)
-    here, there = ("true", "false") if evaluate(found.expr, state) else ("false", "true")
+    predicate = _predicate(renaming.protocol, obligation.name)
+    here, there = ("true", "false") if evaluate(predicate.expr, state) else ("false", "true")
     text = (
-        f"the {obligation.kind.value} {found.name} is {here} in this state, "
+        f"the {obligation.kind.value} {predicate.name} is {here} in this state, "
         f"but {there} in the same state with {renaming.text}"
     )
-    return _Finding(text, _read([found.expr]), found.formula.place or found.place)
+    return _Finding(text, _read([predicate.expr]), predicate.formula.place or predicate.place)
 
 
 def _step_finding(renaming: Renaming, step: Step, state: State) -> _Finding:

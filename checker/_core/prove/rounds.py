@@ -1,4 +1,9 @@
-"""Proves invariants by induction in rounds: the lemmas first, then what they do not imply, then learned lemmas."""
+"""Proves invariants by induction in rounds: the lemmas first, then what they do not imply, then learned lemmas.
+
+The *goals* are the invariants that the user has selected, and a *claim* is a goal or a lemma. A *round* is one call of
+`prove_inductive`, which drops each candidate that is not inductive. Its certificate is `given` to the next round, which
+may assume it. A *hasty* proof gives up at the first drop, so that a search for a counterexample can start sooner.
+"""
 
 from __future__ import annotations
 
@@ -69,15 +74,15 @@ def certificates(
         return
     candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
     with clock.phase("proving invariants"):
-        left = [each for name, each in candidates.items() if name not in first.names]
+        remaining = [each for name, each in candidates.items() if name not in first.names]
         if first.dropped:  # a variant of a dropped lemma may hold in its place
-            second = prove([*left, *protocol._readings()], given=first)
+            second = prove([*remaining, *protocol._readings()], given=first)
         else:
             # The goals go alone first: few steps touch them, and each other invariant that is false costs a round.
             second = prove(unproved, given=first)
             has_failed = second.dropped or not second.in_domains
-            if has_failed and len(unproved) < len(left):
-                second = prove(left, given=first)
+            if has_failed and len(unproved) < len(remaining):
+                second = prove(remaining, given=first)
     yield second
 
 
@@ -86,13 +91,13 @@ def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
 
     It tries one step of each action. Shipped lemmas say little about a user's invariants, so this is worth asking
     before any lemma is proved."""
-    own = [each for each in goals if not is_ours(each.place)]
-    read = {cell for each in own for cell in cells_read(each.expr)}
+    users_goals = [each for each in goals if not is_ours(each.place)]
+    read = {cell for each in users_goals for cell in cells_read(each.expr)}
     # For each action, its last step that writes a cell which those goals read
     steps = {step.action: step for step in protocol.steps if any(each.cell in read for each in step.updates)}
     if not steps:
         return False
-    return first_failure(protocol, own, [*steps.values()], assumed=(*protocol.lemmas, *goals)) is not None
+    return first_failure(protocol, users_goals, [*steps.values()], assumed=(*protocol.lemmas, *goals)) is not None
 
 
 def confirmed(
@@ -111,11 +116,11 @@ def confirmed(
     taken = {*certificate.names, *(each.name for each in (*goals, *protocol.lemmas, *protocol.properties))}
     numbered = (f"learned lemma {number}" for number in count(1))
     names = (name for name in numbered if name not in taken)
-    lost = [each for each in protocol.lemmas if each.name not in certificate.names]
+    dropped = [each for each in protocol.lemmas if each.name not in certificate.names]
     distinct = {each.expr: each for each in learned}
     lemmas = []
     for expr, guess in distinct.items():
-        written = [each for each in lost if each.expr is expr]
+        written = [each for each in dropped if each.expr is expr]
         lemmas += written or [replace(guess, name=next(names))]
 
     unproved = [each for each in goals if each.name not in certificate.names]
@@ -123,9 +128,9 @@ def confirmed(
         prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)
         premises = [certificate.invariant, *(each.expr for each in lemmas)]
         if unproved and _would_follow(protocol, premises, unproved):
-            found = with_consequences(protocol, prove(lemmas), unproved)
-            if all(each.name in found.names for each in unproved):
-                return found
+            extended = with_consequences(protocol, prove(lemmas), unproved)
+            if all(each.name in extended.names for each in unproved):
+                return extended
         return prove([*lemmas, *unproved])
 
 

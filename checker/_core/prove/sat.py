@@ -45,10 +45,14 @@ class Hypothesis:
         self._translated = [*units, *implied(circuit, self._facts, self._done)]
 
     def _parts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
+        """Yield the conjuncts of each literal."""
         return chain.from_iterable(map(self._circuit.conjuncts, literals))
 
     def confirms(self, condition: Literal, claims: Iterable[Literal], budget: int) -> bool:
-        """Return True if the claims hold wherever the hypothesis and the condition do. False may mean undecided."""
+        """Return True if the claims hold wherever the hypothesis and the condition do. False may mean undecided.
+
+        Each conjunct of a claim is a *goal*, and is asked by itself. `budget` is in conflicts for each.
+        """
         done = {*self._done}
         facts = {TRUE, *self._facts}
         add = pysolvers.minisat22_add_cl
@@ -63,11 +67,14 @@ class Hypothesis:
                     add(handle, clause)
                 want_time()
                 solver.conf_budget(min(_EASY, budget))
-                # Only False means unsatisfiable. MiniSat returns None if it gives up.
-                if budget < 1 or pysolvers.minisat22_solve_lim(handle, [-goal], 0, 0) is not False:
+                if budget < 1:  # MiniSat would read that as no limit
+                    return False
+                # The zeros keep python-sat from handling SIGINT, and from expecting an interrupt.
+                is_satisfiable = pysolvers.minisat22_solve_lim(handle, [-goal], 0, 0)
+                if is_satisfiable is not False:  # it is None if MiniSat has given up
                     return False
                 facts.add(goal)
-                waiting = [(goal,)]
+                waiting = [(goal,)]  # later goals may use this one
         return True
 
 
@@ -84,7 +91,7 @@ class SatSolver:
         self._budget = budget
         self._solver = Cadical195()
         self._clauses = Clauses(state.circuit)
-        self._known = {TRUE}
+        self._known = {TRUE}  # the literals that are assumed, or proved without premises
 
     def __enter__(self) -> Self:
         return self
@@ -128,7 +135,8 @@ class SatSolver:
     def _fewest(self, claim: Literal, candidates: list[Literal]) -> list[Literal] | None:
         """Return a minimal set of the candidates that implies the claim, preferring earlier ones.
 
-        Return None if all of them together are not shown to imply it.
+        Return None if all of them together are not shown to imply it. Other modules choose premises with this. It has
+        an underscore because the class's public names are released.
         """
         named = {self._loaded(each): each for each in candidates}
         needed = [self._loaded(-claim)]
@@ -137,7 +145,10 @@ class SatSolver:
             return None
         # Try to do without each candidate, from the last one on. Those outside an unsat core go without a question.
         core = self._core(needed + rest)
-        while rest := [each for each in rest if each in core]:
+        while True:
+            rest = [each for each in rest if each in core]
+            if not rest:
+                break
             last = rest.pop()
             if self._satisfiable(needed + rest) is False:
                 core = self._core(needed + rest)
@@ -155,8 +166,9 @@ class SatSolver:
             want_time()
             self._solver.conf_budget(min(_SLICE, self._budget - spent))
             # Not solve_limited: that takes over SIGINT, and jumps out of the solver's C++ code on Ctrl-C.
-            if status := pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0):
-                return bool(status > 0)  # it is negative if unsatisfiable, and 0 if undecided
+            status = pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0)
+            if status:  # positive if satisfiable, negative if not, and 0 if undecided
+                return bool(status > 0)
         return None
 
     def _model(self) -> State:

@@ -1,4 +1,4 @@
-"""Checks permutations with CaDiCaL.
+"""Checks with CaDiCaL whether a permutation of the replicas is a symmetry. `Trial` states what must be proved.
 
 Inductive proofs use this in place of z3: they load CaDiCaL anyway, and count their budget in conflicts.
 """
@@ -17,7 +17,10 @@ from tidegauge.model.language.protocol import Permutation, Protocol
 
 
 class SatEquivariance:
-    """Tries permutations of one protocol, over every state within the domains."""
+    """Tries permutations of one protocol, over every state within the domains.
+
+    `now` is an arbitrary state whose circuit is to be reused. `budget` is in conflicts for each question.
+    """
 
     def __init__(self, protocol: Protocol, budget: int, now: Symbolic | None = None) -> None:
         self._protocol = protocol
@@ -29,12 +32,12 @@ class SatEquivariance:
 
     def attempt(self, permutation: Permutation) -> Attempt:
         """Check the obligations of a permutation, up to the first that is not proved."""
-        found = []
+        results = []
         for obligation in Trial(Renaming(self._protocol, permutation), self._here, self._prove).obligations():
-            found.append(obligation)
+            results.append(obligation)
             if obligation.finding is not Finding.PROVED:
                 break
-        return Attempt(permutation, tuple(found))
+        return Attempt(permutation, tuple(results))
 
     def _prove(self, claim: Literal, *premises: Literal) -> Answer:
         if claim in premises:  # structural hashing has settled it, so no solver is needed

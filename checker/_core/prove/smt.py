@@ -93,8 +93,8 @@ class Terms:
         for code in domain.codes():
             image = permutation.code(domain, code)
             if image != code:
-                found = value == self.constant(code, domain.sort)
-                result = z3.If(found, self.constant(image, domain.sort), result)
+                has_code = value == self.constant(code, domain.sort)
+                result = z3.If(has_code, self.constant(image, domain.sort), result)
         return result
 
     def all_of(self, terms: Iterable[Term]) -> Term:
@@ -104,6 +104,7 @@ class Terms:
         return self._junction(z3.Z3_mk_or, terms, self.false)
 
     def _junction(self, make: Any, terms: Iterable[Term], neutral: Term) -> Term:
+        """Join terms with z3's AND or OR. `neutral` is the constant that changes nothing, and is left out."""
         parts = [term for term in terms if not _identical(term, neutral)]
         if len(parts) > 1:
             return self._connected(make, parts)
@@ -253,6 +254,7 @@ class Solver:
             self._solver.pop()
 
     def _check(self) -> Any:
+        """Run z3 within what is left of the budget and the time limit, and subtract what it has spent."""
         self._solver.set("rlimit", self._left)
         self._solver.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         left = seconds_left()
@@ -263,6 +265,7 @@ class Solver:
         return result
 
     def _answer(self, result: Any) -> Answer:
+        """Turn z3's result into an answer. If the time limit has ended the question, raise instead."""
         if result == z3.unsat:
             return Proved()
         if result == z3.sat:

@@ -1,5 +1,8 @@
 """What single steps were proved to preserve, kept between runs and shared between specs. This code is trusted.
 
+A *claim* is a lemma or an invariant, given by its index. `kept` has those that induction has not dropped, and `known`
+is what was proved earlier. The *goals* of a step are the kept claims and `DOMAINS`, which is like a further claim.
+
 An entry says: from any state within the domains in which `known`, the step's guard and some claims hold, the step
 assigns nothing outside a domain, and these claims hold again. That stays true if more is assumed, and whatever the
 other steps and cells, the initial states and the symmetries are. So none of those is in the key.
@@ -23,7 +26,10 @@ _MOST_ENTRIES: Final = 32
 
 
 class Digests:
-    """Names expressions by their content, in a way that survives edits to the rest of a protocol."""
+    """Names expressions by their content, in a way that survives edits to the rest of a protocol.
+
+    A cell counts by its path and not by its number, or by the `name` that the caller gives it.
+    """
 
     def __init__(self, cells: Sequence[Cell], name: Callable[[Cell], str] | None = None) -> None:
         self._cells: list[Any] = [*map(name, cells)] if name else [*_names(cells)]
@@ -61,7 +67,8 @@ class StepCache:
         self._claims = {index: digest.of(each) for index, each in enumerate(problem.claims)}
         self._claims[DOMAINS] = "domains"
         self._entries = {step: self._loaded(step) for step in problem.steps}
-        self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}  # only for the latest `kept`
+        # For each step, the goals that no entry covers. This is kept only for the latest `kept`.
+        self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
         """Return what the first of the steps breaks, as `StepPool.check` does. Store it if that is nothing."""
@@ -77,6 +84,7 @@ class StepCache:
         return failures
 
     def _loaded(self, step: int) -> list[list[str]]:
+        """Read the step's entries from the cache."""
         stored = self._cache.load(_KIND, self._keys[step]) or b""
         return [line.split() for line in stored.decode(errors="replace").splitlines()]
 

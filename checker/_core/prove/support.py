@@ -98,7 +98,8 @@ class Support:
     def _ask(self, name: str, step: Step, goal: Literal, premise: Literal) -> None:
         """Record that the step breaks the claim of this name, unless the goal follows from the premise."""
         steps = self._protocol.steps
-        if any(each.name == name and steps[each.step or 0].action == step.action for each in self.broken):
+        failed_steps = (each.step for each in self.broken if each.name == name and each.step is not None)
+        if any(steps[number].action == step.action for number in failed_steps):
             return  # one counterexample for each claim and action is enough
         answer = self._shown(goal, premise)
         if answer != Proved():
@@ -107,6 +108,7 @@ class Support:
             self.broken.append(Dropped(name, reason, state, step.number, self._assumed()))
 
     def _assumed(self) -> tuple[Expr, ...]:
+        """Return what every counterexample's state satisfies: the given invariant, and all claims."""
         return (self._given.invariant, *(each.expr for each in (*self.needed, *self._spare.values())))
 
     def _shown(self, goal: Literal, premise: Literal) -> Answer:
@@ -119,6 +121,7 @@ class Support:
             answer = self._solver.prove(part, [premise, *self._literals(spare)])
             if answer != Proved():
                 return answer
+            # If the solver cannot narrow them down within its budget, all of them count as needed.
             for each in self._fewest(circuit.implies(premise, part), spare) or spare:
                 self.need(each)
         return Proved()

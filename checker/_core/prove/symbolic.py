@@ -26,6 +26,7 @@ from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell, Update
 
+#: The most terms of a sum that are sorted before they are added.
 _MOST_SUMMANDS = 9
 
 
@@ -153,13 +154,14 @@ class Symbolic:
         while root not in memo:
             for arg in stack[-1][1]:
                 if arg not in memo:
-                    if not parent or reads[arg] & self._changed:
+                    if not parent or reads[arg] & self._changed:  # it must be lowered in this state
                         stack.append((arg, iter(arg.args)))
                         break
                     # It reads nothing that changed here, so an ancestor's result is valid.
                     memo[arg] = parent._memo.get(arg) or parent._last_to_change(reads[arg])._lowered(arg)
             else:  # all arguments are lowered
-                if (node := stack.pop()[0]) not in memo:
+                node = stack.pop()[0]
+                if node not in memo:
                     memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
         return memo[root]
 

@@ -1,5 +1,7 @@
 """Which actions and claims were proved to be symmetric, kept between runs. This code is trusted.
 
+A *part* is an action or a claim, and a *scalarset* is a set of interchangeable members, such as the replicas.
+
 An entry says: in any state within the domains, every permutation of every scalarset preserves this one part. The
 question about a part names no other part, and no cell but those that the part uses and their images. So an entry stays
 true after an edit elsewhere, or a new variable. The initial states are never stored, and are checked in every run.
@@ -36,17 +38,17 @@ def symmetry_of(protocol: Protocol, budget: int, now: Symbolic, cache: Cache) ->
     common = key_of(code_hash(__name__), version_of("python-sat"), str(budget), repr(protocol.scalarsets))
     actions = {each.name: key_of(common, *_texts(protocol, each, digest)) for each in protocol.actions}
     claims = {each.expr: key_of(common, digest.of(each.expr)) for each in protocol.invariants}
-    new = {key for key in (*actions.values(), *claims.values()) if cache.load(_KIND, key) is None}
+    unproved = {key for key in (*actions.values(), *claims.values()) if cache.load(_KIND, key) is None}
 
-    steps = (each for each in protocol.steps if actions[each.action] in new)
-    left = replace(
+    steps = (each for each in protocol.steps if actions[each.action] in unproved)
+    remainder = replace(
         protocol,
         steps=tuple(replace(each, number=number) for number, each in enumerate(steps)),
-        invariants=tuple(each for each in protocol.invariants if claims[each.expr] in new),
+        invariants=tuple(each for each in protocol.invariants if claims[each.expr] in unproved),
     )
-    group = symmetry_by_sat(left, budget, now).group
-    if is_whole(protocol, group):
-        for key in new:
+    group = symmetry_by_sat(remainder, budget, now).group
+    if is_whole(protocol, group):  # an entry is about every permutation, so a smaller group stores nothing
+        for key in unproved:
             cache.store(_KIND, key, b"")
     return group
 

@@ -3,7 +3,8 @@
 Each action, invariant and witness is one question to the solver. The evaluator confirms each refutation.
 
 In this file, `here` is an arbitrary state and `there` is its image under the permutation. The *twin* of a step is the
-same action with permuted arguments.
+same action with permuted arguments. A state *harms* a step or a predicate if it shows that the permutation does not
+preserve it.
 """
 
 from __future__ import annotations
@@ -41,6 +42,7 @@ class Trial:
         self._terms = here.terms
         self._prove = prove
         self._simplified = simplified
+        # For each cell, the one whose value the permutation moves there
         self._source = {target: cell for cell, target in enumerate(renaming.moved)}
 
     @cached_property

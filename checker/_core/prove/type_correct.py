@@ -3,6 +3,8 @@
 Every reachable state is within its domains, as an assignment outside a domain is a model error that ends the search.
 That sequences keep the lowest value in their unused places is *shown* before it is used: initially, and by every step.
 If it cannot be shown, because an action writes beyond a length, nothing is assumed of unused places.
+
+That property is the *normal form*. With a capacity of 3, the log [7] is stored as length 1 and the places 7, 0, 0.
 """
 
 from __future__ import annotations
@@ -63,6 +65,7 @@ class TypeCorrect:
 
     @cached_property
     def _normal(self) -> Term:
+        """The claim that `state` is within its domains and in normal form."""
         return self.terms.all_of((self.state.in_domains(), self.state.in_normal_form()))
 
     def _kept_by(self, step: Step) -> Term:

@@ -1,6 +1,7 @@
 """The probe: a short search without reductions, which runs first.
 
-It finishes a small protocol. In a large one, it finds the violations and witnesses that are near the start.
+It finishes a small protocol. In a large one, it finds the violations and witnesses that are near the start. Those are
+then *settled*, and the reduced search need not look for them.
 """
 
 from __future__ import annotations
@@ -41,10 +42,11 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     """
     limits = options.reduce_above, options.depth, options.fail_fast
     key = key_of(code_hash(__name__), protocol.content_hash, repr(symmetry and symmetry.group), repr(limits))
-    if (stored := options.kept().load(_CACHE_KIND, key)) is not None:
-        with suppress(LookupError, TypeError, ValueError, StaleTraceError):
+    stored = options.kept().load(_CACHE_KIND, key)
+    if stored is not None:
+        with suppress(LookupError, TypeError, ValueError, StaleTraceError):  # a damaged entry is ignored
             return _restored(protocol, json.loads(stored))
-    scratch = None if options.cluster else options.scratch
+    scratch = None if options.cluster else options.scratch  # on a cluster, that folder is the members'
     local = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
     if options.checkpoint or options.resume:
         # With a checkpoint, a memory limit only moves states to disk. So it must not end the probe either.
@@ -59,19 +61,19 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     return Large(settled)
 
 
-def interruption_of(found: Search | Large) -> Stopped | None:
+def interruption_of(result: Search | Large) -> Stopped | None:
     """Ctrl-C or the time limit, if one of them ended the probe. No further work may start after either."""
-    if isinstance(found, Large):
+    if isinstance(result, Large):
         return None
-    stopped = found.exploration.stopped
+    stopped = result.exploration.stopped
     return stopped if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT) else None
 
 
-def settled_by(found: Search | Large) -> Mapping[str, Trace]:
+def settled_by(result: Search | Large) -> Mapping[str, Trace]:
     """The violations and witnesses that a probe has found, by name."""
-    if isinstance(found, Large):
-        return found.settled
-    traces = map(found.trace_to, (*found.protocol.invariants, *found.protocol.witnesses))
+    if isinstance(result, Large):
+        return result.settled
+    traces = map(result.trace_to, (*result.protocol.invariants, *result.protocol.witnesses))
     return {trace.predicate.name: trace for trace in traces if trace}
 
 

@@ -1,6 +1,7 @@
 """Gives a resumed search the reductions that it began with, and proves them again.
 
-This release might choose others.
+The stored states make sense only under those, and this release might choose others. The checkpoint lists the ones
+that were `used`, each as its kind and name. If an older one lacks that list, `used` is None.
 """
 
 from __future__ import annotations
@@ -34,12 +35,13 @@ def reduced_as_begun(
     if options.resume is None:
         return reduced_by(declared)
     is_revised, used = begun_with(options.resume)
-    if declared._unrevised and not is_revised:
+    if declared._unrevised and not is_revised:  # the model's declarations have changed since the search began
         declared = declared._unrevised()
     reduced = reduced_by(declared)
-    if used is None or used == [f"{each.kind} {each.name}" for each in reduced.certificate.results if each.is_used]:
+    proved = [f"{each.kind} {each.name}" for each in reduced.certificate.results if each.is_used]
+    if used is None or used == proved:
         return reduced
-    # Another solver may decide more, or blame another normaliser for the same refutation.
+    # Another solver may decide more, or blame another normaliser for the same refutation. So declare only the used.
     normalisers = tuple(each for each in declared.normalisers if f"normaliser {each.name}" in used)
     late = declared.late if f"late steps {LATE_STEPS}" in used else {}
     return reduced_by(replace(declared, late=late, normalisers=normalisers))

@@ -37,6 +37,7 @@ class ReducedSearch(Search):
     settled: Mapping[str, Trace]
 
     def trace_to(self, predicate: Predicate) -> Trace | None:
+        """A shortest trace to a violation or a witness: the probe's, or else this search's, if any."""
         if predicate.name in self.settled:
             return self.settled[predicate.name]
         names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
@@ -46,6 +47,7 @@ class ReducedSearch(Search):
         return self._trace_at(predicate, hit.index)
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
+        """The trace to the stored state with this index. An unbounded search overrides it."""
         return confirmed(self.trace_to_state(predicate, index))
 
 
@@ -88,32 +90,32 @@ def best_search(
     states_folder(options)  # refuses conflicting options before any work
     # A resumed search must arrive at the reductions it began with, whatever its limits are now.
     probe_options = replace(options, depth=None, fail_fast=False) if options.resume else options
-    found = probe(protocol, symmetry, probe_options, clock)
-    if isinstance(found, Search):
+    probed = probe(protocol, symmetry, probe_options, clock)
+    if isinstance(probed, Search):
         if not (options.checkpoint or options.resume or cluster):
-            return found
-        if stopped := interruption_of(found):
+            return probed
+        if stopped := interruption_of(probed):
             with clock.phase("replaying", to_the_end=True):
-                raise CutShort(stopped, settled_by(found))
+                raise CutShort(stopped, settled_by(probed))
         # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
-        del found  # frees its memory
+        del probed  # frees its memory
         return unreduced()
-    if _ends_in_this_level(protocol, found.settled, probe_options):
+    if _ends_in_this_level(protocol, probed.settled, probe_options):
         return unreduced()
     try:
         with clock.phase(PROVING):
-            reduced = reduced_as_begun(protocol, symmetry, options, found.settled)
+            reduced = reduced_as_begun(protocol, symmetry, options, probed.settled)
         search = search_reduced(protocol, reduced, options, clock, cluster)
     except KeyboardInterrupt as interruption:
-        raise CutShort(reason_of(interruption), found.settled) from interruption
+        raise CutShort(reason_of(interruption), probed.settled) from interruption
     return ReducedSearch(
-        protocol, search.packing, search.exploration, search.packed_representative, reduced, found.settled
+        protocol, search.packing, search.exploration, search.packed_representative, reduced, probed.settled
     )
 
 
 def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
     """Whether the probe has found all that the search is waiting for, so that reductions would not pay."""
-    if options._until and options._until <= settled.keys():
+    if options._until and options._until <= settled.keys():  # `_until` names the only predicates that are sought
         return True
     if protocol.invariants:
         return options.fail_fast and any(name in settled for name in protocol.invariant_names)
@@ -129,10 +131,11 @@ def search_reduced(
     """
     protocol = reduced.protocol
     invariants = len(reduced.protocol.invariants)
-    # With budgets, the last invariant says that the window is not full.
+    # An unbounded search has `budgets`, and its last invariant says that the window is not full.
     window_full = 1 << (invariants - 1) if reduced.budgets else 0
     # A mask has a bit for each invariant, and then one for each witness.
     witnesses = ((1 << len(protocol.witnesses)) - 1) << invariants
+    # The search ends once any predicate of `stop_mask` is met, or all of `enough`.
     ends = Ends(
         stop_mask=(1 << invariants) - 1 if options.fail_fast else window_full,
         enough=0 if original.invariants else witnesses,

@@ -3,7 +3,11 @@
 It runs in a *window*, which is the protocol at finite bounds. A reduction renames the epochs in each state, so that
 those no longer in use can be used again. If the window never fills, the search has covered every number.
 
-`Reduced.budgets` has the proved *refunds*: the rewrites that give back the unused units of a bound.
+`Reduced.budgets` has the proved *refunds*: the rewrites that give back the unused units of a bound. It is empty if
+they are not proved. A budget's `left` is how many units of its bound a state has left.
+
+What the probe, a short search without reductions, has found is *settled*. A *query* is a condition that the user asks
+about without writing an invariant.
 """
 
 from __future__ import annotations
@@ -169,6 +173,7 @@ class WindowSearch(ReducedSearch):
         Returns None for a violation that exists only because of the window's size. Such a search is never complete.
         """
         start, steps, used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
+        # In these cases the window's size may matter, so the run must also exist at bounds above it.
         if not self.reduced.budgets or self.spec.code or self.spec.queries:
             window = self.spec.all_bounds()
             larger = {name: max(window[name], used.get(name, 0)) + 1 for name in self.spec.unbounded}
@@ -190,6 +195,7 @@ class WindowSearch(ReducedSearch):
                 continue
             for run in _runs_like(protocol, first, steps, renamed):
                 trace = completed(replay(protocol, goal, first, run))
+                # An invariant must be false at the end, and a witness true.
                 if trace.is_counterexample != trace.is_of_witness:
                     return replace(trace, bounds=tuple(bounds.items()))
         return None
@@ -209,10 +215,10 @@ class WindowSearch(ReducedSearch):
             for rewrite in protocol.rewrites:
                 if enabled(rewrite, state):
                     state = apply(protocol, rewrite, state)
-            found = next((each for each in successors(protocol, state) if self.representative(each[1]) == stored), None)
-            if found is None:
+            taken = next((each for each in successors(protocol, state) if self.representative(each[1]) == stored), None)
+            if taken is None:
                 raise InternalError("the search took a step that the evaluator does not know")
-            step, after = found
+            step, after = taken
             for each in budgets:
                 used[each.bound] += evaluate(each.left, state) - evaluate(each.left, after)
             steps.append(step)
@@ -234,6 +240,9 @@ def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], rename
             choices.append([code])
     for arguments in product(*choices):
         number = protocol.step_numbers.get((action.name, arguments))
-        if number is not None and enabled(step := protocol.steps[number], state):
+        if number is None:  # staging has found that it is never enabled
+            continue
+        step = protocol.steps[number]
+        if enabled(step, state):
             for rest in _runs_like(protocol, apply(protocol, step, state), pattern[1:], renamed):
                 yield [step, *rest]

@@ -93,6 +93,7 @@ def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
 def _divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tuple[Any, Any]:
     """Emit Python's `divmod`."""
     # Dividing by 0 or -1 can trap. Multiplying by either gives the quotient.
+    # Negated and read as unsigned, those two are 0 and 1. An unsigned divisor can only be the first.
     can_trap = builder.icmp_unsigned("<=", builder.neg(divisor), WORD(int(signed)))
     dividend = builder.select(can_trap, builder.mul(dividend, divisor), dividend)
     divisor = builder.select(can_trap, WORD(1), divisor)

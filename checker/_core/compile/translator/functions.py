@@ -54,7 +54,7 @@ def as_intrinsic(*, signed: bool = False) -> Callable[[Callable[..., Any]], Any]
 
 def part(function: Callable[..., Any]) -> Any:
     """Mark a function as callable from kernels."""
-    vars(function)["py_func"] = function
+    vars(function)["py_func"] = function  # the attribute by which `_Frame.call` knows it
     return function
 
 
@@ -158,6 +158,7 @@ class _Frame:
         self.assigned.add(name)
 
     def load(self, name: object) -> Any:
+        """Emit a read of a variable or a temporary."""
         if name not in self.assigned:
             raise TypeError(f"{name} may have no value here")
         return _each(lambda slot: Value(self.builder.load(slot.code), slot.signed), self.slots[name][1])
@@ -254,7 +255,7 @@ class _Frame:
             stop = start
             start = Value(word(stop).type(0), stop.signed)
         stride = word(step or literal(1))
-        if getattr(stride, "constant", 0) <= 0:
+        if getattr(stride, "constant", 0) <= 0:  # only a constant has that attribute
             raise TypeError("the step of a range must be a positive constant")
         inside, end, after = self.blocks(3)
         # The counter is a temporary, which is named by the loop's block.
@@ -324,7 +325,8 @@ class _Frame:
                 is_constant = name in self.constants and name not in self.locals
                 return literal(self.constants[name]) if is_constant else self.load(name)
             case ast.Attribute(base, name):
-                if isinstance(owner := self.evaluate(base), tuple | ModuleType) and hasattr(owner, name):
+                owner = self.evaluate(base)
+                if isinstance(owner, tuple | ModuleType) and hasattr(owner, name):
                     return literal(getattr(owner, name))
             case ast.Tuple(items):
                 return tuple(map(self.evaluate, items))
@@ -359,7 +361,8 @@ class _Frame:
                 self.enter(after)
                 return self.load(after)
             case ast.Call(ast.Attribute(base, "_replace"), [], [ast.keyword(str(name), value)]):
-                if name in getattr(owner := self.evaluate(base), "_fields", ()):
+                owner = self.evaluate(base)
+                if name in getattr(owner, "_fields", ()):  # a field of a named tuple
                     return owner._replace(**{name: self.evaluate(value)})
             case ast.Call(callee, arguments, []):
                 return self.call(self.evaluate(callee), [self.evaluate(each) for each in arguments])

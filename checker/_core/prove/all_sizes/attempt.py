@@ -7,6 +7,9 @@ staged twice: as an expression at small bounds (`Staged`), and with unknown boun
 2. `at_small_bounds` finds by SAT which claims are inductive there. They become the induction hypothesis.
 3. `failed_steps` asks z3 whether each step preserves the hypothesis for all sizes. If one claim fails, it is *given
    up*, and steps 2 and 3 are repeated without it.
+
+A *reading* is a variant of a lemma, which is tried if that one fails. *History* is further variables that lemmas may
+speak of, and the *plain* protocol is the one without them. In a *crowd*, the number of replicas is unknown too.
 """
 
 from __future__ import annotations
@@ -55,19 +58,19 @@ def _redundant(
     These are the goals that the lemmas imply, and each reading (variant) of a lemma that its other readings imply.
     """
     now = arbitrary(protocol.cells)
-    found: set[str] = set()
+    redundant: set[str] = set()
     later = [each for each in last.proved if each.name not in first.names]
     with SatSolver(now) as solver:
         solver.assume(now.holds(first.invariant))
         for claim in later:
-            others = [each for each in later if each is not claim and each.name not in found and each not in goals]
+            others = [each for each in later if each is not claim and each.name not in redundant and each not in goals]
             # A goal may follow from any of the lemmas, but a reading only from those of its own lemma.
             if claim not in goals:
                 others = [each for each in others if _lemma_of(each) == _lemma_of(claim)]
             premises = (now.holds(each.expr) for each in others)
             if solver.prove_each(now.holds(claim.expr), premises) == Proved():
-                found.add(claim.name)
-    return found
+                redundant.add(claim.name)
+    return redundant
 
 
 def _lemma_of(reading: Staged) -> str:
@@ -112,7 +115,7 @@ class Attempt:
         self.failures: dict[str, str] = {}
         self.steps = (0, 0)
         self.certificate: SizelessCertificate | None = None
-        self._audited: set[str] = set()
+        self._audited: set[str] = set()  # the names of the claims whose two stagings agree
         self._plain = self  # the attempt whose protocol the certificate is about
         for each in (*protocol.lemmas, *protocol.invariants):
             self._has_form(each)
@@ -162,6 +165,7 @@ class Attempt:
         self._finite.audit(without=above.unreached)
         for each in self._goals:
             self._audit(each)
+            # Only a machine that was compared with its original has `unreached` actions.
             is_unedited = above.unreached and is_ours(each.place)
             if has_code and not is_unedited:
                 above.claim(self._symbolic[each.name])
@@ -211,21 +215,21 @@ class Attempt:
         """Prove at small bounds the claims that are not given up, and choose the induction hypothesis among them."""
         protocol = self.protocol
         failures = self.failures
-        left = replace(
+        remaining = replace(
             protocol,
             lemma_sources=tuple(each for each in protocol.lemma_sources if each().name not in failures),
             invariants=tuple(each for each in protocol.invariants if each.name not in failures),
             _readings=self._readings,
         )
         goals = [each for each in self._goals if each.name not in failures]
-        rounds = list(certificates(left, goals, self._options, self._clock))
+        rounds = list(certificates(remaining, goals, self._options, self._clock))
         first = rounds[0]
         last = rounds[-1]
         # What other claims imply stays out of the hypothesis. `failed_steps` shows that such a goal follows from it.
         implied = {each.name for each in goals if each.name in first.names}
         if first.dropped and self._system.form.readings():
-            implied |= _redundant(left, first, last, goals)
-        self.small = last, left
+            implied |= _redundant(remaining, first, last, goals)
+        self.small = last, remaining
         self._hypothesis = [name for name in last.names if name not in implied]
 
     def failed_steps(self) -> Iterator[str]:
@@ -234,7 +238,7 @@ class Attempt:
         The claim that the step is not shown to preserve is given up, and the proof starts again with the others. If
         that ends in a proof, there is a `certificate`.
         """
-        step = ""
+        step = ""  # the step that failed last, which is tried first
         small = self.small[0]
         hypothesis = self._hypothesis
         while small.in_domains and IN_DOMAINS not in self.failures:

@@ -1,6 +1,10 @@
-"""Repeats the audit of `finite` at bounds above the constants of each function.
+"""Repeats the audit at bounds above the constants of each function.
 
-At smaller bounds, a condition such as `length >= 4` never holds, and hides what it guards.
+The *audit* (`Finite`) proves by SAT that the staging with unknown bounds, `ours`, agrees with ordinary staging,
+`theirs`, at given bounds. If those are small, a condition such as `length >= 4` never holds, and hides what it guards.
+
+A function's `largest` is its largest constant, with the place of that. `CROWD` is the bound on the number of replicas,
+and `QUORUM` is min.insync.replicas.
 """
 
 from __future__ import annotations
@@ -41,7 +45,7 @@ class Audit:
         self._system = system
         self._staged = staged
         self._sizes = sizes
-        self._done = min(sizes.values())
+        self._done = min(sizes.values())  # a size up to this one needs no further audit
         self._at = cache(self._above)
 
     def _above(self, size: int, actions: tuple[str, ...] = ()) -> Finite:
@@ -62,12 +66,14 @@ class Audit:
 
     def claim(self, ours: Predicate) -> None:
         """Audit an invariant or a lemma at the size that its constants call for."""
-        if (size := _size(ours)) > self._done:
+        size = _size(ours)
+        if size > self._done:
             self._claim(self._at(size), ours)
 
     def _claim(self, finite: Finite, ours: Predicate) -> None:
-        found = [each for each in finite.protocol.invariants if each.name == ours.name]
-        theirs = next(each for each in found or finite.protocol.lemmas if each.name == ours.name)
+        """Audit a claim against the invariant of its name, or else the lemma."""
+        invariants = [each for each in finite.protocol.invariants if each.name == ours.name]
+        theirs = next(each for each in invariants or finite.protocol.lemmas if each.name == ours.name)
         finite.audit_claim(ours.name, ours.place, self._system.holds(ours), theirs.expr)
 
     def clusters(self, claims: Sequence[Predicate]) -> None:

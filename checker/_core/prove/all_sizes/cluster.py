@@ -2,6 +2,9 @@
 
 A *crowd* has an unknown number of replicas, which SAT cannot handle. But the premises that imply a goal with three or
 four replicas are a good guess at those that z3 needs for any number. This only gives such advice, and proves nothing.
+
+`CROWD` is the bound on the number of replicas, and `QUORUM` is min.insync.replicas. Calling a `Cluster` with a formula
+returns its circuit: a literal, or an integer with its possible `values` in ascending order.
 """
 
 from __future__ import annotations
@@ -30,11 +33,13 @@ class Cluster(Circuits):
         # Each unknown function gets a free integer for each tuple of indices, over the widest range that it can have.
         for cell, (low, high) in limits.items():
             least = self(low).values[0]
-            most = self(high).values[-1] - 1
+            most = self(high).values[-1] - 1  # `high` is exclusive
+            # An index ranges up to its bound, or up to the largest one if it has none.
             keys = (range(sizes.get(up_to, max(sizes.values()))) for up_to in cell.indexed_by)
             self._cells[cell] = {key: self._circuit.integer(least, most) for key in product(*keys)}
 
     def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
+        """Encode a formula that is no quantifier, as `Circuits` does, except for min ISR and names."""
         if formula.kind is f.BOUND and formula.value.name == QUORUM:
             return self._quorum
         if f.is_name(formula):

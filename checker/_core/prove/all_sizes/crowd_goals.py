@@ -1,5 +1,7 @@
 """Proves the goals of one step for any number of replicas. Read `goals.py` and `naming.py` first.
 
+A *claim* is a lemma or an invariant, and a *goal* is one part of what it says after the step.
+
 Each claim is split into *cases* about named replicas. Say that a step is taken by replica 0, and a claim is about every
 replica r. Then one case has r = 0, and another has r = 1, which stands for any other replica. Each case is a goal.
 `named` is always the number of names that are in use, and goals with the same number share their solvers.
@@ -32,7 +34,7 @@ _MOST: Final = 4
 
 
 class CrowdGoals(Goals):
-    """`Goals` for a crowd. That class documents the methods that are overridden here."""
+    """`Goals` for a crowd, in which the number of replicas is unknown."""
 
     def __init__(self, shared: Shared, claims: Mapping[str, Formula], situation: Situation) -> None:
         super().__init__(shared, claims, situation)
@@ -45,6 +47,7 @@ class CrowdGoals(Goals):
         return max((self._situation.named, *(each + 1 for each in self._numbers[goal])))
 
     def _groups(self, claim: Formula, name: str, /) -> Iterator[list[Formula]]:
+        """Yield the cases of the claim that need a proof, grouped by how many names they use."""
         cases_of = self._shared.split.goals
         named = self._situation.named
         # A case that is also a case of something assumed before the step needs no proof.
@@ -61,10 +64,12 @@ class CrowdGoals(Goals):
         yield from groups.values()
 
     def _own(self, goal: Formula, name: str, /) -> Formula:
+        """Return what the claim of that name says before the step, about the names that the goal uses."""
         named = self._named(goal)
         return f.both(*self._shared.split.premises(self._claims.get(name, f.TRUE), named, named))
 
     def _before(self, goals: Sequence[Formula], name: str) -> list[Formula]:
+        """Return the claim's cases before the step that have the same names as one of these goals."""
         cases = self._shared.split.goals(self._claims.get(name, f.TRUE), self._situation.named)
         wanted = {self._numbers[each] for each in goals}
         return [each for each, numbers in cases.items() if numbers in wanted]
@@ -73,6 +78,7 @@ class CrowdGoals(Goals):
         return self._solvers(self._named(goal))
 
     def _solver_with(self, named: int) -> Solver:
+        """Return a z3 solver for so many names, which assumes the guard and each case without a quantifier."""
         plain = (each for each in self._shared.split.premises(self._given, named, named) if not each.height)
         return CrowdSolver(self._shared.context, f.both(self._condition, *plain), self._shared.in_domains, named)
 
@@ -84,7 +90,8 @@ class CrowdGoals(Goals):
         return self._shared.split.premises(self._given, named, _replicas_for(named))
 
     def _available(self, goal: Formula, /) -> Collection[Formula]:
-        general = (each for some in self._cases(self._named(goal)).values() for each in some)
+        """Return the formulas that a recorded proof may name as premises. Each is assumed or proved."""
+        general = (each for forms in self._cases(self._named(goal)).values() for each in forms)
         return dict.fromkeys((*f.conjuncts(self._given), *general, *self._proved))
 
     def _facts(self, goal: Formula, /) -> list[Formula]:
@@ -97,33 +104,38 @@ class CrowdGoals(Goals):
         return [*facts, *lemmas]
 
     def _adviser_with(self, named: int) -> SatSolver:
+        """Return the adviser for so many names. It assumes what z3 always does."""
         plain = (each for each, general in self._cases(named).items() if _is_plain(each, general))
         cluster = self._shared.cluster(_replicas_for(named))
         return self.enter_context(cluster.solver(self._condition, self._shared.in_domains, *plain))
 
     def _fewest(self, goal: Formula, candidates: Sequence[Formula], usual: set[Formula]) -> list[Formula] | None:
+        """Return the general forms of the fewest candidates that imply the goal in the adviser's cluster.
+
+        Those candidates are added to the `usual` ones, which later goals try first. Return None if all are not enough.
+        """
         named = self._named(goal)
         cases = self._cases(named)
         cluster = self._shared.cluster(_replicas_for(named))
-        near = cluster.premises(self._advisers(named), candidates, goal)
-        if near is None:
+        needed = cluster.premises(self._advisers(named), candidates, goal)
+        if needed is None:
             return None
-        usual.update(near)
-        return [premise for each in near for premise in cases.get(each, (each,))]
+        usual.update(needed)
+        return [premise for each in needed for premise in cases.get(each, (each,))]
 
     def _premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
         """Return the premises, or None if SAT refutes the goal.
 
         z3 takes long to give up. So SAT is also asked in a cluster above the numbers that the step uses.
         """
-        near = super()._premises(goal, usual)
-        replicas = self._situation.most_members + 2
-        if near is not None and _replicas_for(self._named(goal)) < replicas:
+        premises = super()._premises(goal, usual)
+        replicas = self._situation.most_members + 2  # above any number that the step compares with a count of replicas
+        if premises is not None and _replicas_for(self._named(goal)) < replicas:
             assumed = self._given, self._condition, self._shared.in_domains
-            if self._shared.cluster(replicas, True).least_quorum(assumed, goal):
-                near = None
-        self.is_refuted = near is None
-        return near
+            if self._shared.cluster(replicas, is_tiny=True).least_quorum(assumed, goal):  # it fails with some min ISR
+                premises = None
+        self.is_refuted = premises is None
+        return premises
 
 
 def _is_plain(case: Formula, general: tuple[Formula, ...]) -> bool:

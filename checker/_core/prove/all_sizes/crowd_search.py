@@ -1,6 +1,8 @@
 """Chooses instances and comparisons of sets where the number of replicas is unknown. Any choice is sound.
 
-This adds two heuristics to `instances.py` and `solver.py`, which define witnesses, rounds and moves.
+z3 sees a quantifier as a constant. In each *round*, it finds a model and is then given *moves* that rule the model out:
+instances of quantifiers, or comparisons of sets. The *witness* of a false quantifier is an index at which its body is
+false. This file adds two heuristics for choosing moves to those of `instances.py` and `solver.py`.
 
 *Twins.* To show that a step preserves `forall r: P(r)`, the solver assumes it before the step, and assumes that it is
 false after the step at some witness w. The instance that helps is nearly always P(w). So a true quantifier is first
@@ -28,7 +30,8 @@ from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
 from tidegauge.checker._core.prove.all_sizes.trees import HOLE
 from tidegauge.model.language._symbolic.terms import CROWD
 
-#: The bounds whose quantifiers have twins. Two quantifiers look alike if they have the same bound and `Axioms.rank`.
+#: The bounds whose quantifiers have twins. Two quantifiers look alike if they have the same *sort*, which is the bound
+#: that they range up to, and the same *rank*, which is how many levels of quantifiers depend on each other in them.
 _TWINNED: Final = ("epochs", CROWD)
 #: Instances at twins are added in advance for this many levels of quantifiers.
 _NESTING: Final = 3
@@ -50,10 +53,11 @@ class CrowdRound(Round):
         self._twins: dict[tuple[str, int], dict[int, Formula]] = defaultdict(dict)
 
     def _has_exception(self, quantifier: Formula) -> bool:
+        """Whether the model makes the quantifier false at a known index. Only those of rank 1 are tried."""
         return self._axioms.rank(quantifier) == 1 and super()._has_exception(quantifier)  # others take too long
 
     def _behind(self, binder: Formula) -> list[Formula]:
-        """As in `Round`, and note each count and each false quantifier's witness on the way."""
+        """Return the axioms that explain a binder's value, and note each count and each witness on the way."""
         if binder.kind is f.COUNT:
             self._tallies.append(binder)
             return []
@@ -73,11 +77,16 @@ class CrowdRound(Round):
         yield from super()._priced(quantifier, {**done, **twins})
 
     def _breeds(self, quantifier: Formula, index: Formula) -> bool:
-        """As in `Round`. A nested quantifier that is not over replicas also breeds at a found replica's indices."""
+        """Whether the instance is likely to start a chain of witnesses.
+
+        Beside the cases in `Round`, that is so for a nested quantifier that is not over replicas, at an index that
+        depends on a replica which was found as a witness.
+        """
         is_nested = self._axioms.rank(quantifier) > 1 and sort_of(quantifier) != CROWD
         return super()._breeds(quantifier, index) or (is_nested and self._axioms.generation(index) > 0)
 
     def wanted(self) -> list[Move]:
+        """Return the next moves, after looking at the comparisons that were made earlier too."""
         for move in self._made:  # each comparison has a quantifier of its own
             if isinstance(move, Comparison):
                 self.justify(self._axioms.counted(move), 1)
@@ -97,7 +106,8 @@ class CrowdRound(Round):
             sets += [empty, empty._replace(is_complement=True)]
         pairs = [*permutations(sets, 2)]
         related = [each for each in pairs if self._is_deep or _are_related(*each)]
-        return [*instances, *self._comparisons(related)] or [*self._comparisons(pairs)]
+        moves = [*instances, *self._comparisons(related)]
+        return moves or [*self._comparisons(pairs)]
 
     def _comparisons(self, pairs: Iterable[tuple[Counted, Counted]]) -> Iterator[Move]:
         """Yield for each pair a comparison that the model does not yet satisfy, if there is a new one.
@@ -121,6 +131,7 @@ def _are_related(one: Counted, other: Counted) -> bool:
 
 
 def _reads(members: Counted) -> set[Formula]:
+    """Return the reads of the state on which it depends whether a replica is in the set."""
     return {each for each in f.walk([members.has(HOLE)]) if each.kind is f.CELL and each.free}
 
 
@@ -134,7 +145,7 @@ class CrowdSolver(Solver):
         super().__init__(context, f.both(given, *differ), in_domains)
 
     def _prepare(self, far: Formula, rounds: int) -> None:
-        """Assert `far`, and if there is only one round, also the instances at twins.
+        """Assert the further premises `far`, and if there is only one round, also the instances at twins.
 
         Those are enough for a claim that the step hardly affects.
         """
@@ -145,6 +156,7 @@ class CrowdSolver(Solver):
         for _ in range(_NESTING):
             seen = islice(self._seen, self._sizes[0], None)  # what this question has brought in
             new = [(each, sign) for each, sign in seen if each.kind is ALL and sort_of(each) in _TWINNED]
+            # The sign says whether a quantifier occurs as it is, or negated.
             true = [each for each, sign in new if sign]
             false = [each for each, sign in new if not sign]
             twins = (

@@ -8,7 +8,8 @@ has a cell for each offset. So with `log_size = 2`, a read at offset i becomes a
 quantifier over the offsets a conjunction of two parts.
 
 In this file, `ours` is from the symbolic form, and `theirs` from ordinary staging. A *binder* is a formula with a bound
-variable, such as a quantifier (`formulas.py`).
+variable, such as a quantifier (`formulas.py`). A state is a `Tree` of dictionaries with formulas for leaves. Keys that
+range up to a bound share one entry, `HOLE`, in which a variable, the *hole*, stands for the key.
 """
 
 from __future__ import annotations
@@ -60,6 +61,7 @@ def _leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula
 
 
 def _differs(what: str, place: SourceLocation | None) -> ModelError:
+    """Return the error for a part of the model whose two stagings are not shown to agree."""
     return ModelError(
         f"{what} is not shown to mean the same with unknown bounds as with small ones",
         where=place,
@@ -95,10 +97,11 @@ class Circuits:
         key: object = formula  # for the memo
         if given and formula.free:
             key = (formula, *[given[each] for each in formula.free])
-        if (found := self._memo.get(key)) is None:
-            encode = self._bound if formula.kind >= f.ALL else self._plain
-            found = self._memo[key] = encode(formula, given or {})
-        return found
+        encoded = self._memo.get(key)
+        if encoded is None:
+            encode = self._bound if formula.kind >= f.ALL else self._plain  # the kinds from `ALL` on are binders
+            encoded = self._memo[key] = encode(formula, given or {})
+        return encoded
 
     def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
         """Encode a formula that is no binder."""
@@ -158,7 +161,7 @@ class Circuits:
         if binder.kind is f.COUNT:
             ones = (c.zero_or_one(make.both(inside[index], body)) for index, body in bodies.items())
             return reduce(make.add, ones)
-        # `LEAST` or `BEST`. The result is low - 1 if no index fits.
+        # The first index at which the body holds (`LEAST`) or is largest (`BEST`). It is low - 1 if there is none.
         found = make.add(low, c.constant(-1))
         for index, body in bodies.items():  # descending, so the least index that fits wins
             if binder.kind is f.LEAST:
@@ -224,6 +227,7 @@ class Finite(Circuits):
                     raise _differs(f"the action {other.action}", None)
 
     def _audit_initial_states(self) -> None:
+        """Raise `ModelError` unless our starting steps give exactly the ordinary initial states."""
         instances = (each for step in self.system.starts for _, each in self._instances(step))
         starts = [each for each in instances if self(each.guard) != c.FALSE]
         # A cell that is not constant adds several values, so that the tuple matches no state.
@@ -233,6 +237,7 @@ class Finite(Circuits):
 
     def _audit_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
         """Compare each of our steps of one action with its ordinary step, which is None if staging left that out."""
+        # For the cache key: the guard and updates of each ordinary step, or None.
         ordinary = [each and [each.enabled, {one.cell: one.value for one in each.updates}] for _, each in pairs]
         key = self.system.stored.key(self._state, [each.meaning for each, _ in pairs], ordinary)
         if key in self.system.stored:

@@ -100,7 +100,8 @@ def forget() -> None:
 def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = None) -> Formula:
     """Return the one formula with these parts, without simplifying it."""
     key = (kind, sort, args, value)
-    if (made := _nodes.get(key)) is None:
+    made = _nodes.get(key)
+    if made is None:
         made = _nodes[key] = Formula()
         made.kind, made.sort, made.args, made.value = key
         free = frozenset([made]) if kind is VARIABLE else _CLOSED
@@ -113,7 +114,7 @@ def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = Non
         if kind >= ALL:
             free = free - {value}
             height += 1
-            level = max(level, value.value[0])
+            level = max(level, value.value[0])  # the number of the binder's variable
         made.free = free
         made.height = height
         made.level = level
@@ -222,11 +223,11 @@ def less(a: Formula, b: Formula) -> Formula:
     """Return `a < b`. It is decided at once if the two differ by a constant, or by a bound's least value."""
     x, i = split(a)
     y, j = split(b)
-    if x is y:
+    if x is y:  # x + i < x + j
         return TRUE if i < j else FALSE
     if x is ZERO and y.kind is BOUND and i < y.value.least + j:  # below the bound, even where that is least
         return TRUE
-    if y is ZERO and x.kind is BOUND and x.value.least + i >= j:
+    if y is ZERO and x.kind is BOUND and x.value.least + i >= j:  # even the least bound is not below it
         return FALSE
     return node(LESS, BOOL, (a, b))
 
@@ -247,7 +248,7 @@ def equal(a: Formula, b: Formula) -> Formula:
         return FALSE
     if a.sort == BOOL:
         return choose(a, b, negate(b))
-    if a.sort == INT and TRUE in (less(a, b), less(b, a)):
+    if a.sort == INT and TRUE in (less(a, b), less(b, a)):  # one is known to be less, as in x and x + 1
         return FALSE
     return node(EQUAL, BOOL, (a, b))
 
@@ -285,6 +286,7 @@ def for_all(up_to: str, low: Formula, high: Formula, body: Callable[[Formula], F
     return bind(ALL, variable, low, high, body(variable))
 
 
+#: For each operation, the function that builds and simplifies it.
 _BUILD: Final[dict[Kind, Callable[..., Formula]]] = {
     NOT: negate,
     AND: both,
@@ -302,7 +304,8 @@ def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
         return formula
     if formula is variable:
         return value
-    if (made := _results.get((formula, variable, value))) is None:
+    made = _results.get((formula, variable, value))
+    if made is None:
         kind = formula.kind
         args = [put(arg, variable, value) for arg in formula.args]
         if kind >= ALL and (formula.value in value.free or formula.value is variable):

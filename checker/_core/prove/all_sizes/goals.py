@@ -10,6 +10,9 @@ advises which premises a goal needs, but only z3's `unsat` proves it.
 3. a search for instances (`solver.py`) of the premises that SAT has picked, which are called `near`;
 4. the same search, with every claim as a further premise.
 
+A *hint* is a small fact about one step, which is proved like a claim and may then serve as a premise. In a *crowd*, the
+number of replicas is unknown too.
+
 A formula's `height` is how deeply its quantifiers nest, so `not each.height` says that it has none.
 """
 
@@ -47,7 +50,8 @@ TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
 class Setting(NamedTuple):
     """What all steps of a proof have in common. Workers get these audited formulas, and run no custom code.
 
-    `claims` and `in_domains` are the induction hypothesis. `small` has the arguments of `Circuits`.
+    `claims` and `in_domains` are the induction hypothesis. `small` has the state as formulas, and its cells and bounds
+    in ordinary staging, from which SAT gives its advice.
     """
 
     claims: Mapping[str, Formula]
@@ -94,6 +98,7 @@ class Shared:
         return Circuits(*self.setting.small)
 
     def _cluster(self, replicas: int, is_tiny: bool = False) -> Cluster:
+        """Return circuits for so many replicas, at the small bounds or at the `TINY` ones."""
         sizes = {**self.setting.small[2]}
         if is_tiny:
             sizes |= TINY
@@ -162,7 +167,8 @@ class Goals(ExitStack):
         if record.premises:
             premises = [each for each in self._available(goals[0]) if names.name(each) in record.premises]
         question = f.both(self._condition, f.negate(opened(f.both(*goals))), *own, *premises)
-        if is_proved := self._solver(goals[0]).refutes_by(question, own, partial(names.moves, record)):
+        is_proved = self._solver(goals[0]).refutes_by(question, own, partial(names.moves, record))
+        if is_proved:
             self._proved += goals
         return is_proved
 
@@ -180,7 +186,8 @@ class Goals(ExitStack):
         # The premises that this claim has needed so far, also in other steps, are tried first.
         usual = self._shared.premises.setdefault(name, set())
         usual.update(f.conjuncts(own))
-        if (near := self._premises(goal, usual)) is None:
+        near = self._premises(goal, usual)
+        if near is None:
             return False
         question = f.both(question, *near)  # each follows from the claims, or was proved under this condition
         # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
@@ -198,7 +205,8 @@ class Goals(ExitStack):
         """
         cheap = [each for each in self._facts(goal) if not self._is_costly(each)]
         for candidates in ([each for each in cheap if each in usual], cheap):
-            if (near := self._fewest(goal, candidates, usual)) is not None:
+            near = self._fewest(goal, candidates, usual)
+            if near is not None:
                 return near
         hints = self._hints
         if not hints:
@@ -211,7 +219,8 @@ class Goals(ExitStack):
     def _costly_premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
         """Return premises from among all.
 
-        The history's lemmas nest deeply. With those, what is proved of this step is cheaper than the claims.
+        Lemmas about the history of epochs nest quantifiers deeply. If the proof has those, what is already proved of
+        this step is preferred to the claims, and shallow premises to deep ones.
         """
         if not self._situation.has_history:
             return self._fewest(goal, self._facts(goal), usual)
@@ -225,7 +234,8 @@ class Goals(ExitStack):
     def _groups(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
         """Yield goals that imply the claim, in groups that can be asked together."""
         goals = [goal for goal in f.conjuncts(claim) if goal not in self._known]
-        if distinct := [*self._shared.symmetry.distinct(goals, self._condition)]:
+        distinct = [*self._shared.symmetry.distinct(goals, self._condition)]
+        if distinct:
             yield distinct
 
     def _own(self, _goal: Formula, name: str, /) -> Formula:

@@ -14,7 +14,9 @@ Both are limited by *cost*, a rough count of the lookups between a formula and t
 come first. The small numbers that are added to costs are heuristic.
 
 The *witness* of a quantifier is its Skolem constant: an index at which its body is false, if there is any. A *fold* is
-a `LEAST` or a `BEST`. A `sort` is the name of the bound that an index ranges up to, such as `epochs`.
+the first index with a property (`LEAST`), or one at which a number is largest (`BEST`). Quantifiers, folds and counts
+are *binders*, with the arguments low, high and body. A `sort` is the name of the bound that an index ranges up to, such
+as `epochs`, or `CROWD` for the replicas.
 """
 
 from __future__ import annotations
@@ -127,8 +129,10 @@ class Axioms:
 
     def _generation(self, formula: Formula) -> int:
         """Count the replicas that had to be found as witnesses, one after the other, to state the formula."""
-        if formula.kind is CELL and isinstance(origin := formula.value.path[-1], Formula):
-            return self.generation(origin) + 1 if sort_of(origin) == CROWD else self.generation(origin)
+        if formula.kind is CELL:
+            origin = formula.value.path[-1]
+            if isinstance(origin, Formula):  # the formula is the witness of that quantifier
+                return self.generation(origin) + 1 if sort_of(origin) == CROWD else self.generation(origin)
         return max(map(self.generation, formula.args), default=0)
 
     def _rank(self, formula: Formula) -> int:
@@ -141,7 +145,7 @@ class Axioms:
         below = max(map(self.depth, formula.args), default=0)
         if formula.kind is CELL:
             if not formula.args:
-                return formula.value.distance or 0
+                return formula.value.distance or 0  # a variable of the state has no distance, and needs no lookup
             is_lookup = not formula.free and any(each != CROWD for each in formula.value.indexed_by)
             return below + 1 if is_lookup else below
         if formula.kind in _FOLDS and not formula.free:
@@ -188,13 +192,17 @@ def opened(goal: Formula, level: int = 0) -> Formula:
 
 
 def _arbitrary(quantifier: Formula, level: int) -> Formula:
+    """Return the unknown that `opened` puts in place of a quantifier's variable, at this level of nesting."""
     return f.unknown(Cell(("any", level), up_to=sort_of(quantifier), distance=0))
 
 
 def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[Instance]:
     """Yield the premise's instances at the indices of the opened goal. Most goals need no others."""
     for each in f.conjuncts(premise):
-        if each.kind is ALL and (index := _arbitrary(each, level)) in unknowns:
+        if each.kind is not ALL:
+            continue
+        index = _arbitrary(each, level)
+        if index in unknowns:  # the goal has such an index
             yield Instance(each, index)
             yield from at_goal(f.body_at(each, index), unknowns, level + 1)
 
@@ -249,7 +257,7 @@ class Round:
                 if (part := self._value(arg)) is False:
                     result = False
                     break
-                result = result and part
+                result = result and part  # None, once a part is open
         elif kind is CONSTANT:
             result = formula is f.TRUE if formula.sort == "bool" else formula.value
         elif kind is ALL:  # one that the solver has not seen can only be found false
@@ -373,7 +381,7 @@ class Round:
         for quantifier, (distance, done) in self._active.items():
             for price, index in self._priced(quantifier, done):
                 by_cost[price + distance].append((quantifier, index))
-        false: list[Move] = []
+        false: list[Move] = []  # the instances that the model violates
         undecided: dict[int, list[Move]] = {}  # by cost
         for cost, pairs in sorted(by_cost.items()):
             # Costs up to 1 are always tried. Beyond them, stop once one is false, or well past the first open one.

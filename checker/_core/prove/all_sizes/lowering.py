@@ -9,6 +9,10 @@ becomes a tree with a formula at each leaf, in which the variable `HOLE` stands 
 
 A quantifier or a loop over a fixed number of members is unrolled. One that ranges up to a bound becomes a binder. What
 cannot be translated exactly is refused with a `ModelError`.
+
+A *binder* is a formula with a bound variable, such as a quantifier. A *crowd* is the replicas when their number is
+unknown: its members are integers below the bound `CROWD`, and a set of them also has a `LENGTH`. In a nested container,
+`hole_above` gives the variable for the key of each outer level.
 """
 
 from __future__ import annotations
@@ -40,6 +44,7 @@ _LARGEST_FACTOR: Final = 64
 
 
 def unsupported(what: str) -> ModelError:
+    """Return the error for a term that has no exact translation."""
     instead = "Use a proof with bounds or, if this is custom code, write it differently"
     return ModelError(f"a proof for all sizes cannot handle {what}", instead=instead)
 
@@ -79,7 +84,7 @@ def _bound_behind(end: Formula) -> str:
     parts = [*f.walk([end])]
     names = [each.value.name for each in parts if each.kind is f.BOUND]
     names += [each.value.up_to for each in parts if each.kind is f.CELL]
-    names += [each.value[1] for each in parts if each.kind is f.VARIABLE]
+    names += [each.value[1] for each in parts if each.kind is f.VARIABLE]  # its value is (number, bound)
     return next((name for name in names if name not in ("", CROWD, QUORUM)), "")
 
 
@@ -330,6 +335,8 @@ class Lowering:
 
     def _quantified(self, term: Term, given: Mapping[Any, Tree], members: Tree, low: Formula, high: Formula) -> Tree:
         """Translate a binder over the `members` in `low <= i < high`, with a variable for the member."""
+        # A binder's arguments are its set and its body. `FIRST` then has the value at the index that it finds, and the
+        # value if it finds none.
         op = term.op
         if op is Op.FOLD:
             raise unsupported("a loop over a bound whose turns depend on each other")
@@ -368,12 +375,12 @@ class Lowering:
             """Translate one argument of the binder, by default its body, with the key as the variable's value."""
             return self(term.args[arg], {**given, variable: key.formula, (variable,): so_far})
 
-        if op is Op.FOLD:
+        if op is Op.FOLD:  # a loop, with the arguments set, turn and starting value
             result = self(term.args[2], given)
             for key in members:
                 result = at(key, so_far=result)
             return result
-        if op is Op.FIRST:
+        if op is Op.FIRST:  # its arguments are range, condition, value and default
             result = self(term.args[3], given)
             for key in reversed([*members]):  # the first key ends up outermost, and so wins
                 result = choose(at(key), at(key, arg=2), result)
@@ -432,6 +439,7 @@ _SCALAR: Final[dict[Op, Callable[..., Tree]]] = {
 
 
 def _appended(sequence: Tree, element: Tree) -> Tree:
+    """Return the sequence with one more element at its end."""
     length = sequence[LENGTH]
     is_new_slot = f.equal(hole_above(element), length)
     return {LENGTH: f.add(length, f.ONE), HOLE: choose(is_new_slot, element, sequence[HOLE])}

@@ -4,6 +4,9 @@ Each case is as simple as a goal about three replicas. It calls its replicas by 
 A step's replicas get the first names. Each replica that a claim is about is then one of those, one that the claim has
 named before, or a new one. Names are unknown integers that differ from each other, and no more is assumed of them: not
 their order, not that they are in the cluster, and no symmetry.
+
+For example, a step is taken by the replica with name 0, and a claim is about every replica r. That gives two cases: r
+is name 0, or r is the new name 1, which stands for any other. A quantifier is over replicas if it ranges up to `CROWD`.
 """
 
 from __future__ import annotations
@@ -58,7 +61,8 @@ def _parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Part]:
             continue
         # In `x != y implies rest`, the inequality joins the guard, so that the quantifiers in `rest` are reached.
         cases = f.conjuncts(f.negate(each))
-        if unequal := [case for case in cases if _tells_apart(case)]:
+        unequal = [case for case in cases if _tells_apart(case)]
+        if unequal:
             rest = f.negate(f.both(*(case for case in cases if case not in unequal)))
             yield from _parts(rest, f.both(guard, *unequal))
         else:
@@ -66,6 +70,7 @@ def _parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Part]:
 
 
 def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[Part]:
+    """Yield the parts of a quantifier. One over replicas gives each a variable, and any other stays in its body."""
     low, high, _ = quantifier.args
     index = f.fresh(f.sort_of(quantifier))
     body = f.body_at(quantifier, index)
@@ -88,11 +93,11 @@ def _tells_apart(test: Formula) -> bool:
 def _case(part: Part, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
     """Return the conjuncts of a part with these names for its variables. Those without a name stay quantified."""
     body = part.body
-    given = [*zip(part.variables, numbers, strict=True)]
-    for (variable, _, _), number in given:
+    assigned = [*zip(part.variables, numbers, strict=True)]
+    for (variable, _, _), number in assigned:
         if number is not None:
             body = f.put(body, variable, f.name(number))
-    for (variable, low, high), number in reversed(given):
+    for (variable, low, high), number in reversed(assigned):
         if number is None:
             body = f.bind(ALL, variable, low, high, body)
     return f.conjuncts(body)
@@ -116,11 +121,11 @@ class Split:
 
         They imply the claim, if they hold whatever the names after the first `named` are.
         """
-        found: dict[Formula, Numbers] = {}
+        cases: dict[Formula, Numbers] = {}
         for part in self._parts_of(claim):
             for numbers in namings(len(part.variables), named):
-                found |= dict.fromkeys(self._case(part, numbers), numbers)
-        return found
+                cases |= dict.fromkeys(self._case(part, numbers), numbers)
+        return cases
 
     def _premises(self, claim: Formula, named: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
         """Return what a claim that is assumed says of the names of so many `replicas`.
@@ -128,10 +133,10 @@ class Split:
         A proof has only the first `named` names. So each consequence maps to its general form, in which the other names
         are quantified again.
         """
-        found: dict[Formula, tuple[Formula, ...]] = {}
+        cases: dict[Formula, tuple[Formula, ...]] = {}
         for part in self._parts_of(claim):
             for numbers in product(range(replicas), repeat=len(part.variables)):
                 general = tuple(each if each < named else None for each in numbers)
                 for each in self._case(part, numbers):
-                    found.setdefault(each, (each,) if general == numbers else self._case(part, general))
-        return found
+                    cases.setdefault(each, (each,) if general == numbers else self._case(part, general))
+        return cases

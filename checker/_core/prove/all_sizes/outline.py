@@ -23,6 +23,7 @@ class Outline(NamedTuple):
 
     @classmethod
     def of(cls, system: System) -> Outline:
+        """Return the outline of a system. `types` covers each unknown of its state, and the domain of each."""
         actions = {action.name: _digest(system, action) for action in system.actions}
         types = [leaf for _, leaf in leaves(system.before)]
         types += f.conjuncts(system.in_domains(system.before))

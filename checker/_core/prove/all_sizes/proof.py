@@ -1,7 +1,10 @@
 """Proves by induction that every step preserves every claim, for all values of the bounds.
 
-Whether z3 succeeds can depend on the questions that it was asked before. So a step that fails after all earlier steps
-is tried again in its *batch*, and then alone. A proof from any of these attempts counts.
+A *claim* is a lemma or an invariant. A *task* is what must be proved of one step. The tasks are cut into a few
+consecutive *batches*, which workers can prove side by side. A task's *records* say what a similar proof has needed.
+
+Whether z3 succeeds can depend on the questions that it was asked before. So a task that fails after all earlier tasks
+is tried again in its batch, and then alone. A proof from any of these attempts counts.
 """
 
 from __future__ import annotations
@@ -94,7 +97,7 @@ class _Prover(Shared):
             # A model error can occur in the guard itself, so the guard is not assumed here.
             with self.goals(assumed, task.situation._replace(condition=f.TRUE, hints=())) as goals:
                 if not goals.follow(task.is_safe, IN_DOMAINS):
-                    yield Failure(IN_DOMAINS, task.step, False, self.context.is_over_budget)
+                    yield Failure(IN_DOMAINS, task.step, is_over_budget=self.context.is_over_budget)
         with self.goals(assumed, task.situation) as goals:
             goals.recall_hints()
             for name, claim in task.after:
@@ -102,8 +105,8 @@ class _Prover(Shared):
                     yield Failure(name, task.step, goals.is_refuted, self.context.is_over_budget)
 
 
-def _leading(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
-    """Prove a batch with a new prover, and return how many tasks come before the first that fails.
+def _count_proved(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
+    """Prove a batch with a new prover, and return how many of its tasks are proved before the first that fails.
 
     A task that fails after others, or with its records, is tried again alone and without them. That is not done if it
     has used up its budget.
@@ -111,20 +114,21 @@ def _leading(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str
     prover = _Prover(setting, Context(setting.seed, on_refuted, setting.budget))
     for done, task in enumerate(batch):
         if any(prover.failures(task)):
-            has_company = done > 0 or task.situation.records is not None
+            has_company = done > 0 or task.situation.records is not None  # else it has just been tried alone
             may_differ = has_company and not prover.context.is_over_budget
             alone = task._replace(situation=task.situation._replace(records=None))
-            if not (may_differ and _leading(setting, [alone], on_refuted)):
+            if not (may_differ and _count_proved(setting, [alone], on_refuted)):
                 return done
     return len(batch)
 
 
-def _leading_in_worker(setting: Setting, batch: Sequence[_Task], most_memory: int | None) -> int:
+def _count_proved_in_worker(setting: Setting, batch: Sequence[_Task], most_memory: int | None) -> int:
     with tuned(), room_for_depth(), limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
-        return _leading(setting, batch)
+        return _count_proved(setting, batch)
 
 
 def _paths_read(claim: Formula) -> set[tuple[Any, ...]]:
+    """Return the paths of the state's unknowns that a claim reads."""
     return {each.value.path for each in f.walk([claim]) if each.kind is f.CELL}
 
 
@@ -158,6 +162,7 @@ class Induction:
         self.steps = self._representatives(system.steps)
 
     def _representatives(self, steps: Sequence[Step]) -> list[Step]:
+        """Return the cases of the steps, without those that symmetry turns into an earlier one."""
         return self._prover.symmetry.representatives([case for each in steps for case in each.cases()])
 
     def implies(self, goal: Predicate) -> bool:
@@ -176,6 +181,7 @@ class Induction:
             return goals.follow(guard, str(step))
 
     def _follows(self, claim: Formula, name: str) -> bool:
+        """Whether the claims are shown to imply a formula about the same state."""
         self._prover.context.spent = 0
         with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goals:
             return goals.follow(claim, name)
@@ -200,7 +206,8 @@ class Induction:
         if not tasks[0].is_start:
             assumed += self._claims.values()
         for replicas in range(1, most + 1):
-            if quorum := self._prover.cluster(replicas, True).least_quorum(assumed, goal):
+            quorum = self._prover.cluster(replicas, is_tiny=True).least_quorum(assumed, goal)
+            if quorum:
                 return replicas, quorum
         return None
 
@@ -214,18 +221,22 @@ class Induction:
         steps = sorted([*starts, *self.steps], key=lambda each: (str(each) != first, each.action.name not in suspects))
         stored = self._system.stored
         setting = self._setting
+        # The cache has an entry for each step that an earlier run has proved from the same claims, in the same way.
         method = setting.seed, bool(setting.scalarsets)
         given = stored.key([*self._claims.values()], method)
         keys = {step: stored.key(given, step in starts, self._stated(step)) for step in steps}
         domains = {stored.of(each) for each in f.conjuncts(setting.in_domains)}
-        # An export needs every question.
+        # `on_refuted` exports z3's questions, and needs them all.
         new = [step for step in steps if self._on_refuted or not stored.covers(keys[step], domains)]
 
         attempt = partial(self._failures, starts=starts, observer=observer, workers=workers)
         failure = None
         # Stored steps are skipped only if a separate prover proves all the others. So the failures are always those of
         # a run without a cache.
-        if new == steps or (new and any(attempt(_Prover(setting, Context(setting.seed, None, setting.budget)), new))):
+        needs_all = new == steps
+        if new and not needs_all:
+            needs_all = any(attempt(_Prover(setting, Context(setting.seed, None, setting.budget)), new))
+        if needs_all:
             for failure in attempt(self._prover, steps):
                 yield failure
         if failure is None:
@@ -255,13 +266,14 @@ class Induction:
         tasks = [self._task(step, step in starts) for step in steps]
         size = ceil(len(steps) / _BATCHES)
         batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
-        can_share = not self._on_refuted and _can_send(self._setting.small[1])
+        _, cells, _ = self._setting.small
+        can_share = not self._on_refuted and _can_send(cells)
         is_recorded = all(each.situation.records is not None for each in tasks)  # then it is done before workers start
-        leading = {}  # for each batch that has been tried, how many of its tasks are proved
+        proved_in = {}  # for each batch that has been tried, how many of its tasks are proved
         if can_share and not is_recorded and processes_for(len(batches), workers) > 1:
-            leading = self._from_workers(batches, observer, workers)
+            proved_in = self._from_workers(batches, observer, workers)
         # The task `at` is at the place `at % size` in the batch `at // size`.
-        left = [at for at in range(len(tasks)) if at % size >= leading.get(at // size, 0)]
+        left = [at for at in range(len(tasks)) if at % size >= proved_in.get(at // size, 0)]
         # Every task up to the last one left is asked, even if it is proved, so that z3 has the same earlier questions.
         for done, task in enumerate(tasks[: max(left, default=-1) + 1]):
             observer.done(done, len(tasks), "steps")
@@ -269,9 +281,9 @@ class Induction:
                 raise KeyboardInterrupt
             number, place = divmod(done, size)
             for failure in prover.failures(task):
-                if number not in leading and not failure.is_certain:
-                    leading[number] = _leading(self._setting, batches[number], self._on_refuted)
-                if place < leading.get(number, 0):  # its batch has proved it
+                if number not in proved_in and not failure.is_certain:
+                    proved_in[number] = _count_proved(self._setting, batches[number], self._on_refuted)
+                if place < proved_in.get(number, 0):  # its batch has proved it
                     break
                 yield failure
 
@@ -294,23 +306,23 @@ class Induction:
         return _Task(str(step), is_start, step.is_safe, situation, goals)
 
     def _from_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
-        """Run `_leading` for each batch in a worker, and return the results by the batches' numbers.
+        """Run `_count_proved` for each batch in a worker, and return the results by the batches' numbers.
 
         A batch has none if its worker died, exceeded its share of memory, or was stopped because another batch failed.
         """
-        leading: dict[int, int] = {}
+        proved_in: dict[int, int] = {}
         limit = Lookout.current.most_memory if Lookout.current else None
         share = None if limit is None else (limit - resident_memory()) // min(workers, len(batches))
 
         def note(number: int, result: WorkResult) -> None:
             if result.value is not None:
-                leading[number] = result.value
-            observer.done(len(leading), len(batches), "batches of steps")
+                proved_in[number] = result.value
+            observer.done(len(proved_in), len(batches), "batches of steps")
 
         def is_over() -> bool:
-            return observer.interrupted() or any(count < len(batches[number]) for number, count in leading.items())
+            return observer.interrupted() or any(count < len(batches[number]) for number, count in proved_in.items())
 
         pieces = [(self._setting, batch, share) for batch in batches]
         with room_for_depth():  # pickling recurses through formulas
-            side_by_side(_leading_in_worker, pieces, is_over, note, limit=workers)
-        return leading
+            side_by_side(_count_proved_in_worker, pieces, is_over, note, limit=workers)
+        return proved_in

@@ -2,6 +2,8 @@
 
 A record lists *moves*: the instances of quantifiers, and the comparisons of sets, that the solver was given. It names
 their formulas by digest. It is only advice, since those names can only pick among the prover's own formulas.
+
+A formula is *closed* if it has no free variable. The `unknowns` are those that the solver has met so far.
 """
 
 from __future__ import annotations
@@ -88,7 +90,7 @@ class Names(Digests):
         while waiting:
             left = []
             for each in waiting:
-                is_instance = isinstance(each[-1], int)
+                is_instance = isinstance(each[-1], int)  # a comparison ends in a list
                 move = _instance(find, *each) if is_instance else _comparison(find, *each)
                 if move:
                     yield move
@@ -117,7 +119,8 @@ def _comparison(
     found = {name: find(name) for name in counts if name}
     tallies = {name: each for name, each in found.items() if each and each.kind is f.COUNT}
     listed = tuple(each for each in map(find, indices) if each and each.sort == INT)
-    if not tallies or len(tallies) < len(found) or len(listed) < len(indices):
+    is_complete = len(tallies) == len(found) and len(listed) == len(indices)
+    if not (tallies and is_complete):
         return None
     # Both sets must be subsets of the same range.
     low, high, _ = next(iter(tallies.values())).args

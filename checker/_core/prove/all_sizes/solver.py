@@ -1,5 +1,6 @@
 """Refutes quantified formulas with z3's solver for linear integers and functions, which sees no quantifier.
 
+A *binder* is a quantifier (`ALL`), a count, or a *fold*, which picks an index, such as the first with some property.
 To z3 a binder is a constant. Besides the given formulas it gets only the `Axioms` and comparisons of sets, so
 `unsat` is sound whichever are picked. z3 is called through its C interface, several times faster than its classes.
 
@@ -9,7 +10,8 @@ loops:
 1. Ask z3. If the answer is `unsat`, the question is refuted.
 2. Otherwise, find instances of the quantifiers that z3's model violates (`instances.py`), and assert them.
 
-Such an instance, or a comparison of two sets, is called a *move*.
+Such an instance, or a comparison of two sets, is called a *move*. The *witness* of a false quantifier is an index at
+which its body is false. A premise is *costly* if each of its instances calls for another.
 """
 
 from __future__ import annotations
@@ -86,7 +88,8 @@ class Context:
 
     def lowered(self, formula: Formula) -> Any:
         """Return z3's term for a formula without free variables."""
-        if (made := self._made.get(formula)) is None:
+        made = self._made.get(formula)
+        if made is None:
             made = self._made[formula] = self._lowered(formula)
             z3.Z3_inc_ref(self.ref, made)
         return made
@@ -143,7 +146,8 @@ class Solver:
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
         self._plain = f.both(*(each for each in f.conjuncts(given) if not each.height))
-        # These two are ordered sets, so that what a question has added can be removed from their ends.
+        # What `_note` has visited, with its sign, and the parts whose values z3 chooses. These two are ordered sets, so
+        # that what a question has added can be removed from their ends.
         self._seen: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
         self._ranges = _ranges_of_cells(in_domains)
@@ -198,24 +202,24 @@ class Solver:
         of folds are instantiated only if a premise is costly, or if it `unfolds`.
         """
         needs_folds = unfolds or any(map(self._axioms.is_costly, [*near, far]))
-        left = INSTANCES
+        instances_left = INSTANCES
         with self._asking(question, near):
             self._prepare(far, rounds)
             while (answer := self._check()) == z3.Z3_L_TRUE:
                 rounds -= 1
-                if rounds == 0 or left <= 0:
+                if rounds == 0 or instances_left <= 0:
                     break
-                found = self._round(needs_folds, unfolds)
+                chooser = self._round(needs_folds, unfolds)
                 # The greater a formula's distance, the later its quantifiers get instances.
                 for root in (question, *near):
-                    found.justify(root, distance=0)
-                found.justify(far, distance=1)
-                found.justify(self._plain, distance=2)
-                wanted = found.wanted()
-                self._context.spent += found.work
+                    chooser.justify(root, distance=0)
+                chooser.justify(far, distance=1)
+                chooser.justify(self._plain, distance=2)
+                wanted = chooser.wanted()
+                self._context.spent += chooser.work
                 if not wanted:
                     break
-                left -= len(wanted)
+                instances_left -= len(wanted)
                 self._make(wanted)
             return self._is_refuted(answer)
 
@@ -248,9 +252,11 @@ class Solver:
         """Let a subclass add facts before the first round of a search."""
 
     def _round(self, unfolds: bool, _is_deep: bool, /) -> Round:
+        """Return what chooses the next moves from z3's latest model."""
         return Round(self._axioms, self._unknowns, self._model(), self._used, unfolds)
 
     def _is_refuted(self, answer: int) -> bool:
+        """Whether z3 has answered `unsat`. If so, the question is also passed to `on_refuted`."""
         if answer == z3.Z3_L_FALSE and self._context.on_refuted:
             self._context.on_refuted(f"(set-logic QF_UFLIA)\n{self._z3.sexpr()}(check-sat)\n")
         return bool(answer == z3.Z3_L_FALSE)
@@ -267,6 +273,7 @@ class Solver:
                 self._state(self._axioms.counted(move))
 
     def _check(self) -> int:
+        """Ask z3, unless the step's budget is spent. The answer is true for `sat`, false for `unsat`, or undefined."""
         want_time()
         self._context.spent += len(self._seen)
         if self._context.is_over_budget:
@@ -283,12 +290,12 @@ class Solver:
         ref = self._context.ref
         lowered = self._context.lowered
         model = self._z3.model()
-        found = (z3.Ast * 1)()  # where z3 writes its result
+        result = (z3.Ast * 1)()  # where z3 writes its result
 
         def value(unknown: Formula) -> Any:
-            z3.Z3_model_eval(ref, model.model, lowered(unknown), True, found)
+            z3.Z3_model_eval(ref, model.model, lowered(unknown), True, result)
             if unknown.sort == BOOL:
-                return found[0].value == lowered(f.TRUE).value  # z3 shares equal terms
-            return int(z3.Z3_get_numeral_string(ref, found[0]))
+                return result[0].value == lowered(f.TRUE).value  # z3 shares equal terms
+            return int(z3.Z3_get_numeral_string(ref, result[0]))
 
         return value

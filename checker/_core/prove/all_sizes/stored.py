@@ -28,6 +28,7 @@ class Digests:
         return key_of(self._text([*parts]))
 
     def _text(self, part: object) -> str:
+        """Return a text that identifies a part, with a digest in place of each formula or expression."""
         if isinstance(part, Formula | Expr):
             return self._digests.get(part) or self._digest(part)
         if isinstance(part, Cell):  # the cell of a witness has a formula in its path, so `repr` would not do
@@ -58,6 +59,7 @@ class Stored(Digests):
     def __init__(self, cache: Cache) -> None:
         super().__init__()
         self._cache = cache
+        # The hash of `attempt` covers all that it imports, which is the whole prover.
         self._prover = key_of(code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat"))
 
     def __contains__(self, key: str) -> bool:

@@ -33,6 +33,7 @@ class _Renaming:
         self._memo: dict[Formula, int] = {}
 
     def _moved(self, path: Iterable[Any]) -> tuple[Any, ...]:
+        """Return the path to a part of the state, with the individuals in it renamed."""
         return tuple(self._image.get(each, each) for each in path)
 
     def __call__(self, formula: Formula) -> int:
@@ -54,8 +55,10 @@ class _Renaming:
             return tuple(sorted(map(self, operands)))
         if pick := _extremum(formula):
             return pick, frozenset(map(self, _operands(formula, pick)))
-        if kind is f.IF and (subject := _compared(args[0])):
-            return self._cases(formula, subject)
+        if kind is f.IF:
+            subject = _compared(args[0])
+            if subject is not None:
+                return self._cases(formula, subject)
         return formula.value, *map(self, args)
 
     def _cases(self, formula: Formula, subject: Formula) -> object:
@@ -122,7 +125,7 @@ class Symmetry:
 
     def __init__(self, scalarsets: Iterable[Scalarset], claims: Sequence[Formula]) -> None:
         numbers: dict[object, int] = {}
-        self._plain = _Renaming({}, numbers)
+        self._plain = _Renaming({}, numbers)  # renames nothing, and so gives a formula's own normal form
         self._swaps = []
         for scalarset in scalarsets:
             members = [Key(scalarset.name, code) for code in scalarset.codes()]
@@ -140,7 +143,7 @@ class Symmetry:
             if step in covered:
                 continue
             chosen.append(step)
-            stack = [step]
+            stack = [step]  # cover every step that swaps lead to from this one
             while stack:
                 if (each := stack.pop()) not in covered:
                     covered.add(each)

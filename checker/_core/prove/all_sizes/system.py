@@ -5,6 +5,10 @@ a guard and the state `after` it, both in terms of `before`. `lowering.py` makes
 
 A parameter with a fixed number of values, such as one of three replicas, gives a step for each. One that ranges up to a
 bound, such as an offset, stays a variable.
+
+In a tree, keys that range up to a bound share the entry `HOLE`, in which a variable, the *hole*, stands for the key. In
+a *crowd*, the number of replicas is such a bound too, `CROWD`, and `QUORUM` is min.insync.replicas. The `value` of a
+variable is a pair: its number, and the name of its bound.
 """
 
 from __future__ import annotations
@@ -130,6 +134,7 @@ class System:
         self.steps = [step for action in self.actions[1:] for step in self._steps(action)]
 
     def _steps(self, action: Action) -> Iterator[Step]:
+        """Yield the action's steps that need a proof, for each of its staged cases and each choice of arguments."""
         for case in action.cases:
             choices = [self._choices(action, case, at) for at in range(len(case.arguments))]
             for arguments in product(*choices):
@@ -149,6 +154,7 @@ class System:
         return [variable]
 
     def _step(self, action: Action, case: Case, arguments: tuple[int | Formula, ...]) -> Step:
+        """Translate one case of an action, with these arguments, to formulas."""
         now = self._now
         given = {}
         for parameter, term, value in zip(action.parameters, case.arguments, arguments, strict=True):
@@ -217,6 +223,7 @@ class System:
 
 
 def _path(keys: tuple[Any, ...]) -> tuple[Any, ...]:
+    """Return the path of the unknown at these keys of a tree, with "*" for each hole."""
     return tuple("*" if each is HOLE else each for each in keys)
 
 
@@ -232,6 +239,7 @@ def _unknown(
     """
 
     def inner(part: Domain, key: Any, limit: Any = None) -> Tree:
+        """Return the unknown `part` at this key. For a `HOLE`, `limit` is the end of the keys' range."""
         if key is not HOLE:
             return _unknown(part, (*path, key), indices, noted)
         index = hole_above(lowering.lowest(part)), bound_on(limit)
@@ -261,7 +269,7 @@ def _unknown(
 def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
     """Return the formula that the value is in the domain."""
 
-    def each(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
+    def every_entry(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
         """Return the formula that the entry for each of the keys, or each below `end`, is in the domain `part`."""
         fits = _fits(part, value[HOLE], strays)
         low, high = limits(keys)
@@ -271,7 +279,7 @@ def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
         case Record(fields=fields):
             return f.both(*(_fits(part, value[name], strays) for name, part in fields.items()))
         case Map(key, part) if HOLE in value:
-            return each(key, part)
+            return every_entry(key, part)
         case Map(_, part):
             return f.both(*(_fits(part, one, strays) for one in value.values()))
         case Set(element) if element._is_crowd:  # lowering refuses one that may have a stray member
@@ -283,8 +291,8 @@ def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
         case Sequence(element=element, capacity=capacity, slot=slot):
             offsets = Range(0, capacity - 1)
             # If a slot can also hold None, that is only for the unused ones.
-            used = f.TRUE if slot == element else each(offsets, element, value[LENGTH])
-            return f.both(_fits(Range(0, capacity), value[LENGTH], strays), each(offsets, slot), used)
+            used = f.TRUE if slot == element else every_entry(offsets, element, value[LENGTH])
+            return f.both(_fits(Range(0, capacity), value[LENGTH], strays), every_entry(offsets, slot), used)
     if domain.sort == BOOL:
         return f.TRUE
     if sort_in(domain) == INT:

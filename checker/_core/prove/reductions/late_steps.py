@@ -1,6 +1,10 @@
 """The proof that late steps can be skipped.
 
-A step is *timely* where it is enabled and not late. A *target* is the violation of an invariant, or a witness.
+A model declares where a step is *late*: where it could as well have come before the previous step. A step is *timely*
+where it is enabled and not late. A *target* is the violation of an invariant, or a witness.
+
+A *renaming* is a declared change of the state that no step can notice. It is staged as *passes*: guarded updates, one
+for each choice of its parameters.
 
 Take a shortest run to a target, and its first late step. No step is late in an initial state, so a timely step comes
 before it. The two can be swapped, and the timely one stays timely. Repeating this moves the late step earlier until it
@@ -77,7 +81,7 @@ class LateSteps:
         """Prove that a step is late exactly if the permuted step is late in the permuted state."""
         prover = self._prover
         with prover.assuming(prover.normal_form) as claims:
-            for swap, updates in prover.swaps.items():
+            for swap, updates in prover.swaps.items():  # here, a swap is of two replicas
                 permuted = prover.state.after(updates)
                 for step in prover.protocol.steps:
                     if (twin := prover.protocol.permuted_step(step, swap)) is not None:

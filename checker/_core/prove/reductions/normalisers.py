@@ -3,7 +3,9 @@
 Let N apply them all, and let s be any state that satisfies the lemmas. The same steps are enabled in s and in N(s), and
 N(step(s)) = N(step(N(s))). So the reduced search finds exactly the images of the reachable states, each at its least
 depth. A target that N(s) meets is met by s, and N does not hide a target in the first state of a run that meets it.
-(A *target* is what the search looks for: the violation of an invariant, or a witness.)
+
+A *target* is what the search looks for: the violation of an invariant, or a witness. The *image* of s is N(s). A
+normaliser is staged as *passes*: guarded updates, which are applied in turn.
 """
 
 from __future__ import annotations
@@ -35,8 +37,11 @@ def sound_normalisers(
         except NotProved as failure:
             dropped[each.name] = failure
     # The obligations are about all normalisers together, so they are proved again after each one that is dropped.
-    while kept and (found := _Composition(prover, kept, guards).first_failure(invariant)):
-        culprit, reason = found
+    while kept:
+        blamed = _Composition(prover, kept, guards).first_failure(invariant)
+        if blamed is None:
+            break
+        culprit, reason = blamed
         dropped[culprit.name] = reason
         kept.remove(culprit)
     return kept, dropped

@@ -1,6 +1,9 @@
 """What the proofs of all reductions share: claims about an arbitrary state, and a solver that assumes the lemmas.
 
-A normaliser, renaming or refund is staged as *passes*: guarded updates, one for each choice of its parameters.
+A *claim* is a literal of a SAT circuit. Some reductions rewrite a state: a normaliser resets values that nothing will
+read, for example. Each such rewrite is staged as *passes*: guarded updates, one for each choice of its parameters.
+
+A *swap* exchanges two replicas, and the *orbit* of a step is the steps that swaps turn it into.
 """
 
 from __future__ import annotations
@@ -78,7 +81,8 @@ class Prover:
             old = cell.read()
             value = old
             for code in cell.domain.codes():
-                if (image := swap.code(cell.domain, code)) != code:
+                image = swap.code(cell.domain, code)
+                if image != code:
                     has_code = ex.equal(old, ex.constant(code, old.sort))
                     value = ex.choose(has_code, ex.constant(image, old.sort), value)
             yield target, value

@@ -6,7 +6,8 @@ For example, if a state uses only epochs 0 and 2, a refund renames 2 to 1, and o
 parameter is renamed in the same way, which gives its *twin*.
 
 A *lifted* bound is one for which any number is to be covered, and a `Budget` has its refunds. The *window* is the
-finite range in which the search keeps such a bound.
+finite range in which the search keeps such a bound. A *target* is the violation of an invariant, or a witness. A
+*normaliser* resets values that nothing will read, and the search applies those before the refunds.
 """
 
 from __future__ import annotations

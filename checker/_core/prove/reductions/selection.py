@@ -1,7 +1,11 @@
 """Proves a protocol's reductions in order: lemmas, late steps, normalisers, refunds. What fails is dropped.
 
-`certificate.py` says what each kind is. The order matters, since each proof is about the search that the earlier ones
-leave: a normaliser must preserve which steps are late, and a refund must commute with the normalisers.
+A reduced search skips *late* steps, and takes the *timely* others. It then rewrites each new state: a *normaliser*
+resets values that nothing will read, and a *refund* gives back an unused unit of a bound. Both are staged as *passes*,
+which are guarded updates. A `Budget` has the refunds of one bound.
+
+The order matters, since each proof is about the search that the earlier ones leave: a normaliser must preserve which
+steps are late, and a refund must commute with the normalisers.
 """
 
 from __future__ import annotations
@@ -101,6 +105,7 @@ def _extended(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
 
 
 def _result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
+    """Return the result of a proof that has ended with this failure, or with none."""
     if failure is None:
         return ReductionResult(name, kind)
     finding = Finding.UNKNOWN if failure.state is None else Finding.REFUTED

@@ -1,8 +1,11 @@
 """Turns a staged protocol into a reduced one with its certificate, before it is compiled.
 
 `selection.py` proves the declared reductions, and this applies those that are proved. A late step gets a further
-condition in its guard. Normalisers and refunds become the protocol's `rewrites`, which the search applies to each state
-before it stores it. `certificate.py` says what these words mean.
+condition in its guard. Normalisers, which reset values that nothing will read, and refunds become the protocol's
+`rewrites`. The search applies their *passes*, which are guarded updates, to each state before it stores it.
+
+A `Budget` has the refunds of one bound. If they are proved, the bound is *lifted*: the search covers any value of it.
+The integer `budget` is the solver's.
 """
 
 from __future__ import annotations
