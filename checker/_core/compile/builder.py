@@ -56,6 +56,7 @@ class _Instruction:
 
 def _binary(operation: str) -> Callable[..., ir.Value]:
     """Make the method for an operation on two values of one type, such as `add`."""
+
     def write(self: Builder, left: ir.Value, right: ir.Value, flags: Sequence[str] = ()) -> ir.Value:
         operands = f"{left.type} {left.get_reference()}, {right.get_reference()}"
         return self._pure(left.type, " ".join((operation, *flags, operands)))
@@ -76,6 +77,7 @@ def _comparison(sign: str) -> Callable[..., ir.Value]:
 
 def _conversion(operation: str) -> Callable[..., ir.Value]:
     """Make the method that narrows (`trunc`) or widens (`zext`) a number."""
+
     def write(self: Builder, value: ir.Value, kind: ir.Type) -> ir.Value:
         if value.type == kind:
             return value

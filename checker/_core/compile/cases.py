@@ -58,7 +58,6 @@ def _indexes(value: Expr) -> Iterator[Expr]:
     if value.op is Op.EQUAL and value.args[1].is_constant:
         yield value.args[0]
     elif value.op in (Op.IF, Op.NOT, Op.AND, Op.OR):
-        conditions = value.args[:1] if value.op is Op.IF else value.args
-        for condition in conditions:
+        for condition in value.args[:1] if value.op is Op.IF else value.args:  # an IF's branches are no conditions
             if condition.op in (Op.EQUAL, Op.NOT):
                 yield from _indexes(condition)

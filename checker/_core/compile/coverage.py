@@ -4,7 +4,7 @@ coverage(states, count, counters)    adds to the counters of `tidegauge.checker.
 swap_0(states, count), swap_1, …     swap two members in each of the states, to go through their orbits
 
 For each action, `coverage` counts where it is enabled, where each conjunct of its guard is false, and where that
-conjunct alone blocks it. A *choice* is a condition inside the action, whose two outcomes are counted too.
+conjunct alone blocks it. A *choice* is a call of `where` in the action, whose two outcomes are counted too.
 
 Under symmetry, a stored state stands for its *orbit*: all its permutations. The caller visits those by swaps.
 
@@ -64,15 +64,16 @@ def compile_coverage(
 ) -> NativeCoverage:
     """Compile the counting function and the group's swaps. The code is not optimised for few `stored` states."""
     start = time.perf_counter()
+    # Each component of the group has its `own` list of swaps, which is one shorter than its list of members.
     swaps = [sorting.swaps for sorting in Orbits(packing, group).sortings]
-    names = [[f"swap_{part}_{number}" for number in range(len(of_component))] for part, of_component in enumerate(swaps)]
+    names = [[f"swap_{part}_{number}" for number in range(len(own))] for part, own in enumerate(swaps)]
     flat = list(chain(*names))
     text = _source(packing, guards, dict(zip(flat, chain(*swaps), strict=True)))
     # The code sees every permutation of each stored state.
-    images = None if stored is None else stored * prod(factorial(len(of_component) + 1) for of_component in swaps)
+    images = None if stored is None else stored * prod(factorial(len(own) + 1) for own in swaps)
     content = object_for_scan(cache, CACHE_KIND, (text, code_hash(__name__)), text, images)
     loaded = load_object(content, [NAME, *flat])
-    addresses = tuple(tuple(loaded.addresses[name] for name in of_component) for of_component in names)
+    addresses = tuple(tuple(loaded.addresses[name] for name in own) for own in names)
     return NativeCoverage(packing.words, loaded.addresses[NAME], addresses, time.perf_counter() - start, loaded)
 
 

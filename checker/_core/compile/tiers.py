@@ -61,6 +61,7 @@ class Optimiser:
 @dataclass(frozen=True, slots=True)
 class _Stubs(LoadedObject):
     """Loaded code whose addresses are those of stubs, with what will optimise it."""
+
     optimiser: Optimiser = field(repr=False)
 
 
@@ -88,8 +89,7 @@ def tiered(
     They are optimised at once if the cache has that version, and otherwise after `enough` states. `source` returns
     their IR, given whether it is to be optimised.
     """
-    content = _kept_optimised(cache, kind, identity)
-    if content is not None:
+    if (content := _kept_optimised(cache, kind, identity)) is not None:
         return load_object(content, functions), True
     stubs = "".join(_stub(name, signature) for name, signature in functions.items())
     content, cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)

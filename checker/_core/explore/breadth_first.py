@@ -7,6 +7,9 @@ results do not depend on the clock, on the size of slices and batches, or on mem
 
 The search runs in *slices* of about 100 ms. Between them it checks time and memory, reports progress, and handles
 Ctrl-C, which Python sees only when compiled code returns.
+
+A *predicate* is an invariant or a witness, and a state *meets* it by violating the one or satisfying the other. The
+*store* has the states, and its `cursor` is the next one to expand.
 """
 
 from __future__ import annotations
@@ -208,6 +211,7 @@ class _Watch:
         self.start()
 
     def start(self) -> None:
+        """Start the clock, and note the memory that is in use before the search."""
         self._started = time.perf_counter()
         self._last = 0.0
         self._distinct = 0
@@ -276,7 +280,7 @@ class _Search:
         self._observer = observer
         self._interrupted = interrupted
         self._slice = FIRST_SLICE
-        self._next_reading = 0.0
+        self._next_reading = 0.0  # when the container's spare memory is next read
         self._taken_before: tuple[int, ...] | None = None  # the counts of steps when the depth limit was reached
         # Where each level starts among the states. The last entry is the level being generated.
         self._levels = [0]
@@ -316,25 +320,29 @@ class _Search:
         met = self._store.seen
         if met & self._stop_mask:
             return Stopped.FAIL_FAST
-        if self._enough and not self._enough & ~met:
+        still_sought = self._enough & ~met
+        if self._enough and not still_sought:
             return Stopped.ANSWERED
         return None
 
     def _share_work(self) -> None:
         """At the end of a level: switch to several workers, or to rows on disk, once that pays off."""
+        # `_larger` is None if there is no larger store to switch to, or once that has been tried.
         if self._larger and isinstance(self._store, VisitedStore) and len(self._store) >= self._worth_it:
-            found = len(self._store)
+            stored_alone = len(self._store)
             larger = self._larger
             self._larger = None
             shared = larger(self._store, self._levels)
             if shared is None:
                 return
             self._store = shared  # no other reference may keep the old one, which is large
-            if len(self._store) > found:  # a checkpoint has more; the initial states do not count as work done here
-                self._observer.kept = len(self._store) - (found if len(self._levels) > 1 else 0)
+            if len(self._store) > stored_alone:
+                # A checkpoint has more. The initial states do not count as work done here.
+                self._observer.kept = len(self._store) - (stored_alone if len(self._levels) > 1 else 0)
             self._levels = list(self._store.levels)
 
     def _expand_level(self) -> Stopped | None:
+        """Expand the current level, slice by slice. Returns what has stopped the search, if anything."""
         end = len(self._store)
         if self._limits.depth is not None and len(self._levels) >= self._limits.depth:
             self._look_beyond()
@@ -390,6 +398,7 @@ class _Search:
         return Stopped.MAX_STATES if len(self._store) >= most else Stopped.MEMORY_LIMIT
 
     def _expand_slice(self, end: int) -> Stopped | None:
+        """Expand the next slice, at most up to state `end`. Returns what has stopped the search, if anything."""
         self._count_work()
         first = self._store.cursor
         started = time.perf_counter()
@@ -439,6 +448,7 @@ class _Search:
         return None
 
     def _exploration(self, stopped: Stopped | None) -> Exploration:
+        """Collect the results. Steps that were taken beyond the depth limit do not count."""
         store = self._store
         taken = None if stopped is None else self._taken_before
         level_bounds = pairwise([*self._levels, len(store)])

@@ -112,7 +112,7 @@ def _kept(found: Found, reached: State, origin: tuple[State, Step] | None) -> li
         return []
     found.origins[state] = origin
     for predicate in predicates_met(found.protocol, state):
-        found.first[predicate] = found.first[predicate] or state
+        found.first[predicate] = found.first[predicate] or state  # an earlier state stays
     return [state]
 
 
@@ -153,12 +153,14 @@ def _renaming(protocol: Protocol, permutation: Permutation) -> _Renaming:
 
 
 def _renamed_values(cell: Cell, permutation: Permutation) -> dict[int, int]:
+    """For a cell that may name a permuted member, the value that each of its values becomes."""
     if named_by(cell.domain) != permutation.scalarset:
         return {}
     return {code: permutation.code(cell.domain, code) for code in cell.domain.codes()}
 
 
 def _renamed(state: State, parts: Sequence[_Renaming]) -> State:
+    """Apply the tables of one element of the group, which has one for each component."""
     for part in parts:
         state = tuple([values.get(state[source], state[source]) for source, values in part])
     return state

@@ -75,9 +75,7 @@ class Part:
         return neglected
 
     def _goals(self, neglected: list[int]) -> Marks:
-        """The nodes at which one of these conditions is satisfied: its step can be taken, or is weakly fair and
-        disabled.
-        """
+        """The nodes that satisfy one of these conditions: its step can be taken, or it is weak and not awaited."""
         goals = np.zeros(len(self.nodes), np.bool_)
         goals[self.inner.sources[np.isin(self.awaited, neglected)]] = True
         for condition in neglected:

@@ -125,8 +125,8 @@ def _stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[
         last.append(int(region.steps[edge]))
         node = region.whole.source_of(edge)
     path = graph.store.path(int(region.states[node]))
-    initial, _ = path[0]
-    return initial, (*(step for _, step in path if step is not None), *reversed(last))
+    # Each entry of the path is a state, and the step that led to it.
+    return path[0][0], (*(step for _, step in path if step is not None), *reversed(last))
 
 
 def _part(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:

@@ -153,7 +153,7 @@ class StepPool:
         is_worth_sharing = work >= WORTH_SHARING and len(steps) > 1
         # Workers that have started stay in use. If one fails, `_collect` sets their number to 1, which ends the loop.
         while self._workers > 1 and (self._asked or is_worth_sharing):
-            number = self._asked.get((steps[0], kept))  # None until the question is handed out
+            number = self._asked.get((steps[0], kept), -1)  # -1 until the question is handed out
             if number in self._answers:
                 return self._answers[number]
             self._hand_out(steps, kept, left)

@@ -145,10 +145,7 @@ class SatSolver:
             return None
         # Try to do without each candidate, from the last one on. Those outside an unsat core go without a question.
         core = self._core(needed + rest)
-        while True:
-            rest = [each for each in rest if each in core]
-            if not rest:
-                break
+        while rest := [each for each in rest if each in core]:
             last = rest.pop()
             if self._satisfiable(needed + rest) is False:
                 core = self._core(needed + rest)

@@ -160,8 +160,7 @@ class Symbolic:
                     # It reads nothing that changed here, so an ancestor's result is valid.
                     memo[arg] = parent._memo.get(arg) or parent._last_to_change(reads[arg])._lowered(arg)
             else:  # all arguments are lowered
-                node = stack.pop()[0]
-                if node not in memo:
+                if (node := stack.pop()[0]) not in memo:
                     memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
         return memo[root]
 

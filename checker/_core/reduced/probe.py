@@ -61,19 +61,19 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     return Large(settled)
 
 
-def interruption_of(result: Search | Large) -> Stopped | None:
+def interruption_of(found: Search | Large) -> Stopped | None:
     """Ctrl-C or the time limit, if one of them ended the probe. No further work may start after either."""
-    if isinstance(result, Large):
+    if isinstance(found, Large):
         return None
-    stopped = result.exploration.stopped
+    stopped = found.exploration.stopped
     return stopped if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT) else None
 
 
-def settled_by(result: Search | Large) -> Mapping[str, Trace]:
+def settled_by(found: Search | Large) -> Mapping[str, Trace]:
     """The violations and witnesses that a probe has found, by name."""
-    if isinstance(result, Large):
-        return result.settled
-    traces = map(result.trace_to, (*result.protocol.invariants, *result.protocol.witnesses))
+    if isinstance(found, Large):
+        return found.settled
+    traces = map(found.trace_to, (*found.protocol.invariants, *found.protocol.witnesses))
     return {trace.predicate.name: trace for trace in traces if trace}
 
 

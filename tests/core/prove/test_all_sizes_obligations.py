@@ -239,7 +239,9 @@ def test_a_step_that_depends_on_earlier_questions(earlier, is_proved, workers, m
     monkeypatch.setattr(
         Induction,
         "_from_workers",
-        lambda self, batches, *_: {number: proof._count_proved(self._setting, each) for number, each in enumerate(batches)},
+        lambda self, batches, *_: {
+            number: proof._count_proved(self._setting, each) for number, each in enumerate(batches)
+        },
     )
     text = X + SAFE + "".join(f"action a{n}: size == {5 + n} -> s.y = True\n" for n in range(8))
     assert any(induction_of(text).failures(SILENT, workers=workers)) != is_proved

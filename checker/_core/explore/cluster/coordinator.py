@@ -10,6 +10,9 @@ back to the last mark that every member has, and the work since then is repeated
 
 `ClusterStore` is the coordinator. `_at` is how far the members are, `_left` has the pieces of this level that are not
 yet sent, and `_pending` the rounds in progress, the oldest first. A *mark* is a point that the members have saved.
+
+In each round the members *expand* their pieces, send the successors in *parcels* to the *shards* that their hashes
+name, *insert* them there, and *arrange* the new ones in order. A *faulty* step assigns a value outside its domain.
 """
 
 from __future__ import annotations
@@ -130,6 +133,7 @@ class Whole:
 
 
 def _tuples(value: Any) -> Any:
+    """Turn JSON's nested lists into tuples."""
     return tuple(map(_tuples, value)) if isinstance(value, list) else value
 
 
@@ -202,7 +206,7 @@ class ClusterStore:
             except MemberLostError as why:
                 self._lost(why)
             else:
-                self._left = deque(self._at.shared[-2])
+                self._left = deque(self._at.shared[-2])  # the level to expand; the last one is being generated
                 self._number = 0
                 return
 
@@ -215,13 +219,13 @@ class ClusterStore:
             number, _ = max(common)
             return Whole.read(self._all("go_back", number)[0])
         start = self._trunk_end
-        kept = self._all("begin", self._trunk.states, start.cursor, start.shared[0])
-        return replace(start, kept=tuple(count for of_member in kept for count in of_member))
+        kept_by_member = self._all("begin", self._trunk.states, start.cursor, start.shared[0])
+        return replace(start, kept=tuple(count for of_member in kept_by_member for count in of_member))
 
     def _all(self, part: str, *given: object) -> list[Any]:
         """Call a method on all members, and wait for their results."""
         results = self._cluster.barrier(self._cluster.ask(part, *given))
-        assert results is not None, "nobody was in a hurry"
+        assert results is not None, "only a wait with a time limit has no results"
         return results
 
     def _lost(self, error: MemberLostError) -> None:
@@ -252,6 +256,7 @@ class ClusterStore:
         self.capacity = len(self)
 
     def _advance(self) -> Yielded:
+        """Keep the members busy, and take in the oldest round if it is finished."""
         if self._at.cursor == self._at.starts[-1]:
             self._begin_level()
         self._tell()
@@ -331,7 +336,7 @@ class ClusterStore:
         piece_starts = list(accumulate(new_by_piece, initial=at.states))
         first = list(at.first)
         # For each predicate that is newly met, keep the lowest number that any member reports.
-        for predicate, piece, place in (found for report in arranged for found in report.met):
+        for predicate, piece, place in (hit for report in arranged for hit in report.met):
             if at.first[predicate] < 0:
                 number = piece_starts[piece] + place
                 first[predicate] = number if first[predicate] < 0 else min(first[predicate], number)
@@ -339,11 +344,11 @@ class ClusterStore:
         # A faulty step stops the cursor at its state.
         for piece, place, _ in (report.faulty for report in arranged if report.faulty):
             expanded = _size(pieces[:piece]) + place
-        found = tuple((member, count) for (member, _), count in zip(pieces, new_by_piece, strict=True) if count)
+        next_pieces = tuple((member, count) for (member, _), count in zip(pieces, new_by_piece, strict=True) if count)
         steps = sum((report.steps_taken for report in arranged), np.array(at.steps_taken, np.int64))
         after = replace(
             at,
-            shared=(*at.shared[:-1], (*at.shared[-1], *found)),
+            shared=(*at.shared[:-1], (*at.shared[-1], *next_pieces)),
             cursor=at.cursor + expanded,
             states=piece_starts[-1],
             kept=tuple(count for report in arranged for count in report.kept),

@@ -10,7 +10,10 @@ So a state is in two places: permanently in the shard that its hash names, and u
 generated it. It need not be sent again to be expanded, and a member knows the path to each of its states from the
 coordinator's trunk. In this file, states have the member's own numbers.
 
-A *lane* is one thread of one member, and a *part* is one lane's share of a piece. `messages.py` has the messages.
+A *shard* is a part of the visited states, and a *piece* is some consecutive states of a level. A *lane* is one thread
+of one member, and a *part* is one lane's share of a piece. A lane's `Worker` puts successors into an *outbox*, which
+has a *bucket* for each shard. The *trunk* is the states that the coordinator found before it shared the search. A
+*mark* is a saved point to roll back to, and a *faulty* step leaves a domain. `messages.py` has the messages.
 
 Up to `ROUNDS` rounds are in progress at a time, so that there is something to expand while parcels travel.
 """
@@ -69,6 +72,7 @@ class Task:
 
 
 def _taken(worker: Worker) -> NDArray[np.int64]:
+    """A copy of the worker's counts of successors, by step."""
     return np.array(worker.steps_taken, np.int64)
 
 
@@ -87,7 +91,7 @@ class Member:
         self._functions = addresses_of(task.functions)
         self._mine = range(number * task.threads, (number + 1) * task.threads)
         self._storage = storage
-        self._nowhere = Mark(
+        self._nowhere = Mark(  # that of a member with no states yet
             levels=(0,),
             cursor=0,
             end=0,
@@ -163,6 +167,7 @@ class Member:
 
     @property
     def _kept(self) -> tuple[int, ...]:
+        """How many states each of this member's shards has."""
         return tuple(map(len, self._shards))
 
     def _worker(self, place: int, thread: int, most: int) -> Worker:
@@ -181,7 +186,7 @@ class Member:
     def go_back(self, mark: int) -> str:
         """Roll back to one of them; returns what the coordinator noted there."""
         at = self._storage.go_back(mark)
-        assert at is not None, "the leader has the list of marks"
+        assert at is not None, "the coordinator names only marks that exist"
         self._open(at)
         return at.whole
 
@@ -380,7 +385,7 @@ class Member:
         return Arranged(
             new=counts,
             steps_taken=self._counted(current, faulty_part),
-            met=tuple(self._found(current, counts, (found for answer in answers for found in answer.met))),
+            met=tuple(self._found(current, counts, (hit for answer in answers for hit in answer.met))),
             faulty=self._faulty(current, faulty_part),
             kept=tuple(before + sum(of_parts) for before, of_parts in zip(current.before, current.new, strict=True)),
             sent=self._sent(current, answers),

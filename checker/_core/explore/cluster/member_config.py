@@ -26,6 +26,8 @@ PATIENCE_SECONDS: Final = 20.0
 class MemberConfig:
     """The settings of a search by `members` members, with `threads` threads each.
 
+    name       unique to this search; it names the temporary folder
+    cached     whether members use their host's cache of machine code
     folder     where each member keeps its files, on its own host; by default a temporary folder
     kept       whether the files stay after the search
     identity   what is searched, as in `Checkpoint`
@@ -83,14 +85,15 @@ class MemberConfig:
                 return Checkpoint(folder, identity, resume=resumed)
             except UsageError as error:
                 is_locked = isinstance(error.__cause__, BlockingIOError)
-                if not (replacing and is_locked and time.monotonic() < patient_until):
+                may_wait = replacing and time.monotonic() < patient_until
+                if not (is_locked and may_wait):
                     raise
                 time.sleep(0.1)
 
     @property
     def _folder(self) -> Path:
         if self.kept:
-            assert self.folder is not None, "who wants to keep something says where"
+            assert self.folder is not None, "only a checkpoint is kept, and it has a folder"
             return self.folder
         return (self.folder or Path(tempfile.gettempdir())) / self.name
 

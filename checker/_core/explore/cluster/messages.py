@@ -2,6 +2,10 @@
 
 A *piece* is a run of states of one level that one member has. A *lane* is a thread of a member: lane 0 is the first
 thread of the first member. All of this is plain data, to be sent as it is.
+
+A *shard* is a part of the visited states, chosen by hash, and a *bucket* has a lane's successors for one shard. A lane
+sends a `Parcel` of buckets, gets an `Answer` that says which states were new, and its member then reports `Arranged` to
+the coordinator. A *faulty* step assigns a value outside its domain.
 """
 
 from __future__ import annotations
@@ -97,8 +101,8 @@ def in_order(lanes: Sequence[Parcel]) -> tuple[list[Part], Part | None]:
     parts = sorted(
         Part(piece, lane, place) for lane, parcel in enumerate(lanes) for place, piece in enumerate(parcel.pieces)
     )
-    ends = {(lane, len(parcel.pieces) - 1) for lane, parcel in enumerate(lanes) if parcel.faulty}
-    last = next((part for part in parts if (part.lane, part.place) in ends), None)
+    faulty_parts = {(lane, len(parcel.pieces) - 1) for lane, parcel in enumerate(lanes) if parcel.faulty}
+    last = next((part for part in parts if (part.lane, part.place) in faulty_parts), None)
     if last is None:
         return parts, None
     return parts[: parts.index(last) + 1], last

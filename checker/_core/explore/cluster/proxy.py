@@ -7,6 +7,9 @@ silently, with the exit code of a violation. So the coordinator talks to a proxy
     coordinator:  (4, "barrier", 3, …)  ->  proxy:   Reply(the members' responses)
 
 Only requests that have a result get a response. A proxy whose coordinator is gone, for any reason, cleans up and exits.
+
+The *engine* is the library that carries messages, which is Ray. The *coordinator* is the user's process, and the
+*members* are the processes that search. A `part` is the name of a method of theirs.
 """
 
 from __future__ import annotations
@@ -81,22 +84,25 @@ class ClusterProxy:
         return joined
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """See `Cluster`."""
+        """Have every member call a method whose results are for the other members. Does not wait."""
         return self._tell("exchange", part, given, parcels)
 
     def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """See `Cluster`."""
+        """Have every member call a method whose result is for the coordinator. Does not wait."""
         return self._tell("ask", part, given, parcels)
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """See `Cluster`. The proxy is only asked to wait briefly, so that it notices if the coordinator is gone."""
+        """Wait for all members' results, or return None after `seconds`.
+
+        The proxy is only asked to wait briefly, so that it notices if the coordinator is gone.
+        """
         while True:
-            found: list[Any] | None = self._ask("barrier", results, LOOK_UP_SECONDS if seconds is None else seconds)
-            if found is not None or seconds is not None:
-                return found
+            replies: list[Any] | None = self._ask("barrier", results, LOOK_UP_SECONDS if seconds is None else seconds)
+            if replies is not None or seconds is not None:
+                return replies
 
     def mend(self) -> None:
-        """See `Cluster`."""
+        """Replace the members that are lost."""
         self._ask("mend")
 
     def _tell(self, *request: object) -> int:
@@ -106,10 +112,12 @@ class ClusterProxy:
         return self._number
 
     def _ask(self, *request: object) -> Any:
+        """Make a request, and wait for its result."""
         self._tell(*request)
         return self._talking.submit(self._reply).result()
 
     def _reply(self) -> Any:
+        """Receive the next response. Raises the error that it carries, if any."""
         try:
             value, error = self._connection.recv()
         except (EOFError, ConnectionError) as gone:
@@ -198,7 +206,7 @@ def answer(connection: Connection, engine: Engine) -> None:
                     value = engine.barrier(references[results], seconds)
                     if value is not None:
                         del references[results]
-                case _:
+                case _:  # recruit, join or mend, after which no earlier result is asked for
                     references.clear()
                     getattr(engine, request)(*given)
         except Exception as error:  # noqa: BLE001  # it is passed to the waiting caller, now or next time

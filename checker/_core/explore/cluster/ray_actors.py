@@ -3,6 +3,9 @@
 This is the only module that imports ray, and only a proxy's process imports it. An actor runs its calls in order. Its
 results stay in its host's object store, and go straight to the member that needs them, so the coordinator holds only
 references.
+
+The *coordinator* is the user's process, and the *members* share its search. A `part` is the name of a method of
+`Member`, and *parcels* are references to what the members have made for each other.
 """
 
 from __future__ import annotations
@@ -59,8 +62,8 @@ class _Host:
 
     def exchange(self, part: str, *given: Any) -> Any:
         """Like `do`, for a result with an item for each member. Ray wants a single item without its tuple."""
-        said = self.do(part, *given)
-        return said if len(said) > 1 else said[0]
+        results = self.do(part, *given)
+        return results if len(results) > 1 else results[0]
 
     def leave(self) -> None:
         """Stop being a member, and remove temporary files."""
@@ -89,12 +92,12 @@ class RayCluster:
         self._config: MemberConfig | None = None
 
     def recruit(self, recruits: MemberConfig) -> None:
-        """See `Engine`. Members that are in another search leave it."""
+        """Start to make the actors members of a search. Those that are in another search leave it."""
         self._config = recruits
         self._joining = self._start_joining(range(self.members), replacing=False)
 
     def join(self) -> None:
-        """See `Engine`. An actor that dies while joining is lost, which the next request to it reveals."""
+        """Wait until the members are ready. An actor that dies meanwhile is lost, which the next request reveals."""
         # `ray.wait` returns the calls that are finished, and then those that are not.
         if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
             what = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
@@ -116,17 +119,18 @@ class RayCluster:
         return actor.remote()
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """See `Cluster`."""
+        """Have every member call a method that returns a parcel for each member. Does not wait."""
         given_out = self._tell("exchange", self.members, part, given, parcels)
         return [each if isinstance(each, list) else [each] for each in given_out]
 
     def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """See `Cluster`."""
+        """Have every member call a method whose result is for the coordinator. Does not wait."""
         return self._tell("do", 1, part, given, parcels)
 
     def _tell(self, method: str, returns: int, part: str, given: Sequence[object], parcels: Parcels) -> list[Any]:
         """Call a method on every actor, and return each one's references. Arrays are sent only once to each host."""
         sent = [ray.put(each) if isinstance(each, np.ndarray) else each for each in given]
+        # `parcels` has a row for each sender, so each receiver gets a column.
         columns = zip(*parcels, strict=True) if parcels else [()] * self.members
         return [
             getattr(actor, method).options(num_returns=returns).remote(part, *sent, *column)
@@ -134,21 +138,21 @@ class RayCluster:
         ]
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """See `Cluster`."""
+        """Wait for all members' results, or return None after `seconds`. Raises `MemberLostError` if one has died."""
         try:
-            if ray.wait(results, num_returns=len(results), timeout=seconds)[1]:
+            if ray.wait(results, num_returns=len(results), timeout=seconds)[1]:  # some are not finished
                 return None
-            found: list[Any] = ray.get(results)
+            values: list[Any] = ray.get(results)
         except RayTaskError as error:
             if isinstance(error.cause, RayError):
                 raise MemberLostError(_first_line(error.cause)) from None
             raise error.cause from None
         except RayError as error:
             raise MemberLostError(_first_line(error)) from None
-        return found
+        return values
 
     def mend(self) -> None:
-        """See `Cluster`. A member that does not respond for a long time counts as lost too."""
+        """Replace the members that are lost. One that does not respond for a long time counts as lost too."""
         answers = [actor.do.remote("marks") for actor in self._actors]
         ray.wait(answers, num_returns=len(answers), timeout=SECONDS_TO_ANSWER)
         lost = [number for number, answer in enumerate(answers) if not self._is_there(answer)]
@@ -191,10 +195,10 @@ def _connected(where: str) -> Iterator[RayCluster]:
     An address, or `auto`, uses a running cluster, with a member on each host. A number starts a cluster here with that
     many members, and `local` starts one with a single member that has every core.
     """
-    own = int(where) if where.isdecimal() else 0
+    local_members = int(where) if where.isdecimal() else 0
     try:
-        _connect(where, own)
-        cluster = RayCluster(*_places(own))
+        _connect(where, local_members)
+        cluster = RayCluster(*_places(local_members))
         try:
             yield cluster
         finally:
@@ -203,14 +207,18 @@ def _connected(where: str) -> Iterator[RayCluster]:
         ray.shutdown()
 
 
-def _connect(where: str, own: int) -> None:
-    """Connect to Ray, or start it here. `own` is the number of members to start, or 0 if none was given."""
+def _connect(where: str, local_members: int) -> None:
+    """Connect to Ray, or start it here. `local_members` is how many to start, or 0 if no number was given."""
     local_settings: dict[str, Any] = {}
     if starts_cluster(where):
         if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
             what = f"Ray {ray.__version__} would start a cluster without authentication"
             raise MissingError(what, instead="Upgrade it: pip install 'ray[client]>=2.59'")
-        local_settings = {"num_cpus": own or None, "object_store_memory": STORE_BYTES, "include_dashboard": False}
+        local_settings = {
+            "num_cpus": local_members or None,
+            "object_store_memory": STORE_BYTES,
+            "include_dashboard": False,
+        }
         local_settings["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
         os.environ["RAY_AUTH_TOKEN"] = secrets.token_hex(32)  # else Ray makes one, and leaves it in the user's home
         os.environ.setdefault("RAY_worker_niceness", "0")  # else whatever else runs here comes first
@@ -247,14 +255,16 @@ def _require_listener(where: str) -> None:
         socket.create_connection((host, int(port)), SECONDS_TO_ANSWER).close()
 
 
-def _places(own: int) -> tuple[list[_Place], int]:
+def _places(local_members: int) -> tuple[list[_Place], int]:
     """Where members go, always in the same order, and how many threads each of them has."""
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
         raise MissingError("no node of the cluster has a CPU")
     nodes.sort(key=lambda node: (node["NodeManagerAddress"], node["NodeManagerPort"]))
     places = [_Place(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
-    return (places * own, 1) if own else (places, min(int(node["Resources"]["CPU"]) for node in nodes))
+    return (
+        (places * local_members, 1) if local_members else (places, min(int(node["Resources"]["CPU"]) for node in nodes))
+    )
 
 
 def _first_line(error: BaseException) -> str:

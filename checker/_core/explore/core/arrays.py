@@ -3,6 +3,10 @@
 These are only layouts. `kernels/kernels.py` explains the hash table and its batches, `threads/shards.py` the shards,
 outboxes and rounds, and `edges.py` the compressed rows.
 
+A *kernel* is a compiled loop. A *row* holds one stored state, and a *tag* is the upper half of a state's hash. A
+*shard* is a part of the visited states, chosen by hash. A *round* expands some *pieces* of the frontier, each into an
+outbox. A *predicate* is an invariant or a witness, and a *faulty* step assigns a value outside its domain.
+
 A *register* is one word of a small array, in which a kernel keeps a count or a position between calls.
 
 A number in brackets is the size of an array's items, in bits. Where none is given, it is 64.

@@ -60,14 +60,15 @@ class Cover:
     def counters(self) -> list[int]:
         """The counts over those states."""
         sums = [0] * self._length
-        for repetition, found in self._by_repetition.items():
-            for number, value in enumerate(found.tolist()):
-                whole, rest = divmod(value, repetition)
+        for repetition, over_images in self._by_repetition.items():
+            for number, value in enumerate(over_images.tolist()):
+                count, rest = divmod(value, repetition)
                 assert rest == 0, "the images of an orbit do not come up equally often"
-                sums[number] += whole
+                sums[number] += count
         return sums
 
     def _add(self, states: _States) -> None:
+        """Count over all images of these stored states, separately for each repetition."""
         images = self._all_images(states)
         # For each state, how many permutations leave it as it is. `images[0]` has the states themselves.
         repetitions = sum((image == images[0]).all(axis=1).astype(np.int64) for image in images)

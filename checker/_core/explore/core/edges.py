@@ -5,7 +5,8 @@ The edges of each source are consecutive, in the order of the compiled code:
     targets[starts[i] : starts[i + 1]]      the states that the steps of source i lead to
     steps[starts[i] : starts[i + 1]]        the steps
 
-Steps that do not change the state are left out.
+Steps that do not change the state are left out. A search stores no edges, so `edges_of` takes the steps again. The
+work is done by compiled loops (`LinkLoop`), and this file only allocates their arrays.
 """
 
 from __future__ import annotations
@@ -47,12 +48,12 @@ def chosen(
 
     An edge that leads to no node must not be wanted.
     """
-    met = np.full(len(nodes), arrays.NO_PARENT, np.uint32)
-    own_starts = np.empty(len(starts), np.int64)
+    met = np.full(len(nodes), arrays.NO_PARENT, np.uint32)  # for each node, the last source seen with an edge to it
+    kept_starts = np.empty(len(starts), np.int64)
     # One spare entry, since the kernel writes a parallel edge before it discards it.
-    own_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
-    choice = arrays.Choice(starts, targets, wanted, nodes, met, own_starts, own_targets)
-    return own_starts, own_targets[: loop.choose_edges(addresses(choice), len(nodes))]
+    kept_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
+    choice = arrays.Choice(starts, targets, wanted, nodes, met, kept_starts, kept_targets)
+    return kept_starts, kept_targets[: loop.choose_edges(addresses(choice), len(nodes))]
 
 
 def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwards: bool) -> int:
@@ -62,6 +63,7 @@ def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwa
     """
     count = len(edges.sources)
     ways = addresses(arrays.Ways(edges.sources, edges.starts, edges.targets, marked))
+    # The further arguments are the first source, the direction, and the number of sources.
     if backwards:
         return loop.mark_sources(ways, count - 1, -1, count)
     return loop.mark_sources(ways, 0, 1, count)
@@ -70,7 +72,7 @@ def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwa
 def edges_of(
     store: VisitedStore, sources: NDArray[np.uint32], each: int | None = None, cache: Cache = NO_CACHE
 ) -> Edges:
-    """The edges from these distinct states of a complete search. With `each`, at most that many from each state."""
+    """The edges from these distinct states of a complete search. `each` is the most for one state, if given."""
     each = store.native.max_successors if each is None else each
     functions, table, rows = store.parts
     sources = np.ascontiguousarray(sources, np.uint32)

@@ -65,6 +65,7 @@ def forecast(
     expected = expected_states(levels)
     if expected is None or states - kept < FIRST_STATES:
         return None
+    # From here on, these two count the states that are still to come.
     least, most = (max(0, total - states) for total in expected)
     rate = (states - kept) / seconds
     times = least / rate, most / rate

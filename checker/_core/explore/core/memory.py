@@ -14,6 +14,7 @@ _NOT_COUNTED: Final = 0x4000 if sys.platform == "linux" else 0  # MAP_NORESERVE,
 
 
 def memory_of_machine() -> int:
+    """The bytes of physical memory."""
     return os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
 
 

@@ -2,6 +2,10 @@
 
 Each walk depends on the seed and its own number only. So it does not matter how many walkers there are, and a walk that
 found something is replayed to get its steps.
+
+A *predicate* is an invariant or a witness, and a state *meets* it by violating the one or satisfying the other. Walks
+run in *rounds* of about 50 ms, between which Python checks the limits. A walker's counts are in its `Track`, which a
+compiled loop fills.
 """
 
 from __future__ import annotations
@@ -153,6 +157,7 @@ def _paced(size: int, seconds: float) -> int:
 
 
 def _why_over(interrupted: Callable[[], bool], deadline: float | None) -> Stopped | None:
+    """The interruption or the time limit that ends the walks, if any."""
     if interrupted():
         return Stopped.INTERRUPTED
     if deadline is not None and time.monotonic() >= deadline:
@@ -208,8 +213,9 @@ class _Walker:
 
 def _together(walkers: Sequence[_Walker], seconds: float, stopped: Stopped | None) -> Walked:
     """The combined results of all walkers. Among paths of equal length, that of the first walk counts."""
-    found = [zip(walker.track.shortest.tolist(), walker.track.found.tolist(), strict=True) for walker in walkers]
-    shortest = (min(ways) for ways in zip(*found, strict=True))
+    # For each walker and predicate: the length of its shortest path, and the number of that walk.
+    by_walker = [zip(walker.track.shortest.tolist(), walker.track.found.tolist(), strict=True) for walker in walkers]
+    shortest = (min(ways) for ways in zip(*by_walker, strict=True))
     taken = sum((walker.track.taken for walker in walkers[1:]), walkers[0].track.taken)
     return Walked(
         walks=sum(walker.register(GONE) for walker in walkers),

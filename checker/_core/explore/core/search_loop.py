@@ -1,4 +1,8 @@
-"""The kernels as machine code, compiled on first use and cached. Each is callable as long as its loop object lives."""
+"""The kernels as machine code, compiled on first use and cached. Each is callable as long as its loop object lives.
+
+A *kernel* is a Python loop that is translated to LLVM IR. It is compiled once for each size of a state, in 64-bit
+`words`. `kept` is the cache on disk.
+"""
 
 from __future__ import annotations
 

@@ -13,6 +13,10 @@ This store is in memory. Three arrays hold a row for each state: its words, pare
 host could fill are reserved at the start, and cost nothing until they are touched. So rows are only appended, and never
 copied. Only the hash table is rebuilt: at a load of 3/4 it doubles, and the old one releases its memory while it is
 swept. A state of two words takes 22 bytes of rows, and 11 to 22 bytes of table.
+
+The loops are compiled *kernels*. They look successors up in *batches*, and keep their counts in the `tally`. A *slot*
+of the table has half of a state's hash and the number of its row, and eight slots make a *line* of 64 bytes. A
+*predicate* is an invariant or a witness, and a state *meets* it by violating the one or satisfying the other.
 """
 
 from __future__ import annotations

@@ -108,7 +108,7 @@ class Checkpoint(Storage):
 
     @property
     def within_reach(self) -> tuple[tuple[int, str], ...]:
-        """The marks whose data is all still there, each as its number, from 1, and its field `whole`."""
+        """The marks whose data is all still there: the number of each, from 1, and a cluster coordinator's note."""
         return tuple((number, mark.whole) for number, mark in enumerate(self._marks, start=1) if self._has(mark))
 
     def go_back(self, number: int) -> Mark | None:
@@ -179,6 +179,7 @@ class Checkpoint(Storage):
         return marks
 
     def _verify(self, mark: Mark) -> None:
+        """Raise `UsageError` if the files do not have what the mark says."""
         if how := damage(self._path, mark, self._seed):
             raise _damaged(self._path, how)
 
@@ -188,12 +189,13 @@ class Checkpoint(Storage):
         return all(path.exists() and path.stat().st_size >= size for path, size in paths.items())
 
 
-def _require_unused(folder: Path, whole: Path) -> None:
-    """Create the folder, or raise `UsageError` if it has files. `whole` is the folder that the user named."""
+def _require_unused(folder: Path, named_folder: Path) -> None:
+    """Create the folder, or raise `UsageError` if it has files. Messages show the `named_folder`."""
     if (folder / _IDENTITY).exists():
-        instead = f"Resume it with {shlex.join(['--resume', str(whole)])}, or name another directory"
-        raise UsageError(f"{whole} already has a checkpoint", instead=instead)
+        instead = f"Resume it with {shlex.join(['--resume', str(named_folder)])}, or name another directory"
+        raise UsageError(f"{named_folder} already has a checkpoint", instead=instead)
     folder.mkdir(parents=True, exist_ok=True)
+    # An empty file of marks does not count, since it is created first, as the lock.
     if any(path.name != _MARKS or path.stat().st_size for path in folder.iterdir()):
         raise UsageError(f"{folder} is not empty", instead="Name a directory that is new or empty")
 
@@ -210,7 +212,8 @@ def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
         raise UsageError(what, instead="Start one with --checkpoint") from error
     except (ValueError, KeyError, TypeError, RecursionError) as error:
         raise _damaged(folder, f"{_IDENTITY} cannot be parsed") from error
-    if stored.pop("checksum", None) not in (None, _digest_of(stored)):
+    checksum = stored.pop("checksum", None)  # early releases wrote none
+    if checksum is not None and checksum != _digest_of(stored):
         raise _damaged(folder, f"{_IDENTITY} does not match its checksum")
     for name, (other, instead) in _OTHERS.items():
         if stored.get(name) != identity.get(name):
@@ -220,14 +223,14 @@ def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
 
 
 def _model_differs(
-    folder: Path, present: Mapping[str, Any], identity: Mapping[str, Any], is_format_1: bool
+    folder: Path, stored: Mapping[str, Any], identity: Mapping[str, Any], is_format_1: bool
 ) -> UsageError | None:
     """An error that says how the checkpoint's model differs, if that can be worked out."""
     if "origin" not in identity:
         return None
-    if "origin" in present:
-        return explained(folder, present, identity)
-    return inferred(folder, present, identity, "0.1.0" if is_format_1 else "0.2.0", _steps_in(folder))
+    if "origin" in stored:
+        return explained(folder, stored, identity)
+    return inferred(folder, stored, identity, "0.1.0" if is_format_1 else "0.2.0", _steps_in(folder))
 
 
 def _steps_in(folder: Path) -> int | None:
@@ -249,6 +252,7 @@ def _digest_of(identity: Mapping[str, Any]) -> str:
 
 
 def _line(mark: Mark) -> bytes:
+    """A mark as a line of the file: its digest, and its JSON."""
     return _digest(mark.written) + b" " + mark.written + b"\n"
 
 

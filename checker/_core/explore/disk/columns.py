@@ -1,4 +1,8 @@
-"""Append-only arrays, accessed by address: in memory, or in memory-mapped files."""
+"""Append-only arrays, accessed by address: in memory, or in memory-mapped files.
+
+A `Column` holds one thing for each of some states, such as their words or their parents. A `Storage` makes the columns
+of a search, and its subclass `Checkpoint` also keeps *marks*: records of how far the search has come.
+"""
 
 from __future__ import annotations
 

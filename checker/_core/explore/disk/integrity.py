@@ -1,4 +1,8 @@
-"""Detect damage in a checkpoint. Resuming from wrong rows would skip states, and could report a false `holds`."""
+"""Detect damage in a checkpoint. Resuming from wrong rows would skip states, and could report a false `holds`.
+
+A `Mark` says how many bytes of each file count. The visited states are in one file for each *shard*. The *frontier* is
+the level that is being expanded, which has a file of its own too.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +25,11 @@ def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None)
     if previous is not None and previous.checksums:
         for (name, size), crc in zip(previous.sizes.items(), previous.checksums, strict=True):
             known[name] = size, crc
-    found = []
+    crcs = []
     for name, size in mark.sizes.items():
         start, crc = known.get(name, (0, seed))
-        found.append(_extended(folder / name, start, crc, size))
-    return tuple(found)
+        crcs.append(_extended(folder / name, start, crc, size))
+    return tuple(crcs)
 
 
 def _extended(path: Path, start: int, crc: int, end: int) -> int:
@@ -41,8 +45,9 @@ def damage(folder: Path, mark: Mark, seed: int) -> str | None:
     """What is wrong with the files of a mark, if anything is."""
     if mark.checksums:
         files = zip(mark.sizes, mark.checksums, checksums(folder, mark, seed), strict=True)
-        return next((f"{name} does not match its checksum" for name, wanted, found in files if wanted != found), None)
-    if mark.whole or _frontier_is_in_shards(folder, mark):  # a cluster member's frontier is in other members' shards
+        return next((f"{name} does not match its checksum" for name, wanted, actual in files if wanted != actual), None)
+    # Only the mark of a cluster's member has `whole`. Its frontier is in other members' shards, and cannot be checked.
+    if mark.whole or _frontier_is_in_shards(folder, mark):
         return None
     return f"frontier-{mark.start} does not match the visited states"
 
@@ -52,6 +57,7 @@ def _frontier_is_in_shards(folder: Path, mark: Mark) -> bool:
     import numpy as np
 
     def rows(name: str, count: int) -> Any:
+        """Map a file, with each state as one string of bytes, so that states can be sorted."""
         return np.memmap(folder / name, f"S{8 * mark.words}", "r", shape=count)
 
     def is_in_frontier(row: bytes) -> bool:

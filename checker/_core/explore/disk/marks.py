@@ -1,4 +1,8 @@
-"""Marks: the progress of a search over shards, in a few numbers."""
+"""Marks: the progress of a search over shards, in a few numbers.
+
+A checkpoint resumes from its last mark. A *shard* is a part of the visited states, chosen by hash, and a *round*
+expands one stretch of a level. A *predicate* is an invariant or a witness.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +53,7 @@ class Mark:
     def sizes(self) -> dict[str, int]:
         """The files that this mark needs, and how many bytes of each."""
         state_bytes = 8 * self.words
-        return {
+        return {  # a parent's number takes 4 bytes, and a step's 2
             "parents": 4 * self.states,
             "steps": 2 * self.states,
             **{f"states-{number}": state_bytes * kept for number, kept in enumerate(self.kept)},
@@ -59,8 +63,8 @@ class Mark:
     @classmethod
     def read(cls, written: bytes) -> Mark:
         """The inverse of `written`."""
-        found = json.loads(written).items()
-        values: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in found}
+        fields = json.loads(written).items()
+        values: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in fields}
         return cls(**values)
 
     @property

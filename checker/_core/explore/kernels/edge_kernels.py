@@ -6,6 +6,10 @@ and looks up where they lead. An edge costs as much as it did the first time, an
 A graph is in *compressed rows*: the edges of node i lead to `targets[starts[i] : starts[i + 1]]`. `core/edges.py` calls
 these loops, and `arrays.py` describes their arguments. `kernels.py` says how to read a kernel, and how a state is
 looked up.
+
+In short: this is Python only in form, and is translated to machine code. An array is an address, so `read_32(a, i)` is
+`a[i]` for items of 32 bits. `EMPTY` and `ONE` are the unsigned 0 and 1. A *candidate* is a successor in the `batch`. A
+slot of the hash table has a *tag*, which is half of a hash, and under the mask `INDEX` a state's row plus one.
 """
 
 from __future__ import annotations

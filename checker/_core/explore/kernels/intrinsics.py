@@ -97,7 +97,8 @@ prefetch_to_write = _prefetching(1)
 def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
     """Compare a line of slots with a hash: bits 0 to 7 mark which have its tag, bits 8 to 15 which are empty.
 
-    `kernels.py` describes the table, with its lines of eight slots and their tags.
+    A *line* is eight slots of the hash table. A slot is 0 if it is empty, and its upper half, the *tag*, is otherwise
+    that of a state's hash.
     """
     vector = ir.VectorType(_WORD, 8)
     number = ir.IntType(32)

@@ -4,7 +4,11 @@
     insert     a piece's bucket, once its shard has finished all earlier pieces
     arrange    a piece's new states, once all shards have responded; rows are handed out in the order of the pieces
 
-`threads/shards.py` defines rounds, pieces, outboxes and buckets, and `shard_kernels.py` does the work of each task.
+A *round* expands a stretch of the frontier, in *pieces*. A *shard* is a part of the visited states, chosen by hash. A
+piece's successors go into an *outbox*, which has a *bucket* for each shard. `shard_kernels.py` does each task's work.
+
+This is Python only in form, and is translated to machine code. An array is an address, so `read(a, i)` is `a[i]`.
+`EMPTY` and `ONE` are the unsigned 0 and 1.
 
 A thread finds its task under a lock, by reading a few numbers. So no thread waits for all the others, as it would at a
 barrier, and a piece's successors are still in the processor's cache when they are inserted and arranged.

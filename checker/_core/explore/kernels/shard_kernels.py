@@ -15,6 +15,10 @@ A shard's *response* (`news`) lists the indices in the bucket that were new to i
 origins, take each state from its bucket, and keep it if its index is the next one in that response.
 
 `arrays.py` describes the layout of the arguments. `kernels.py` says how to read a kernel, and how a state is looked up.
+
+In short: this is Python only in form, and is translated to machine code. An array is an address, so `read(a, i)` is
+`a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, and `INDEX` masks the lower half of a word. A *recent* state is one
+that a small cache knows to be a duplicate.
 """
 
 from __future__ import annotations

@@ -7,6 +7,9 @@ An action is chosen first, and then its parameters. Otherwise an action with few
 ever happen.
 
 `arrays.py` describes the arguments `walks` and `track`, and `kernels.py` says how to read a kernel.
+
+In short: this is Python only in form, and is translated to machine code. An array is an address, so `read(a, i)` is
+`a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, `HALF` is 32, and `INDEX` masks the lower half of a word.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """The corrections of wrong results that changed a staged model. A checkpoint from before one of them cannot resume.
 
 Add an entry whenever a correction changes a `Protocol.content_hash`. Checkpoints store the names: never change one.
+
+A `Subject` is what the user chose about a model. It `sets` a feature that is not at its default, `customises` one that
+has a rule in the user's Python, and `checks` a property that is selected or that custom code may use.
 """
 
 from __future__ import annotations
@@ -32,8 +35,9 @@ class Correction:
 
 
 def _reads_before_truncation(subject: Subject) -> bool:
-    may_rise = subject.initial or subject.sets("reads") or subject.features.get("answer_fencing") == "none"
-    return subject.checks("NoVisibleRollback", "OnlyCommittedIsRead") and bool(may_rise or subject.customises())
+    # Only with these settings, or with custom rules, does the correction change the two invariants.
+    is_affected = subject.initial or subject.sets("reads") or subject.features.get("answer_fencing") == "none"
+    return subject.checks("NoVisibleRollback", "OnlyCommittedIsRead") and bool(is_affected or subject.customises())
 
 
 def _deletion_exemptions(subject: Subject) -> bool:

@@ -44,9 +44,11 @@ def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: 
 def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
     """Return whether the search began with a model's `Revision`, and the reductions that it used.
 
-    If the checkpoint does not record its reductions, return False and None.
+    A `Revision` is a later release's change to the declared reductions. If the checkpoint does not record its
+    reductions, return False and None.
     """
     with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+        # On a cluster, each member has a subfolder with an identity.
         file, *_ = sorted((*checkpoint.glob("identity"), *checkpoint.glob("*/identity")))
         origin = json.loads(file.read_bytes())["origin"]
         return "revised" in origin, list(origin["reductions"])
@@ -59,14 +61,15 @@ def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]
     now = wanted["origin"]
     is_upgraded = then["release"] != now["release"]
     same_release = f"Resume it with tidegauge {then['release']}, or start again in a new directory"
-    if then["unreduced"] == now["unreduced"]:
+    if then["unreduced"] == now["unreduced"]:  # the hash of the model before its reductions
         what = f"{folder} has a search of this model with other reductions"
         return UsageError(what, instead=same_release if is_upgraded and now["reductions"] else _SAME_OPTIONS)
-    subject = Subject(**now["subject"])
+    subject = Subject(**now["subject"])  # what the user chose about the model
     if differences := subject.differences(then["subject"]):
         return UsageError(f"{folder} has a search of {then['spec']} with {listed(differences)}", instead=_SAME_OPTIONS)
     # The spec is the same. But without a digest of its code, that may be what has changed.
-    if missed := [fix for fix in CORRECTIONS if fix.name not in then["corrections"] and fix.concerns(subject)]:
+    missed = [fix for fix in CORRECTIONS if fix.name not in then["corrections"] and fix.concerns(subject)]
+    if missed:
         return _corrected(folder, missed, is_certain=subject.code is not None)
     if is_upgraded and subject.code is not None:
         return UsageError(f"{folder} has a search of this spec as another release modelled it", instead=same_release)
@@ -84,12 +87,11 @@ def inferred(
     later = (fix for fix in CORRECTIONS if _version(fix.release) > _version(release))
     missed = [fix for fix in later if fix.concerns(Subject(**now["subject"]))]
     # A difference that none of these corrections explains shows another spec.
-    is_another = (
-        stored.get("symmetry") != wanted["symmetry"]
-        or (stored.get("packing") != wanted["packing"] and not any(fix.changes_layout for fix in missed))
-        or (steps not in (None, now["steps"]) and not any(fix.changes_steps for fix in missed))
-    )
-    if is_another or not missed:
+    if not missed or stored.get("symmetry") != wanted["symmetry"]:
+        return None
+    if stored.get("packing") != wanted["packing"] and not any(fix.changes_layout for fix in missed):
+        return None
+    if steps not in (None, now["steps"]) and not any(fix.changes_steps for fix in missed):
         return None
     return _corrected(folder, missed, is_certain=False)
 

@@ -26,6 +26,7 @@ from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.language.protocol import Protocol
 
+# Notes for the report of a search that resumes under earlier rules.
 _KEPT: Final = "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
 _KEPT_FILE: Final = "This began with an earlier tidegauge, and keeps that release's version of the example."
 
@@ -59,7 +60,7 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
         if any("origin" not in each for each in identities):  # it is from before 0.3.0, which added the messages
             return _uncorrected(spec._before_messages())
         origin = identities[0]["origin"]
-        spec = _with_earlier_file(spec, origin["subject"]["code"] or ())
+        spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
         features = origin["subject"]["features"]
         if "custom-proposals" not in origin["corrections"]:
             spec = _with_isr_messages(spec, features)
@@ -98,7 +99,8 @@ def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
     """
     source = spec.protocol_source
     name = "isr_messages"
-    if name not in traits_of(source).fallback():  # it still has them
+    # `fallback` has the features that are switched off because custom code conflicts with them.
+    if name not in traits_of(source).fallback():  # it still has the messages
         return spec
     if isinstance(source, UserSource):
         older = replace(source, _as_in_0_3=True)

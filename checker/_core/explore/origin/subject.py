@@ -58,6 +58,7 @@ class Subject:
 
         if differs("protocol"):
             return [f"the protocol {stored['protocol'] or 'kafka'}"]
+        # Each phrase gives the stored value.
         features = stored.get("features", self.features)
         changed = [
             f"{name}={features[name]}" if name in features else f"the default {name}"

@@ -2,6 +2,10 @@
 
 Kernels index a frontier by a state's number in the whole search. So they are given the address that state 0 would have
 if the frontier held all states.
+
+A *shard* is a part of the visited states, and a `Column` is an array of rows in memory or in a file. The two classes
+have the same methods, and a store uses one or the other. A `Mark` says how far the search is: the level that is being
+expanded has the states from `start` up to `end`, and the next one those from there up to `states`.
 """
 
 from __future__ import annotations

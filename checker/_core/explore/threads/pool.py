@@ -1,6 +1,8 @@
 """The threads that share a round of a search over shards. The loop of each is in `round_kernels.py`.
 
-`shards.py` defines rounds, pieces and outboxes, and `arrays.py` the registers that the threads share.
+A *shard* is a part of the visited states, chosen by hash. A *round* expands a stretch of the frontier, in *pieces*. A
+piece's successors go into an *outbox*, which has a *bucket* for each shard. The shards insert those, and the new states
+are then *arranged* in the order of their generation. *Registers* are the counters that the threads share.
 """
 
 from __future__ import annotations
@@ -47,6 +49,7 @@ class Done:
     faulty_step: int | None
 
 
+# Placeholders for addresses that the kernel will not use.
 _NO_ROWS: Final = Rows(0, 0, 0, 0)
 _NO_PARTS: Final = (0,) * sum(len(part._fields) for part in (Table, Rows, Counters))
 
@@ -75,9 +78,10 @@ class WorkerPool:
         )
         self._buckets = _flat((bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards))
         self.bytes = len(self._outboxes) * piece * outbox_bytes(functions.words)
-        self.bucket = int(self._outboxes[0].room)
+        self.bucket = int(self._outboxes[0].room)  # the most states in one
 
     def _no_steps(self) -> Any:
+        """A count of zero for each step."""
         return reserved(WORD, self._steps)
 
     def work(
@@ -166,10 +170,10 @@ class WorkerPool:
         batch = addresses(self._batches[thread])
         taken = ctypes.addressof(self._taken[thread])
         start = thread * len(shared.next) // len(self._batches)
-        # The kernel returns `OVER`, which is 0, once this thread has nothing left to do.
-        while stopped := self._loop.share(
-            functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start
-        ):
+        while True:
+            stopped = self._loop.share(functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start)
+            if stopped == arrays.OVER:  # this thread has nothing left to do
+                return
             if stopped == arrays.WAIT:
                 time.sleep(0)  # lets the system run another thread
 

@@ -1,7 +1,8 @@
 """The visited store for several workers, for rows on a disk, and for more states than memory can hold.
 
-It does in rounds what `VisitedStore` does in one go, and answers the same questions. `shards.py` defines its terms. It
-has these parts:
+It does in rounds what `VisitedStore` does in one go, and answers the same questions. A *round* expands a stretch of the
+frontier, in *pieces*. A piece's successors go into an *outbox*, which has a *bucket* for each shard (`shards.py`). The
+store has these parts:
 
     _shards            the words of all states, divided by hash, each shard with its table
     _parents, _steps   how each state was first reached, by the state's number
@@ -119,7 +120,7 @@ class ShardedStore:
         self._others: int | None = None  # the bytes in use, apart from tables, when memory first got short
         self._warm = [self._shards.kept] * 2  # how many states each shard had at the start of the last two levels
         at = storage.last or self._taken_over(visited, tuple(levels))
-        self._levels = self._levels_at(at, addresses(visited.parts[2]).words)
+        self._levels = self._levels_at(at, addresses(visited.parts[2]).words)  # the third part is its `Rows`
         if storage.last is None:
             storage.mark(at)
         self._at = at
@@ -212,6 +213,7 @@ class ShardedStore:
         return Yielded.FAULT
 
     def _work(self, end: int) -> Done:
+        """Run one round on the states from the cursor up to at most `end`."""
         states = range(self._at.cursor, end)
         return self._pool.work(
             self._functions, self._levels.expanded, states, self._at.states, self._shards, self._room_for
@@ -229,6 +231,7 @@ class ShardedStore:
         self.capacity = self._at.states
 
     def _begin_level(self) -> None:
+        """Turn to the next level, and give the storage a chance to write a checkpoint."""
         at = self._at
         self._levels.begin(at.states)
         self._at = replace(at, levels=(*at.levels, at.end), end=at.states)
@@ -304,6 +307,7 @@ class ShardedStore:
             steps = _summed(steps, worker.steps_taken)
         taken = [taken for taken, _ in successors(self._native, self._levels.state(parent))]
         earlier_steps = Counter(taken[: taken.index(step)])
+        # A shard's rows are in the order of their numbers, so bisection finds how many of them stay.
         return replace(
             after,
             states=first_beyond,

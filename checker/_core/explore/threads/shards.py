@@ -79,6 +79,7 @@ class Shard:
         self.words = words
         words.scatter()
         self._loop = shard_loop(functions.words, cache)
+        # A shard only tests predicates, so it gets no `expand` and no `canonical`.
         self._judging = addresses_of(functions)._replace(expand=0, canonical=0)
         self._batch = empty_batch(functions.words, BATCH)
         self._slots: Slots | None = None
@@ -96,7 +97,7 @@ class Shard:
     @property
     def table_bytes(self) -> int:
         """The bytes that the table takes now."""
-        return self._slots.growth if self._slots else 0
+        return self._slots.growth if self._slots else 0  # a table doubles, so its growth is its size
 
     def bytes_for(self, more: int) -> int:
         """The size of a table with capacity for this many more states."""
@@ -142,6 +143,7 @@ class Shard:
         return tuple(leaves(self._with_room(more)))
 
     def _with_room(self, more: int) -> tuple[Table, Rows, Counters]:
+        """Reserve rows for this many more states, and return the arguments of the kernel that inserts them."""
         assert self._slots is not None
         self.words.make_room(len(self) + more)
         rows = Rows(self.words.address, parents=0, steps=0, most=2**32 - 1)

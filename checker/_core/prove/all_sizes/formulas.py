@@ -100,8 +100,7 @@ def forget() -> None:
 def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = None) -> Formula:
     """Return the one formula with these parts, without simplifying it."""
     key = (kind, sort, args, value)
-    made = _nodes.get(key)
-    if made is None:
+    if (made := _nodes.get(key)) is None:
         made = _nodes[key] = Formula()
         made.kind, made.sort, made.args, made.value = key
         free = frozenset([made]) if kind is VARIABLE else _CLOSED
@@ -304,8 +303,7 @@ def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
         return formula
     if formula is variable:
         return value
-    made = _results.get((formula, variable, value))
-    if made is None:
+    if (made := _results.get((formula, variable, value))) is None:
         kind = formula.kind
         args = [put(arg, variable, value) for arg in formula.args]
         if kind >= ALL and (formula.value in value.free or formula.value is variable):

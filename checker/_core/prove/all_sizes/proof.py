@@ -266,8 +266,7 @@ class Induction:
         tasks = [self._task(step, step in starts) for step in steps]
         size = ceil(len(steps) / _BATCHES)
         batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
-        _, cells, _ = self._setting.small
-        can_share = not self._on_refuted and _can_send(cells)
+        can_share = not self._on_refuted and _can_send(cells=self._setting.small[1])
         is_recorded = all(each.situation.records is not None for each in tasks)  # then it is done before workers start
         proved_in = {}  # for each batch that has been tried, how many of its tasks are proved
         if can_share and not is_recorded and processes_for(len(batches), workers) > 1:
