@@ -40,10 +40,6 @@ EDITS = {
     "domain": (SAFE + "var k: Range(0, {})\naction a: s.k == 2 -> s.x = True", "1", "2"),
     "assigned cell": (SAFE + "action a: size == 5 -> s.{} = True", "y", "x"),
     "domain of an assigned cell": (SAFE + "var k: Range(0, {})\naction a: size == 5 -> s.k = s.n", "size", "3"),
-        SAFE + "var o: Option(Node)\nvar m: Set({})\naction a: s.m.add(s.o)",
-        "Option(Node)",
-        "Node",
-    ),
     "error": (SAFE + "var q: Sequence(Bool(), size)\naction a: size == 5 -> {}s.q = []", "", "s.q.pop(0); "),
 }
 
