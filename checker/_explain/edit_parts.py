@@ -55,7 +55,9 @@ def _parts(trace: Trace, stuck: Obstacle, edits: Edits | None) -> Iterator[Part]
         if edits:
             step = stuck.disabled
             unmet = [each.expr for each in step.guard if not evaluate(each.expr, trace.states[-1])]
-            texts = [f"Stuck at {step_text(trace.protocol, step)}.{stuck.remarks}", *edits.diff(stuck.place)]
+            # The step names its action, so the header of a new one would only lengthen the report.
+            lines = (each for each in edits.diff(stuck.place) if not each.startswith(f"+ def {step.action}("))
+            texts = [f"Stuck at {step_text(trace.protocol, step)}.{stuck.remarks}", *lines]
             values = (*_values(trace, step, trace.states[-1], unmet),)
         yield Part((stuck.place.portable,), (len(trace.states),), (*texts,), values, disables=stuck.disabled.action)
     if edits is None:
