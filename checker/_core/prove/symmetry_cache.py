@@ -30,21 +30,23 @@ def is_whole(protocol: Protocol, group: Group) -> bool:
 
 
 def symmetry_of(protocol: Protocol, budget: int, now: Symbolic, cache: Cache) -> Group:
-    """Return the group that `symmetry_by_sat` proves. It is asked only about the parts that have no entry."""
+    """Return the group that `symmetry_by_sat` proves. It is asked only about the parts that have no entry.
+
+    `now` is an arbitrary state, whose circuit the proof uses."""
     if not cache.directory:
         return symmetry_by_sat(protocol, budget, now).group
     # A cell's path says where a permutation moves it, and its domain says how its value is renamed.
     digest = Digests(protocol.cells, lambda cell: repr((cell.path, cell.domain)))
     common = key_of(code_hash(__name__), version_of("python-sat"), str(budget), repr(protocol.scalarsets))
-    actions = {each.name: key_of(common, *_texts(protocol, each, digest)) for each in protocol.actions}
-    claims = {each.expr: key_of(common, digest.of(each.expr)) for each in protocol.invariants}
-    unproved = {key for key in (*actions.values(), *claims.values()) if cache.load(_KIND, key) is None}
+    action_keys = {each.name: key_of(common, *_texts(protocol, each, digest)) for each in protocol.actions}
+    claim_keys = {each.expr: key_of(common, digest.of(each.expr)) for each in protocol.invariants}
+    unproved = {key for key in (*action_keys.values(), *claim_keys.values()) if cache.load(_KIND, key) is None}
 
-    steps = (each for each in protocol.steps if actions[each.action] in unproved)
+    steps = (each for each in protocol.steps if action_keys[each.action] in unproved)
     remainder = replace(
         protocol,
         steps=tuple(replace(each, number=number) for number, each in enumerate(steps)),
-        invariants=tuple(each for each in protocol.invariants if claims[each.expr] in unproved),
+        invariants=tuple(each for each in protocol.invariants if claim_keys[each.expr] in unproved),
     )
     group = symmetry_by_sat(remainder, budget, now).group
     if is_whole(protocol, group):  # an entry is about every permutation, so a smaller group stores nothing

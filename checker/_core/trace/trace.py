@@ -52,10 +52,10 @@ class Trace:
     bounds: tuple[tuple[str, int], ...] = ()  # of `protocol`, where the spec is unbounded
     #: Where known, for the rules with which to compare it.
     _spec: Spec | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: The obstacles, which take a search to find, by property and states.
+    #: A cache of the obstacles, which take a search to find, by property and states. Releases have it by this name.
     _guards: dict[object, Obstacle] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)  # not a shortest one
-    _scenario: str = field(default="", compare=False, repr=False, kw_only=True)  # whose steps these are
+    _scenario: str = field(default="", compare=False, repr=False, kw_only=True)  # the scenario that gave the steps
 
     @property
     def _stall(self) -> Stall | None:
@@ -129,9 +129,10 @@ class Trace:
         reason = reason_for(self.protocol, self.predicate, self.states[-1], self._before_last)
         if not isinstance(self.predicate, LivenessProperty):
             return reason
-        if self._stall:  # what is false in the last state may only not have happened yet
+        if self._stall:  # the goal is false in the last state, but that says nothing: it may come true later
             reason = replace(reason, text="", condition="", comparison="")
-        return replace(reason, missing=tuple(filter(None, [self._obstacle.text])))
+        text = self._obstacle.text
+        return replace(reason, missing=(text,) if text else ())
 
     @property
     def _obstacle(self) -> Obstacle:

@@ -36,12 +36,12 @@ MOST_AFFORDABLE: Final = Fixed(30_000_000)
 
 # States of the width search, which samples. In one check, each turn continues the last, up to so many in all.
 FIRST_TURN: Final = Fixed(500_000)
-SIDE_TURN: Final = Fixed(1_000_000)  # for a claim beside the verdict
-HUGE_TURN: Final = Fixed(2_000_000)
-BRIEFLY: Final = Fixed(3_000_000)
+SIDE_TURN: Final = Fixed(1_000_000)  # for a question beside the verdict, such as a loss at narrow sizes
+HUGE_TURN: Final = Fixed(2_000_000)  # the first turn in a huge model
+BRIEFLY: Final = Fixed(3_000_000)  # at other bounds, where there is only one turn
 SHORT_TURN: Final = Fixed(4_000_000)  # after a failed proof, most bugs are found within these
 LONG_TURN: Final = Fixed(10_000_000)
-MOST_SAMPLED: Final = Fixed(20_000_000)  # no method goes further, so a witness is found whatever the cache has spared
+MOST_SAMPLED: Final = Fixed(20_000_000)  # the most. A witness gets as many, so its fate does not depend on the cache
 
 # The learner's work, in questions to the solver. Each lesson continues the last too.
 FIRST_LESSON: Final = Fixed(6_000)
@@ -54,8 +54,8 @@ IDLE_LESSON: Final = Fixed(6_000)
 FEW_GUESSES: Final = Fixed(2_500)
 GUESSES: Final = Fixed(20_000)
 
-# The solver's work on one step of a machine, in its proof for all sizes. `Context` has the unit. The hardest step
-# that the designs of the tests prove takes under 3,000,000.
+# The solver's work on one step of a machine, in its proof for all sizes. The unit is a formula that z3 is given or
+# evaluates. The hardest step that the designs of the tests prove takes under 3,000,000.
 ONE_STEP: Final = Fixed(5_000_000)
 ONE_STEP_IN_A_CROWD: Final = Fixed(1_000_000)  # less, since the proof for one cluster follows
 
@@ -64,7 +64,7 @@ FIRST_BATCHES: Final = Fixed(3)
 
 #: A proof takes as long as sampling the square of a model's size, divided by this.
 PROOF_SCALE: Final = 640
-#: A long lesson takes as long as a search of this many states, divided by a model's size.
+#: A long lesson, such as the second, takes as long as a search of this many states, divided by a model's size.
 _LESSON_SCALE: Final = 200_000_000_000
 
 

@@ -213,7 +213,8 @@ class ClusterStore:
     def _gone_back(self) -> Whole:
         """Do one attempt of `_gather`, and return how far the search then is."""
         marks = self._all("marks")
-        # A member may have files from an earlier start: the note in a mark distinguishes it from those of the others.
+        # A mark is a level's number with the progress then, as text. A member may have files from an earlier start, so
+        # the number alone would not show that two members have the same mark.
         common = set(marks[0]).intersection(*marks)
         if common:
             number, _ = max(common)
@@ -294,7 +295,7 @@ class ClusterStore:
         self._left = deque(self._at.shared[-2])
         started = time.monotonic()
         if started < self._due:
-            self._turned = self._cluster.ask("next_level", "")
+            self._turned = self._cluster.ask("next_level", "")  # without a text, no mark is written
             return
         self._all("next_level", self._at.written)
         self._losses = 0
@@ -319,7 +320,9 @@ class ClusterStore:
     def _follow_up(self, behind: int) -> None:
         """Have the members insert and arrange the pending rounds that are far enough along.
 
-        The last `behind` rounds are not inserted yet, and twice as many are not arranged yet.
+        A round is expanded, inserted and arranged, and each stage lags `behind` rounds after the one before it. With 1,
+        round 5 is expanded while round 4 is inserted and round 3 arranged. Inserting gives `answers`, and arranging
+        gives `results`.
         """
         unseen = sum(1 << predicate for predicate, number in enumerate(self._at.first) if number < 0)
         for pending in list(self._pending)[: len(self._pending) - behind]:

@@ -31,7 +31,10 @@ class Outline(NamedTuple):
 
 
 def _digest(system: System, action: Action) -> str:
-    """Return a digest of the action's parameters, its steps, and the numbers that set the size of its audit."""
+    """Return a digest of the action's parameters, its steps, and the numbers that set the size of its audit.
+
+    The `starts` are the steps that make an initial state. A *case* is a step with an unknown for each argument.
+    `has_no_error` rules out a model error in it, and `is_safe` also covers what the symbolic form presumes."""
     steps = (step for step in (*system.starts, *system.steps) if step.action is action)
     meanings = [
         [str(case), case.guard, case.is_safe, case.has_no_error, system.changes(case)]
@@ -39,4 +42,6 @@ def _digest(system: System, action: Action) -> str:
         for case in step.cases()
     ]
     parameters = [[each.domain.sort, *limits(each.domain)] for each in action.parameters]
-    return system.stored.of(parameters, meanings, action.largest[0], action.most_members)
+    # The largest constants that it compares with an offset or an epoch, and with a number of replicas
+    largest_number, _line = action.largest
+    return system.stored.of(parameters, meanings, largest_number, action.most_members)
