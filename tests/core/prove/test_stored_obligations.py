@@ -52,6 +52,20 @@ def test_an_edit_that_breaks_the_proof(name, tmp_path):
         assert failures(text.format(wrong), Cache(tmp_path)) == failures(text.format(wrong), NO_CACHE) != []
 
 
+NESTED = """
+    var m: Map(Slot, Map(Slot, Record(a=Bool(), c=Bool(){field})))
+    action mark: s.m = s.m.mapped(lambda i, row: row.mapped(lambda j, old: record(a={key} == 4, c=old.c{keep})))
+    invariant safe: all_of(all_of(implies(s.m[i][j].a, i == 4) for j in Slot) for i in Slot)
+"""
+
+
+def test_a_new_field_does_not_let_one_key_stand_for_another(tmp_path):
+    """With the deeper field, the inner key gets the name that the outer one had."""
+    assert failures(NESTED.format(field="", key="i", keep=""), Cache(tmp_path)) == []
+    wrong = NESTED.format(field=", b=Map(Slot, Bool())", key="j", keep=", b=old.b")
+    assert failures(wrong, Cache(tmp_path)) == failures(wrong, NO_CACHE) != []
+
+
 def test_a_step_does_not_stand_for_a_start():
     """The step may assume the claim. Here both have the same formulas."""
     text = "var x: Bool()\ninvariant safe: implies(size == 5, False)\naction a: s.x = False"

@@ -253,7 +253,11 @@ class Induction:
         system = self._system
         assumed = {*f.conjuncts(self._setting.in_domains)}
         limits = [each for each in f.conjuncts(system.in_domains(step.after)) if each not in assumed]
-        return [step.guard, step.is_safe, system.changes(step), limits]
+        changes = system.changes(step)
+        # A hole is named by how deeply the containers below it nest, which a new field can change. So only the old
+        # value, which has a hole for each key, says which keys the holes of a new value stand for.
+        replaced = [system.unknown_at[path] for path in changes]
+        return [step.guard, step.is_safe, changes, replaced, limits]
 
     def _failures(
         self, prover: _Prover, steps: Sequence[Step], starts: Sequence[Step], observer: Observer, workers: int

@@ -125,6 +125,8 @@ class System:
         #: For each unknown of the state, the limits of its values.
         self.limits: dict[Cell, tuple[Formula, Formula]] = {}
         self.before = _unknown(self.record, (), (), self.limits)
+        #: The leaves of `before`, by the paths that `changes` has.
+        self.unknown_at = {_path(path): leaf for path, leaf in leaves(self.before)}
         self.has_crowd = any(each._is_crowd for each in scalars_of(self.record))
         self._now = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}
