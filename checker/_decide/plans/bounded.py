@@ -24,6 +24,7 @@ from tidegauge.checker._decide.plans.larger_bounds import NARROW_SIZES, WITHOUT_
 from tidegauge.checker._decide.plans.recovery import EARLY_BRIEF_STALL_SEARCH, EARLY_LAST_STALL, EARLY_STALL_SEARCH
 from tidegauge.checker._decide.plans.shared_rows import (
     ACTIONS,
+    AFFORDABLE_SEARCH,
     COMPLETE_SEARCH,
     FEW_GUESSES,
     GUESSES_WITH_HISTORY,
@@ -94,12 +95,7 @@ _BEFORE_ANY_LEMMA: Final[Plan] = [
     Block(
         [
             TRIAL_SEARCH,
-            Row(
-                "affordable search",
-                searches.trial_search,
-                when=[c.is_refutable, c.is_forecast_affordable],
-                budget=budgets.affordable,
-            ),
+            AFFORDABLE_SEARCH,
         ],
         when=[c.is_large, c.is_undecided, unless(c.has_learned)],
     ),

@@ -23,7 +23,13 @@ from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods.last_counterexample import last_counterexample, last_run
 from tidegauge.checker._decide.methods.sizes import elsewhere, growth
 from tidegauge.checker._decide.plans import budgets
-from tidegauge.checker._decide.plans.shared_rows import BRIEF_SAMPLING, LONG_SAMPLING, SIDE_SAMPLING
+from tidegauge.checker._decide.plans.shared_rows import (
+    AFFORDABLE_SEARCH,
+    BRIEF_SAMPLING,
+    LONG_SAMPLING,
+    SIDE_SAMPLING,
+    TRIAL_SEARCH,
+)
 from tidegauge.checker.spec import Spec
 
 
@@ -128,6 +134,13 @@ ALL_SIZES_PROOF: Final = Row(
 
 #: With less of everything else, a short sample gets far.
 NARROW_SIZES: Final = Row("bounds", elsewhere.sample_aside, at=narrow, plan=SIDE_SAMPLING)
+#: Those sizes are often small enough for a breadth-first search, which misses nothing within its budget.
+NARROW_SEARCH: Final = Row(
+    "narrow search",
+    elsewhere.sample_aside,
+    at=narrow,
+    plan=[TRIAL_SEARCH, AFFORDABLE_SEARCH],
+)
 
 #: Where the written lemmas fail at every size, induction cannot say at which bounds a bug may be.
 WITHOUT_WRITTEN_LEMMAS: Final[Plan] = [

@@ -20,6 +20,12 @@ KNOWN_RUNS: Final = Row("known runs", known_runs.known_runs, when=[c.is_refutabl
 SHORT_SEARCH: Final = Row("short search", searches.first_states, budget=budgets.SHORT)
 #: Searches for what is still open, and lets other rows follow if its budget runs out.
 TRIAL_SEARCH: Final = Row("trial search", searches.trial_search, budget=budgets.SECOND_SEARCH)
+AFFORDABLE_SEARCH: Final = Row(
+    "affordable search",
+    searches.trial_search,
+    when=[c.is_refutable, c.is_forecast_affordable],
+    budget=budgets.affordable,
+)
 COMPLETE_SEARCH: Final = Row("complete search", searches.full_search)
 #: Sees which actions run. Induction may then show that the others never do.
 ACTIONS: Final = Row("actions", actions.actions, when=[c.watches_actions], budget=budgets.BRIEFLY)

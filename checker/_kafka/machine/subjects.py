@@ -96,9 +96,10 @@ class Subjects:
         brokers = [*map(self._replica.show, self._replica.codes())]
         yield self._unchanging(brokers)
         yield self._of_brokers("brokers", [{"replica": name} for name in brokers], "for replica in state.replicas")
-        # Pairs are of use only if a broker has a new variable with an entry for each broker.
+        # Pairs are of use only if a broker has a new variable with an entry for each broker, or one that names one.
         within_brokers = (name for path in self._new if path[0] == "replicas" for name in path[2:])
-        if any(name in brokers for name in within_brokers):
+        domains = (self._cells[path].domain.without_none for path in self._new if path[0] == "replicas")
+        if any(name in brokers for name in within_brokers) or self._replica in domains:
             pairs = [{"replica": one, "other": other} for one, other in permutations(brokers, 2)]
             loops = "for replica in state.replicas for other in state.replicas if other != replica"
             yield self._of_brokers("pairs", pairs, loops)
