@@ -91,7 +91,7 @@ def test_a_state_that_only_looks_stuck_is_no_counterexample(monkeypatch):
     assert stall_in(load_spec(project("small"))) is None
 
 
-def test_a_shorter_trace_replaces_the_replayed_one_even_if_it_is_of_another_invariant(monkeypatch):
+def test_a_shorter_trace_of_another_invariant_is_reported_beside_the_replayed_one(monkeypatch):
     """A's record is lost in three steps. A fencing takes one, and is on no replayed run."""
     run = ("write(leader=A)", "advance_high_watermark(leader=A)", "lose_power(replica=A, kept=0)")
     monkeypatch.setattr(known_runs, "mined", lambda *_: [run])
@@ -100,5 +100,14 @@ def test_a_shorter_trace_replaces_the_replayed_one_even_if_it_is_of_another_inva
     outcome = checked(
         (COMMITS, "pass", "\nactions = [", calm, "durability, agreement]", "durability, agreement, calm]")
     )
-    assert {each.name: each.steps for each in outcome.invariants if each.trace} == {"Calm": 1}
+    assert {each.name: each.steps for each in outcome.invariants if each.trace} == {"Calm": 1, "Durability": 3}
+
+
+def test_a_shorter_trace_replaces_the_replayed_one(monkeypatch):
+    padded = ("write(leader=A)", "advance_high_watermark(leader=A)", "fence_leader_and_elect(replica=A, successor=B)")
+    padded += ("follow(follower=C, leader=B, epoch=1)", "become_leader(leader=B, epoch=1)")
+    monkeypatch.setattr(known_runs, "mined", lambda *_: [padded])
+    monkeypatch.setattr(known_runs, "stored_runs", tuple)
+    outcome = checked((COMMITS, "pass"))
+    assert outcome.invariants[0].steps == 3
     assert not outcome._account.replayed

@@ -44,6 +44,8 @@ class Announcer:
         scopes = [each._bounds for each in latest if each._bounds and not each.is_about_runs]
         if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
             left.append("larger sizes")
+        if self._tries_all_sizes and any(each.is_about_runs and each._bounds for each in latest):
+            left.append("stalls in longer logs")
         return [*left, "caveats"]
 
 

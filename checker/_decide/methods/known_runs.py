@@ -12,7 +12,7 @@ from functools import cache
 from itertools import chain, islice
 from typing import Final
 
-from tidegauge.checker._core.evidence.verdict import Evidence, Reached
+from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import KNOWN, LISTED
 from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._core.trace.compact import in_order, run_of
@@ -94,17 +94,14 @@ def _shortened(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
 def mined_losses(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
     """Replay the runs in which mutants of a machine violate an invariant.
 
-    The plan is a breadth-first search. If that finds a counterexample, it takes the place of the replayed one."""
+    The plan is a breadth-first search. If that violates the same invariant, its trace is reported."""
     with check.clock.phase("replaying"):
         trace = next(Replayer(check.protocol).traces(mined(check, "losses"), check.refutable, skips=True), None)
     if trace:
         yield from _shortened(check, trace)
-        found = list(check.evidence_of(plan))
-        if any(isinstance(each, Reached) for each in found):
-            # The shortest trace may violate another invariant. Forget the replayed one, or both would be reported.
-            check.evidence.clear()
+        yield from check.evidence_of(plan)
+        if check.verdict(trace.predicate).method != QUICK:
             check.note(replayed="")
-        yield from found
 
 
 def mined(check: BoundedCheck, kind: str) -> list[Run]:

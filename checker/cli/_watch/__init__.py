@@ -66,6 +66,8 @@ def check_at_every_save(arguments: Sequence[str], spec: str, options: Options) -
                 if not versions:  # the command line is wrong, and no save can change that
                     break
                 print_note(f"Exit code {code}. Waiting for changes.")
+            else:  # a terminal may still show its rows
+                print_note("That check was stopped, and has no verdict.")
             saved = _next_save(versions)
             code = INTERRUPTED
             print_note(f"{saved.name} has changed. Checking again.")
