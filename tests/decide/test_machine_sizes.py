@@ -32,6 +32,7 @@ from tidegauge.checker._decide.methods.sizes import attempt
 from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 from tidegauge.checker._decide.methods.sizes.clusters import any_cluster_induction
 from tidegauge.checker._decide.outcome.sizes import _bounded_outcome
+from tidegauge.checker._decide.plans.larger_bounds import NARROW_SEARCH
 from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.checker.options import Options
@@ -427,6 +428,20 @@ def test_a_wrong_design_is_violated(name):
     code, result = check()
     assert code == 1
     assert result["invariants"][WRONG[name]]["verdict"] == "violated"
+
+
+@pytest.mark.slow
+def test_a_search_at_narrow_sizes_finds_a_flag_that_goes_stale_at_the_fourth_record():
+    stale = "offset + 1\n    own.joinable = set()", "offset + 1\n    if offset < 3:\n        own.joinable = set()"
+    sized = machine_check((*redesign("right-joinable"), *stale)).run_plan([NARROW_SEARCH])
+    assert [(each.name, each.steps) for each in sized.verdicts if each.trace] == [("Durability", 25)]
+
+
+@pytest.mark.slow
+def test_a_guess_may_compare_old_values_of_a_broker_that_names_another():
+    subjects = machine_check(field("Broker", "nominee: Replica | None")).edits.subjects()
+    far_enough = "state.replicas[replica].high_watermark <= number(state.replicas[replica].positions[other])"
+    assert any(atom.false == far_enough for each in subjects for atom in each.atoms)
 
 
 @pytest.mark.slow

@@ -24,7 +24,7 @@ from tidegauge.checker._decide.command import Command
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.group import Group
 from tidegauge.checker._decide.groups.liveness import LivenessCheck
-from tidegauge.checker._decide.groups.other_bounds import resized, table_of, with_fewest_replicas, without_report
+from tidegauge.checker._decide.groups.other_bounds import resized, table_of, with_fewest_replicas
 from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.bounds_table import BoundsTable
@@ -184,8 +184,8 @@ class AllSizesCheck(Group):
         """
         command = replace(self.command, compares_lengths=False, has_searched=False)
         check = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
-        own = self.at(spec.all_bounds())
-        has_own_rules = without_report(spec).protocol_source == without_report(own).protocol_source
+        # Not so in another cluster, or in a side search, of which only the replayed counterexamples count.
+        has_own_rules = spec.protocol_source == self.at(spec.all_bounds()).protocol_source
         return replace(check, limiting=self.fixed, is_announced=self.is_announced and has_own_rules)
 
     def take(self, check: BoundedCheck) -> Iterator[Evidence]:
