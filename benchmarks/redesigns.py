@@ -1,4 +1,4 @@
-"""A round of `lemmas`, a deep bug and a proof by learned lemmas, beside a first check of the unedited machine.
+"""A round of `lemmas`, a deep bug and three proofs without hints, beside a first check of each unedited machine.
 
 python benchmarks/redesigns.py [--beside CHECKOUT] [NAME…]
 
@@ -17,10 +17,15 @@ from command_cost import command_cost, pythons_from
 
 ROOT = Path(__file__).resolve().parents[1]
 WITNESS = ROOT / "specs/examples/logless-witness.toml"
-ROUND = "round"  # not timed in the other checkout, which may lack `lemmas`
-#: The diff under `tests/data/redesigns`, and the exit code.
+ROUND = "round"
+#: Not timed in the other checkout, which may lack `lemmas` and the history of epochs.
+ONLY_OURS = (ROUND, "history")
+#: The diff under `tests/data/redesigns`, and the exit code. A name that starts with `messages` is for that machine.
 CHECKS = {
     "unedited": ("", 0),
+    "messages": ("", 0),
+    "guessed": ("right-joinable", 0),
+    "history": ("pushed-watermark-fix", 0),
     "bug": ("messages-late-diverging-bug", 1),
     "fix": ("messages-strict-standbys-fix", 0),
 }
@@ -41,7 +46,8 @@ def seconds(name: str, python: str) -> float:
         if name == ROUND:
             return command_cost(["lemmas", str(WITNESS), "--workers=1", "--quiet"], cache)[0]
         diff, code = CHECKS[name]
-        command_cost(["new", "mine", "--machine", *(["--messages"] if diff else [])], cache, python=python)
+        has_messages = (diff or name).startswith("messages")
+        command_cost(["new", "mine", "--machine", *["--messages"] * has_messages], cache, python=python)
         if diff:
             file.write_text(_edited(file.read_text(encoding="utf-8"), diff), encoding="utf-8")
         return command_cost(["check", str(file), "--workers=1", "--quiet"], cache, code, python)[0]
@@ -53,7 +59,7 @@ def main() -> None:
     given, pythons = pythons_from(parser)
     print(f"{'':10}{'seconds':>8}" + (f"{'other':>8}{'speed-up':>10}" if given.beside else ""))
     for name in given.names:
-        ours, *others = (seconds(name, each) for each in (pythons[:1] if name == ROUND else pythons))
+        ours, *others = (seconds(name, each) for each in (pythons[:1] if name in ONLY_OURS else pythons))
         print(f"{name:10}{ours:8.1f}" + "".join(f"{each:8.1f}{each / ours:10.2f}" for each in others), flush=True)
 
 
