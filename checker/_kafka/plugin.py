@@ -31,6 +31,7 @@ def _machine(name: str, path: Path) -> UserSource:
 
 
 def _warm_up(text: str) -> None:
+    from tidegauge.checker._kafka.machine import locality, traits  # noqa: F401  # so that no check has to load them
     from tidegauge.checker._kafka.machine.original import stage_ahead
     from tidegauge.checker._kafka.machine.source import BOUNDS
 

@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Final, TypeAlias
 from zlib import crc32
 
-from tidegauge.checker._base.cache import source_hash
+from tidegauge.checker._base.cache import code_hash, source_hash
 from tidegauge.checker._base.child import Child
 from tidegauge.checker._commands.report.console import show_cursor
 from tidegauge.checker._commands.report.error_stream import print_note
@@ -42,7 +42,14 @@ _REST_SECONDS: Final = 0.02
 _ENGINES: Final = (
     "_decide.background",
     "_decide.chosen_bounds",
+    "_decide.methods.searches",
     "_decide.methods.sizes.attempt",
+    "_core.compile.native",
+    "_core.explore.breadth_first",
+    "_core.explore.core.search_loop",
+    "_core.explore.kernels.kernels",
+    "_core.prove.equivariance",
+    "_core.prove.prover",
     "_core.prove.rounds",
     "_core.restrictions.steps",
     "_heuristics.recovery.engine",
@@ -77,7 +84,8 @@ def check_at_every_save(arguments: Sequence[str], spec: str, options: Options) -
 def _warm_up(spec: str) -> None:
     """Do once what each forked child would repeat. The user's file only says which shipped machine that is about."""
     for name in _ENGINES:
-        import_module(f"tidegauge.checker.{name}")
+        module = import_module(f"tidegauge.checker.{name}")
+        code_hash(module.__name__)  # a part of its keys in the cache
     source_hash()
     shipped_model().warm_up(source_text(f"{os.path.splitext(spec)[0]}.py"))  # noqa: PTH122  # it takes any text
     gc.freeze()  # or each child's collector would copy all these pages

@@ -16,6 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from functools import cached_property
 from itertools import product
 from typing import Any, Final
 
@@ -84,11 +85,16 @@ class Step:
         arguments = (values.get(each, each) if isinstance(each, Formula) else each for each in self.arguments)
         return Step(self.action, (*arguments,), **parts)
 
-    def cases(self) -> Iterator[Step]:
-        """Yield the step with an unknown in place of each variable.
+    def cases(self) -> list[Step]:
+        """Return the step with an unknown in place of each variable.
 
         Members of a crowd get names, so there is one case for each way in which they may be equal.
         """
+        return self._cases
+
+    @cached_property
+    def _cases(self) -> list[Step]:
+        found = []
         unknowns = {
             each: f.unknown(Cell(("argument", at), up_to=each.value[1], distance=0))
             for at, each in enumerate(self.arguments)
@@ -99,7 +105,8 @@ class Step:
             names = dict(zip(members, map(f.name, numbers), strict=True))
             case = self.given(unknowns | names)
             if not members or case.needs_proof:
-                yield replace(case, named=len({*numbers}))
+                found.append(replace(case, named=len({*numbers})))
+        return found
 
 
 @contextmanager
