@@ -13,7 +13,7 @@ from typing import Final
 
 #: What each file held when the command first read it.
 SNAPSHOT: Final[ContextVar[dict[Path, bytes]]] = ContextVar("snapshot")
-#: Under `check --watch`, it is told of each file that the command reads or looks for.
+#: Under `check --watch`, a function to call with each file that the command reads or looks for.
 WATCHER: Final[ContextVar[Callable[[Path], None] | None]] = ContextVar("watcher", default=None)
 
 

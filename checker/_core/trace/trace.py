@@ -131,8 +131,9 @@ class Trace:
             return reason
         if self._stall:  # the goal is false in the last state, but that says nothing: it may come true later
             reason = replace(reason, text="", condition="", comparison="")
-        text = self._obstacle.text
-        return replace(reason, missing=(text,) if text else ())
+        if not self._obstacle.text:
+            return replace(reason, missing=())
+        return replace(reason, missing=(self._obstacle.text,))
 
     @property
     def _obstacle(self) -> Obstacle:

@@ -140,7 +140,9 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
 
 def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
     def properties(*roles: Role) -> list[PredicateFunction]:
-        return marked(model, *roles) if only is None else []
+        if only is not None:
+            return []
+        return marked(model, *roles)
 
     lemmas = marked(model, Role.LEMMA)
     reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]

@@ -72,7 +72,9 @@ def not_inductive(check: AllSizesCheck, with_replicas: Callable[[Spec], Spec]) -
     # Bounds that differ only in a number that the spec fixes, such as its crashes, are tried once.
     distinct = {tuple(bounds[name] for name in check.lifted): bounds for bounds in check.table.growing()}
     specs = [check.searched_at(bounds) for bounds in distinct.values()]
-    actions = [check.failed_action] if check.failed_action else []
+    actions = []
+    if check.failed_action:
+        actions.append(check.failed_action)
     has_failed = check.failed_action or (check.small and check.small.unproved)
     if not has_failed and fails(check, with_replicas(specs[-1]), actions) is False:  # and not merely unknown
         return  # what is inductive at the largest bounds is not tried at the others
