@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 from schedule import ran
@@ -66,6 +67,14 @@ def test_the_runs_have_the_originals_steps_and_do_not_refute_it(name):
 )
 def test_a_replay_finds_a_loss(name, edit):
     assert loss_in(load_spec(project(name, edit))).is_counterexample
+
+
+@pytest.mark.parametrize("text", ["", '{"losses": 1}', '{"losses": [[1]]}'])
+def test_a_damaged_file_has_no_runs(text, tmp_path):
+    file = tmp_path / "runs.json"
+    file.write_text(text, encoding="utf-8")
+    check = SimpleNamespace(spec=SimpleNamespace(_is_hopeful=True), edits=SimpleNamespace(mined=file))
+    assert known_runs.mined(check, "losses") == []
 
 
 def test_a_spec_that_expects_a_violation_replays_none():

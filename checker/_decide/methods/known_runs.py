@@ -12,6 +12,7 @@ from functools import cache
 from itertools import chain, islice
 from typing import Final
 
+from tidegauge.checker._base.shapes import has_shape, read_object
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import KNOWN, LISTED
 from tidegauge.checker._core.trace import Trace, compact
@@ -109,7 +110,9 @@ def mined(check: BoundedCheck, kind: str) -> list[Run]:
 
     A spec that expects a violation gets none, since they might end its check at another violation than that one."""
     if check.spec and check.spec._is_hopeful and check.edits:
-        return list(json.loads(check.edits.mined.read_bytes())[kind])
+        runs = read_object(check.edits.mined)
+        if has_shape(runs, dict[str, list[list[str]]]):  # a damaged file costs only time
+            return [tuple(each) for each in runs.get(kind, ())]
     return []
 
 
