@@ -45,6 +45,9 @@ class _Statement(NamedTuple):
     def places(self) -> list[SourceLocation]:
         return [SourceLocation(self.file, line) for line in self.lines]
 
+    def covers(self, place: SourceLocation) -> bool:
+        return place.line in self.lines and place.file == self.file
+
     def code(self, margin: int) -> str:
         """Return its source on one line and without comments, indented from the column `margin`."""
         lines = (re.sub("(^|  )#.*", "", each.source()) for each in self.places)
@@ -180,8 +183,8 @@ class Lines:
         `is_effect` says that the difference is in what a step assigns. Then an edited `if` around these lines may be to
         blame too, and a `require` is the last choice, since it assigns nothing.
         """
-        own = [each for each in places if each and each.file != self._original_file]
-        shown = [each for each in self._own if not set(own).isdisjoint(each.places)]
+        own = [each for each in dict.fromkeys(places) if each and each.file != self._original_file]
+        shown = [each for each in self._own if any(map(each.covers, own))]
         shown += [self._same[each] for each in places if each in self._same]
         # Take the nearest edit: at these lines, around them, in what they use, in their functions, or in the action.
         edits = (

@@ -15,6 +15,7 @@ current. `late_copies` has the brokers that ISR requests from closed connections
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 from itertools import starmap
 from typing import Any, Final, TypeAlias, cast
@@ -255,6 +256,10 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     applied = [each for each in RULES if pair.base.has_messages or each is not late_copies_stay_in_flight]
     # To stage the rules on the copy's cells, make them the invariants of a protocol without actions.
     staged = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
+    violations = [cast("StepInvariant", each).violations() for each in staged.invariants]
+    cells_by_name = defaultdict(set)
+    for cell in copy.cells:
+        cells_by_name[declared_as(cell)].add(cell.number)
     carried = Carried(pair)
     yield from _initial_values(pair, lines)
     for step in copy.steps:
@@ -264,9 +269,8 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
         breaches: list[_Breach] = []
         if twin:
             breaches += _changes(pair, step, twin)
-        for rule, staged_rule in zip(applied, staged.invariants, strict=True):
+        for rule, violation in zip(applied, violations, strict=True):
             name, what = RULES[rule]
-            violation = cast("StepInvariant", staged_rule).violation
             # The original's steps break the rules only in unreachable states. There, a copy may do so too.
             states = ex.conjunction((violation(step), ex.negate(violation(twin)) if twin else ex.TRUE))
             if rule in (commits_are_acknowledged, new_records_have_new_ids):  # a fetched value may only seem new
@@ -275,8 +279,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
         breaches += carried.inventions(step)
         breaches += _saves(pair, step)
         for name, what, states in breaches:
-            cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
-            yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells), states)
+            yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells_by_name[name]), states)
         yield from _reads(pair, step, lines)
 
 

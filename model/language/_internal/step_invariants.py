@@ -7,8 +7,9 @@ counterexample is a trace to a state where the lookahead is false, followed by t
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
+from functools import cache
 from typing import assert_never
 
 from tidegauge.model.language import expr as ex
@@ -28,15 +29,29 @@ class StepInvariant(Predicate):
 
     def over(self, steps: tuple[Step, ...]) -> StepInvariant:
         """With the lookahead of these steps."""
-        kept = ex.conjunction(ex.negate(self.violation(step)) for step in steps)
+        kept = ex.conjunction(map(ex.negate, map(self.violations(), steps)))
         return replace(self, formula=Formula(Shape.STEPS, kept, place=self.place))
 
     def violation(self, step: Step) -> Expr:
         """The states from which the step violates it. A step that leaves a domain is a model error instead."""
-        after = {len(self.cells) + cell.number: cell.read() for cell in self.cells}
-        after |= {len(self.cells) + update.cell: update.value for update in step.updates}
-        holds = substituted(self.relation.expr, after)
-        return ex.conjunction((ex.negate(holds), step.enabled, *self._in_domains(step)))
+        return self.violations()(step)
+
+    def violations(self) -> Callable[[Step], Expr]:
+        """Give `violation` as a function for many steps. Those that set alike what `relation` reads share the work."""
+        count = len(self.cells)
+        read_after = [at for at in ex.cells_read(self.relation.expr) if at >= count]
+        unchanged = {at: self.cells[at - count].read() for at in read_after}
+
+        @cache
+        def holds(*values: Expr) -> Expr:
+            return substituted(self.relation.expr, dict(zip(read_after, values, strict=True)))
+
+        def violation(step: Step) -> Expr:
+            after = unchanged | {count + update.cell: update.value for update in step.updates}
+            is_broken = ex.negate(holds(*(after[at] for at in read_after)))
+            return ex.conjunction((is_broken, step.enabled, *self._in_domains(step)))
+
+        return violation
 
     def pair(self, before: State, after: State) -> State:
         """The two states as `relation` reads them. Cells that were added later, such as a mutant's, are left out."""
