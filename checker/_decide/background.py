@@ -24,9 +24,10 @@ from tidegauge.checker._decide.groups.all_sizes import AllSizesCheck
 from tidegauge.checker._decide.groups.recovery import RecoveryCheck
 from tidegauge.checker._decide.methods.findings.stalls import stall_in
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
-from tidegauge.checker._decide.plans.recovery import RECOVERY, STALL_SEARCH
+from tidegauge.checker._decide.plans.recovery import BRIEF_RECOVERY, RECOVERY, STALL_SEARCH
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model._internal.seen import warn
 from tidegauge.model.errors import TidegaugeError
 
@@ -65,13 +66,15 @@ def warm_cache(spec: Spec, options: Options) -> None:
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved | None:
     """Return a proof of `Recoverability`, or its failure.
 
-    A trace, an error or a warning is dropped, since the first process finds it again."""
+    A trace, an error or a warning is dropped, since the first process finds it again. A machine's budget depends on
+    the verdict on its invariants. So it gets the smaller one here, and a failure is dropped too."""
+    is_machine = traits_of(spec.protocol_source).edits() is not None
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
-            result = check.run_plan(RECOVERY).result()
+            result = check.run_plan(BRIEF_RECOVERY if is_machine else RECOVERY).result()
         except Unproved as failure:
-            return failure
+            return None if is_machine else failure
         return result if result.verdict is Verdict.HOLDS else None
     return None
 

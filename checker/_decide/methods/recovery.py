@@ -167,13 +167,13 @@ def require_coverage(check: RecoveryCheck) -> None:
         raise Unproved(check.why_uncovered)
 
 
-def new_sketch(check: RecoveryCheck) -> Iterator[Evidence]:
+def new_sketch(check: RecoveryCheck, work: int | None = None) -> Iterator[Evidence]:
     """Search for a sketch, starting from the latest one. This may also find a stuck state that the samples missed."""
     from tidegauge.checker._heuristics.recovery.sketch import Sketch
 
     has_qualifying = check.engine.has_qualifying  # whether the samples meet the premises of `Recoverability`
     earlier = _earlier(check)
-    found = check.engine.sketch(check.lemmas, earlier[-1] if earlier else Sketch())
+    found = check.engine.sketch(check.lemmas, earlier[-1] if earlier else Sketch(), work)
     del check.engine
     gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
     if isinstance(found, Trace):

@@ -54,6 +54,9 @@ IDLE_LESSON: Final = Fixed(6_000)
 FEW_GUESSES: Final = Fixed(2_500)
 GUESSES: Final = Fixed(20_000)
 
+# The work of the search for a proof of recovery, in the same unit. Most designs of the tests need about 2,000.
+BRIEF_SKETCH: Final = Fixed(20_000)
+
 # The solver's work on one step of a machine, in its proof for all sizes. The unit is a formula that z3 is given or
 # evaluates. The hardest step that the designs of the tests prove takes under 3,000,000.
 ONE_STEP: Final = Fixed(5_000_000)

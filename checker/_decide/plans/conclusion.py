@@ -14,7 +14,7 @@ from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
 from tidegauge.checker._decide.methods.findings import lost_messages, one_more, stalls, unused_runs, world
 from tidegauge.checker._decide.plans.conditions import is_large, unless
-from tidegauge.checker._decide.plans.recovery import LISTED_STALL, RECOVERY, STALL_SEARCH
+from tidegauge.checker._decide.plans.recovery import BRIEF_RECOVERY, LISTED_STALL, RECOVERY, STALL_SEARCH
 from tidegauge.checker._decide.plans.shared_rows import LONG_SAMPLING, SHORT_SEARCH, SIDE_SAMPLING
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -78,6 +78,11 @@ def is_machine(check: Conclusion) -> bool:
     return traits_of(check.spec.protocol_source).edits() is not None
 
 
+def lacks_a_lemma(check: Conclusion) -> bool:
+    """A machine's induction has failed, and no other method has decided the invariants."""
+    return is_machine(check) and bool(check.outcome()._account.failure)
+
+
 def has_good_verdict(check: Conclusion) -> bool:
     """Every property holds, or at least one does and the spec expects a violation of another."""
     outcome = check.outcome()
@@ -120,12 +125,17 @@ def lists_runs(check: Conclusion) -> bool:
     return any(each._run for each in check.spec.expect.values())
 
 
+#: Where an invariant lacks a lemma, the check cannot pass, and a proof of recovery is likely to need that lemma too.
+_RECOVERY: Final[Plan] = [
+    Row("brief recovery", stalls.decide_recovery, when=[lacks_a_lemma], plan=BRIEF_RECOVERY),
+    Row("recovery", stalls.decide_recovery, when=[unless(lacks_a_lemma)], plan=RECOVERY),
+]
 #: For a spec that selects `Recoverability`.
 TURN_OF_RECOVERY: Final[Plan] = [
     Block(
         [
             Row("listed stall", stalls.decide_recovery, when=[lists_a_stall], plan=LISTED_STALL),
-            Row("recovery", stalls.decide_recovery, when=[unless(lists_a_stall)], plan=RECOVERY),
+            Block(_RECOVERY, when=[unless(lists_a_stall)]),
             Row("longer logs", stalls.in_longer_logs, when=[recovers, has_number_for_stalls], plan=STALL_SEARCH),
             # In these two rows, "losses" are lost messages: they ask whether the design recovers if any can be lost.
             # The first usually only reports a result that the row "recovery" has found already.

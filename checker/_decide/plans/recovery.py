@@ -57,7 +57,7 @@ def is_not_searched(check: RecoveryCheck) -> bool:
 _STORED_PROOF: Final = Row("stored proof", recovery.stored_proof)  # looks in the cache
 _FIRST_SAMPLES: Final = Row("stuck states", recovery.stuck_state, budget=budgets.FIRST_BATCHES)
 _AIDS: Final[Plan] = [WRITTEN_WITH_HISTORY, INDUCTION, GUESSES, MORE_GUESSES]
-_PROOF_OR_STALL: Final[Plan] = [
+_BEFORE_A_NEW_SKETCH: Final[Plan] = [
     Row("second worker", recovery.workers_proof, when=[has_worker]),
     _STORED_PROOF,
     _FIRST_SAMPLES,
@@ -67,13 +67,20 @@ _PROOF_OR_STALL: Final[Plan] = [
     Row("earlier sketch", recovery.earlier_sketch, when=[has_aids, samples_qualify]),
     Row("stuck states", recovery.stuck_state),
     Row("coverage", recovery.require_coverage),  # gives up if no sketch could count
-    Row("new sketch", recovery.new_sketch),
 ]
-#: Decides `Recoverability`, and ends at a proof or a stuck state. "With losses" means that messages can be lost.
-RECOVERY: Final[Plan] = [
-    Row("with losses", recovery.proof_with_losses, when=[has_unlisted_kinds], plan=_PROOF_OR_STALL),
-    *_PROOF_OR_STALL,
-]
+
+
+def _recovery(new_sketch: Row) -> Plan:
+    """Return a plan that ends at a proof or a stuck state. "With losses" means that messages can be lost."""
+    proof_or_stall = [*_BEFORE_A_NEW_SKETCH, new_sketch]
+    with_losses = Row("with losses", recovery.proof_with_losses, when=[has_unlisted_kinds], plan=proof_or_stall)
+    return [with_losses, *proof_or_stall]
+
+
+#: Decides `Recoverability`.
+RECOVERY: Final = _recovery(Row("new sketch", recovery.new_sketch))
+#: The same, but it gives up sooner. A proof that it finds is the one that `RECOVERY` would.
+BRIEF_RECOVERY: Final = _recovery(Row("brief sketch", recovery.new_sketch, budget=budgets.BRIEF_SKETCH))
 #: Replays the run that the spec lists under `violated_by`.
 LISTED_STALL: Final[Plan] = [Row("listed runs", recovery.listed_stall)]
 #: Only looks for a stuck state. That takes seconds, where learning lemmas may take minutes.

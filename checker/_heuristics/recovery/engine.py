@@ -51,6 +51,7 @@ class Engine:
 
     def __init__(self, protocol: Protocol, options: Options, clock: Clock, searches: bool = True) -> None:
         self._protocol, self._options, self._clock, self._work, self._look_at = protocol, options, clock, 0, 0
+        self._most_work = _MOST_WORK
         self._stalls: dict[Benign, Stalls] = {}
         self._found = self._in_batches(searches)
 
@@ -62,11 +63,11 @@ class Engine:
         self._work += work
         if self._work >= self._look_at:
             self._look_at = self._work + 50
-            self._clock.observer.done(min(self._work, _MOST_WORK), _MOST_WORK, "units of work")
+            self._clock.observer.done(min(self._work, self._most_work), self._most_work, "units of work")
             want_time()
             if self._clock.observer.interrupted():
                 raise LimitReached(Stopped.INTERRUPTED, "checking recovery")
-            if self._work > _MOST_WORK:
+            if self._work > self._most_work:
                 raise GaveUp
 
     def _in_batches(self, searches: bool) -> Iterator[Trace | None]:
@@ -90,8 +91,9 @@ class Engine:
         """Whether each clause applies to some sample."""
         return all(each.qualifying for each in self._stalls.values())
 
-    def sketch(self, given: InductionCertificate, earlier: Sketch) -> Sketch | Trace:
-        """After `stall`: a proof to check, or a stuck state that the samples missed."""
+    def sketch(self, given: InductionCertificate, earlier: Sketch, work: int | None = None) -> Sketch | Trace:
+        """After `stall`: a proof to check, or a stuck state that the samples missed. `work` lowers the budget."""
+        self._most_work = work or _MOST_WORK
         self._work = self._look_at = 0  # the work so far depends on the cache
         with self._clock.phase("planning recovery"):
             try:
