@@ -58,5 +58,8 @@ class Formula:
         _set_bindings(self, bindings)
         _set_place(self, place)
 
+    def __hash__(self) -> int:
+        return hash(self.expr)  # the generated method visits every part, and a lemma has thousands
+
 
 _set_shape, _set_expr, _set_parts, _set_bindings, _set_place = (vars(Formula)[f.name].__set__ for f in fields(Formula))
