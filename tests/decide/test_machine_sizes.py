@@ -456,7 +456,7 @@ RIGHT = dict.fromkeys(
     ["log-end", "write-below-min-isr", "controller-shrinks", "flush", "shrink-at-lag-5", "min-999"], "unbounded"
 )
 RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "joinable": "unbounded"}
-RIGHT |= {"commit-several": 8, "joinable-apart": 4}
+RIGHT |= {"commit-several": 8, "joinable-apart": "unbounded"}
 RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
 RIGHT |= {"flush-before-ack-fix": "unbounded", "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
 #: CI runs a cheap one of each kind.
@@ -483,6 +483,16 @@ def test_a_right_design_passes_the_strict_gate(name):
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
     assert gate("") == 0
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_learned_lemmas_prove_a_machine_with_messages_for_all_sizes():
+    project("messages", redesign("messages-strict-standbys-fix"), SAFETY)
+    code, result = check()
+    assert code == 0
+    assert result["learned_lemmas"] > 0
+    assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
 
 
 @pytest.mark.slow

@@ -1,8 +1,11 @@
 """The order of the methods is pinned, since it decides how long a check takes, and sometimes its verdict."""
 
+import json
+from pathlib import Path
+
 import pytest
 from command_line import HOLDS, own_cache, tidegauge
-from schedule import logged_rows
+from schedule import logged_rows, with_budgets
 from source_tree import ROOT
 from typed_edits import COMMITS, project, redesign
 
@@ -39,6 +42,16 @@ def test_the_methods_for_a_machine(name, schedule_of, snapshot):
     edits, expected = MACHINES[name]
     code, schedule = schedule_of(str(project("", edits())))
     assert code == expected
+    assert schedule == snapshot
+
+
+@pytest.mark.slow
+def test_learned_lemmas_that_fail_for_all_sizes_are_learned_again(schedule_of, snapshot, monkeypatch):
+    with_budgets(monkeypatch, ONE_STEP=1, ONE_STEP_IN_A_CROWD=1)
+    code, schedule = schedule_of(str(project("", redesign("right-joinable-apart"))), "--json=result.json")
+    result = json.loads(Path("result.json").read_text(encoding="utf-8"))
+    assert code == 0
+    assert result["invariants"]["Durability"]["scope"]["log_size"] == 4
     assert schedule == snapshot
 
 

@@ -32,7 +32,6 @@ from tidegauge.model.language._symbolic.terms import CROWD
 _LONG_ENOUGH: Final = "A run is long enough to test the edit."
 _LONGER: Final = "A longer run may still fail."
 _LEARNED: Final = "The proof needs learned lemmas, which hold for one size."
-_WRITE_THEM: Final = "Write them as lemmas to get all sizes."
 
 
 def liveness_outcome(check: AllSizesCheck) -> Outcome:
@@ -145,9 +144,7 @@ def _bounded_outcome(check: MachineCheck) -> Outcome:
         return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {why}", stopped))
     if own.unproved:
         why = "The written lemmas do not prove the invariants, so there is no proof for all sizes."
-    elif own.account.suggestion:
-        why = f"{_LEARNED} {_WRITE_THEM}"
-    elif own.account.learned and not own.account.guesses:
+    elif own.account.learned and not check.aids.guesses:
         why = _LEARNED
     else:
         why = check.obstacle

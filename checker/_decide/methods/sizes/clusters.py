@@ -103,11 +103,11 @@ def in_suspect_cluster(check: MachineCheck, plan: Plan) -> None:
 def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
     """Run the plan in each of the probes, until it finds a loss.
 
-    A probe is skipped if the edited actions preserve the lemmas there at tiny bounds. Learned lemmas hold for one size,
-    so if the proof needed those, none is skipped."""
+    A probe is skipped if the edited actions preserve the lemmas there at tiny bounds. Learned lemmas may be false
+    in other clusters, so if the proof needed those, none is skipped."""
     from tidegauge.checker._core.prove.all_sizes.goals import TINY
 
-    has_lemmas = check.is_written or (check.aids != NO_AIDS and not check.is_open)
+    has_lemmas = check.is_written or (check.own.account.aids != NO_AIDS and not check.is_open)
     for bounds in check.table.PROBES:
         with suppress(*TOO_LARGE):
             tiny = resized(check.spec, {**bounds, **TINY}, check.safety)

@@ -24,7 +24,7 @@ def announce(check: AllSizesCheck, *further: InvariantOutcome) -> None:
 
 
 def learned_source(check: MachineCheck) -> None:
-    """Note the learned lemmas as Python, for a user who wants a proof for all sizes."""
+    """Note the learned lemmas as Python, for the report and for the proof for all sizes."""
     check.own.note(suggestion=written_down(check.own))
 
 
