@@ -1,0 +1,52 @@
+"""The search for a proof of recovery is cut short only in a check that cannot pass."""
+
+import json
+
+import pytest
+from command_line import own_cache, tidegauge
+from schedule import instead_of, with_budgets
+from typed_edits import project, redesign
+
+from tidegauge.checker._decide.background import prove_recovery
+from tidegauge.checker._decide.methods.recovery import earlier_sketch
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+
+pytestmark = [pytest.mark.usefixtures("elsewhere", "needs_a_long_search"), pytest.mark.slow]
+
+FILE = "mine/machine.py"
+ONE_SIZE = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
+
+
+@pytest.fixture
+def needs_a_long_search(tmp_path, monkeypatch):
+    """No earlier sketch serves, and no brief search finds one."""
+    own_cache(tmp_path, monkeypatch)
+    instead_of(monkeypatch, earlier_sketch, lambda _: None)
+    with_budgets(monkeypatch, BRIEF_SKETCH=1)
+
+
+def verdicts(*options):
+    ended = tidegauge("check", FILE, "--workers=1", "--json=-", *options)
+    return {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
+
+
+def test_a_proved_machine_has_the_whole_budget():
+    project("", spec=ONE_SIZE)
+    assert verdicts()["Recoverability"] == "holds"
+
+
+def test_a_machine_that_lacks_a_lemma_has_it_only_on_request(monkeypatch):
+    with_budgets(monkeypatch, FEW_GUESSES=0, GUESSES=0)
+    with_budgets(monkeypatch, FIRST_LESSON=0, SECOND_LESSON=0, THIRD_LESSON=0, LAST_LESSON=0)
+    with_budgets(monkeypatch, SHORT=100, SECOND_SEARCH=100, LAST_SEARCH=100, MOST_AFFORDABLE=0)
+    with_budgets(monkeypatch, FIRST_TURN=100, SHORT_TURN=100, LONG_TURN=100, MOST_SAMPLED=100)
+    project("", redesign("right-joinable"), ONE_SIZE)
+    found = verdicts()
+    assert found["Durability"] == "inconclusive"
+    assert found["Recoverability"] == "inconclusive"
+    assert verdicts("--invariant=Recoverability") == {"Recoverability": "holds"}
+
+
+def test_a_second_worker_leaves_a_long_search_to_the_first():
+    assert prove_recovery(load_spec(project("", spec=ONE_SIZE)), Options(workers=1)) is None
