@@ -1,8 +1,8 @@
-"""A round of `lemmas`, a deep bug and three proofs without hints, beside a first check of each unedited machine.
+"""Times redesigns: a round of `lemmas`, a deep bug, three proofs without hints, and a design that needs a lemma.
 
 python benchmarks/redesigns.py [--beside CHECKOUT] [NAME…]
 
-Times are CPU seconds with one worker and an empty cache.
+Times are CPU seconds with one worker and an empty cache. `unedited` and `messages` are each machine's first check.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ CHECKS = {
     "history": ("pushed-watermark-fix", 0),
     "bug": ("messages-late-diverging-bug", 1),
     "fix": ("messages-strict-standbys-fix", 0),
+    "undecided": ("repeated-truncation-answer-fix", 3),
 }
 
 
