@@ -68,13 +68,17 @@ def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved 
 
     A trace, an error or a warning is dropped, since the first process finds it again. A machine's budget depends on
     the verdict on its invariants. So it gets the smaller one here, and a failure is dropped too."""
-    is_machine = traits_of(spec.protocol_source).edits() is not None
+    plan = RECOVERY
+    if traits_of(spec.protocol_source).edits():
+        plan = BRIEF_RECOVERY
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
-            result = check.run_plan(BRIEF_RECOVERY if is_machine else RECOVERY).result()
+            result = check.run_plan(plan).result()
         except Unproved as failure:
-            return None if is_machine else failure
+            if plan is BRIEF_RECOVERY:
+                return None
+            return failure
         return result if result.verdict is Verdict.HOLDS else None
     return None
 
