@@ -10,7 +10,7 @@ import pytest
 from command_line import tidegauge
 from schedule import instead_of, ran
 from slow import every
-from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
+from typed_edits import COMMITS, JOINS, NOTES, WRITES, after, field, project, redesign
 
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.observer import SILENT
@@ -18,6 +18,7 @@ from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._commands.suite.unchanged import keep, recalled
 from tidegauge.checker._core.evidence.verdict import Inductive
 from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide import chosen_bounds as answer
@@ -483,6 +484,29 @@ def test_a_right_design_passes_the_strict_gate(name):
     is_general = RIGHT[name] == "unbounded" and name != "witness-fix"  # which lists the replicas
     assert ("any_cluster" in result["invariants"]["Durability"]) == is_general
     assert gate("") == 0
+
+
+@pytest.mark.parametrize(("read", "is_tried"), [("state.quorum.leader", True), ("state.requests[1].leader", False)])
+def test_learned_lemmas_about_one_epoch_are_not_tried_for_all_sizes(read, is_tried):
+    machine = machine_check()
+    machine.own.note(suggestion=Suggestion("", f"@lemma\ndef lemma_1(state):\n    return {read} != none"))
+    assert bool(machine.aids.guesses) == is_tried
+
+
+@pytest.mark.slow
+def test_learned_lemmas_do_not_excuse_a_threshold_that_needs_more_replicas():
+    """With four replicas it loses a record, which the searches in other clusters miss."""
+    far_enough = "number(state.seen[leader][follower]) >= max(own.high_watermark, own.epoch_start)"
+    edit = (
+        *field("State", "seen: FullDict[Replica, FullDict[Replica, Offset | None]]"),
+        *after(NOTES, "state.seen[leader][follower] = len(own.log)"),
+        *(JOINS, f"require(own.positions[follower] is not None, len(own.isr) >= 3 or {far_enough})"),
+    )
+    project("", edit, SAFETY)
+    code, result = check()
+    assert code == 0
+    assert result["invariants"]["Durability"]["scope"]["log_size"] == "unbounded"
+    assert result["invariants"]["Durability"]["exercised"] is False
 
 
 @pytest.mark.slow

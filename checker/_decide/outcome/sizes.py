@@ -100,12 +100,15 @@ def machine_outcome(check: MachineCheck) -> Outcome:
         return all_sizes_outcome(check)
     if check.is_refuted or check.is_open:
         return _bounded_outcome(check)
-    # It is proved for all sizes. Only a fixed bound can now keep a threshold out of reach, and the number of replicas
-    # does not count, since other clusters were tried.
-    check.own.limiting = check.fixed - {CROWD}
+    # It is proved for all sizes. Only a fixed bound can now keep a threshold out of reach.
+    is_general = all(is_for_any_cluster(each._bounds) for each in check.verdicts)
+    check.own.limiting = check.fixed
+    # The number of replicas does not count either, since other clusters were tried. But learned lemmas often fit only
+    # one cluster, and so say nothing of where to look in the others.
+    if is_general or not check.own.account.suggestion:
+        check.own.limiting = check.fixed - {CROWD}
     notes = [_unaudited(check)]
     outcome = all_sizes_outcome(check)
-    is_general = all(is_for_any_cluster(each._bounds) for each in outcome.invariants)
     if not (is_general or check.has_own_cluster or check.warnings):  # else there is nothing more to say of clusters
         notes.append(_one_cluster(check))
     if check.may_block:
@@ -144,7 +147,7 @@ def _bounded_outcome(check: MachineCheck) -> Outcome:
         return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {why}", stopped))
     if own.unproved:
         why = "The written lemmas do not prove the invariants, so there is no proof for all sizes."
-    elif own.account.learned and not check.aids.guesses:
+    elif own.account.learned and not own.account.guesses:
         why = _LEARNED
     else:
         why = check.obstacle

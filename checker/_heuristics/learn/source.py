@@ -65,7 +65,7 @@ def suggestion(
     where = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
     if spec.user_invariants is not None:
         where = f"Add it to {spec.user_invariants.path.name}:"
-    text = f"With this source for the learned lemmas, induction alone succeeds. {where}"
+    text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {where}"
     return Suggestion(text, source, True) if found.in_domains and {*found.names} >= {g.name for g in goals} else None
 
 
