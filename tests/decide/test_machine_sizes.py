@@ -34,6 +34,7 @@ from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 from tidegauge.checker._decide.methods.sizes.clusters import any_cluster_induction
 from tidegauge.checker._decide.outcome.sizes import _bounded_outcome
 from tidegauge.checker._decide.plans.larger_bounds import NARROW_SEARCH
+from tidegauge.checker._decide.plans.machine import has_aids
 from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.checker.options import Options
@@ -486,11 +487,12 @@ def test_a_right_design_passes_the_strict_gate(name):
     assert gate("") == 0
 
 
-@pytest.mark.parametrize(("read", "is_tried"), [("state.quorum.leader", True), ("state.requests[1].leader", False)])
-def test_learned_lemmas_about_one_epoch_are_not_tried_for_all_sizes(read, is_tried):
-    machine = machine_check()
-    machine.own.note(suggestion=Suggestion("", f"@lemma\ndef lemma_1(state):\n    return {read} != none"))
-    assert bool(machine.aids.guesses) == is_tried
+@pytest.mark.slow
+@pytest.mark.parametrize(("guard", "is_tried"), [("len(own.log) != 2", True), ("len(own.log) != 7", False)])
+def test_learned_lemmas_are_not_tried_for_all_sizes_beside_a_large_number(guard, is_tried):
+    machine = machine_check(after(JOINS, f"require({guard})"))
+    machine.own.note(learned=1, suggestion=Suggestion("", "@lemma\ndef lemma_1(state):\n    return True"))
+    assert has_aids(machine) == is_tried
 
 
 @pytest.mark.slow

@@ -102,14 +102,15 @@ def machine_outcome(check: MachineCheck) -> Outcome:
         return _bounded_outcome(check)
     # It is proved for all sizes. Only a fixed bound can now keep a threshold out of reach.
     is_general = all(is_for_any_cluster(each._bounds) for each in check.verdicts)
-    check.own.limiting = check.fixed
+    leaves_clusters_open = not (is_general or check.has_own_cluster)
     # The number of replicas does not count either, since other clusters were tried. But learned lemmas often fit only
     # one cluster, and so say nothing of where to look in the others.
-    if is_general or not check.own.account.suggestion:
-        check.own.limiting = check.fixed - {CROWD}
+    check.own.limiting = check.fixed - {CROWD}
+    if leaves_clusters_open and check.own.account.suggestion:
+        check.own.limiting = check.fixed
     notes = [_unaudited(check)]
     outcome = all_sizes_outcome(check)
-    if not (is_general or check.has_own_cluster or check.warnings):  # else there is nothing more to say of clusters
+    if leaves_clusters_open and not check.warnings:  # else there is nothing more to say of clusters
         notes.append(_one_cluster(check))
     if check.may_block:
         text = f"At some larger size, the edit may block or weaken {listed(check.may_block)}. That can hide a loss."
