@@ -15,7 +15,7 @@ from tidegauge.checker._decide.command import CHECK
 from tidegauge.checker._decide.groups.bounded import BoundedCheck
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.rows import Row
-from tidegauge.checker._decide.methods import induction, learning, searches
+from tidegauge.checker._decide.methods import guessing, induction, learning, searches
 from tidegauge.checker._decide.methods.ruled_out import smaller_search
 from tidegauge.checker._decide.methods.sizes import elsewhere
 from tidegauge.checker._decide.outcome.bounded import outcome_of
@@ -88,7 +88,7 @@ def events(monkeypatch):
     instead_of(monkeypatch, learning.learning, lesson)
     instead_of(monkeypatch, elsewhere.sample_with_fewest, noted)
     monkeypatch.setattr(MachineCheck, "is_written", False)
-    for method in (induction.expected_proof, induction.induction):
+    for method in (induction.expected_proof, induction.induction, guessing.guessing_with_history):
         instead_of(monkeypatch, method, lambda *_: ())
     with_budgets(monkeypatch, SHORT_TURN=1_000, LONG_TURN=1_000, SECOND_SEARCH=1_000, MOST_AFFORDABLE=0)
     return found
