@@ -88,6 +88,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("94d1a521", "flush-plain"),
         ("9647c38b", "flush-plain"),
         pytest.param("9647c38b", "witness-plain", marks=THOROUGH),
+        ("dd5dfb49", "pairs-plain"),
     ],
 )
 def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name):
