@@ -69,6 +69,15 @@ def test_the_same_steps_with_other_arguments(tmp_path):
     assert group(wrong, Cache(tmp_path)) == group(wrong, NO_CACHE)
 
 
+def test_the_same_step_on_a_cell_with_another_domain(tmp_path):
+    """The step writes the same constant to the same path, so only the cell's domain tells the entries apart."""
+    text = "var up: Set(Node)\nvar x: Range(0, {})\naction mark: s.x = 1"
+    group(text.format(1), Cache(tmp_path))
+    entries = set(tmp_path.rglob("*"))
+    group(text.format(2), Cache(tmp_path))
+    assert set(tmp_path.rglob("*")) > entries
+
+
 def test_only_the_edited_action_is_asked_after_a_new_variable(tmp_path, asked):
     group(BASE, Cache(tmp_path))
     edited = "var first: Set(Node)" + BASE.replace("s.x = False", "s.first.add(n)")

@@ -130,6 +130,18 @@ SMUGGLED = {
             ),
         ),
     ),
+    "there-in-one-initial-state": (
+        {FORGED},
+        (
+            *design(),
+            *("def initial(state: State, leader: Replica", "def initial(state: State, leader: Replica, sends: bool"),
+            *after(
+                "state.replicas[leader].epoch_cache[0] = 0",
+                "if sends:",
+                "    state.net.push.broadcast(set(Replica) - {leader}, sender=leader, a=0, b=0, c=0, d=0)",
+            ),
+        ),
+    ),
     "remote-read": ({"push:replicas.high_watermark"}, design(pushes(d="state.replicas[other].high_watermark"))),
 }
 

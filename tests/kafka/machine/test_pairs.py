@@ -97,6 +97,16 @@ CHEATS = {
         "take changes net.note",
         notes(2, taking=["state.net.note.discard(sender=m.sender, receiver=m.receiver)"]),
     ),
+    "swept-after-a-look": (
+        "take changes net.note",
+        notes(
+            2,
+            taking=[
+                "require(state.net.note.count(sender=m.sender, receiver=m.receiver) > len(own.log))",
+                "state.net.note.discard(sender=m.sender, receiver=m.receiver)",
+            ],
+        ),
+    ),
     "kept-if-alone": (
         "take reads net.note",
         notes(2, taking=["if state.net.note.count(sender=m.sender, receiver=m.receiver) > 1:", f"    {TAKE}"]),
