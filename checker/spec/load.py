@@ -44,7 +44,7 @@ from tidegauge.checker.spec.toml_file import (
 )
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
-from tidegauge.model.errors import TraceError, UsageError
+from tidegauge.model.errors import SpecError, TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK
 
@@ -92,6 +92,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     source = _protocol_source(top)
     with blaming(document.place("bounds")):
         document = traits_of(source).completed(document)
+    document = _drop_unfitting_assumptions(document, source)
     top = Table(document, (), dict(document.data))
     blank = Spec(document.name, source, user_invariants(top), document=document)
     with blaming(document.place(FEATURES)):
@@ -139,6 +140,23 @@ def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabular
         known += plain.vocabulary().actions if (plain := traits.without_code(top.document)) else ()
         known += [f"{at}:{name}" for at in (*vocabulary.actions, START) for name in edits.variables()] if edits else []
     top.names(RESTRICTS, dict.fromkeys(known), "action", [])
+
+
+def _drop_unfitting_assumptions(document: Document, source: ProtocolSource) -> Document:
+    """Drop a shipped spec's `durable` and `reliable` if they name something that the user's copy of its file lacks.
+
+    Such a copy may be from an earlier release, and must still load. Any other copy is held to the inherited lists.
+    """
+    inherited = {
+        key: document.data[key] for key in (DURABLE, RELIABLE) if key in document.data and document._is_shipped(key)
+    }
+    if document._is_shipped(PROTOCOL):
+        return document
+    try:
+        _want_known_assumptions(Table(document, (), inherited), source)
+    except SpecError:
+        return replace(document, data={key: value for key, value in document.data.items() if key not in inherited})
+    return document
 
 
 def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:

@@ -121,3 +121,11 @@ def test_the_loop_of_the_beam_search_still_compiles():
     from tidegauge.checker.explore.core.search_loop import beam_loop
 
     assert callable(beam_loop(NO_CACHE).advance)
+
+
+@pytest.mark.filterwarnings("ignore:.* is deprecated; use tidegauge:DeprecationWarning")
+@pytest.mark.parametrize("keyword", ["more", "direction"])
+def test_a_kernel_takes_both_released_names_of_its_parameter(keyword):
+    from tidegauge.checker.explore.core.edge_kernels import mark_sources
+
+    assert mark_sources(ways=None, place=0, count=0, **{keyword: 1}) == 0

@@ -66,11 +66,11 @@ def test_the_command_resumes_the_older_checkpoint():
 
 @pytest.mark.parametrize("release", [BEFORE, SINCE])
 @pytest.mark.parametrize("base", [NAME, "between.toml"])
-def test_a_spec_with_a_copy_of_the_file_loads_without_the_shipped_list(release, base):
+def test_a_spec_with_a_copy_of_the_file_inherits_the_shipped_list_if_it_has_those_variables(release, base):
     Path(FILE).write_bytes(released_file(release))
     written("between.toml", f'extends = "{NAME}"\n')
     spec = load_spec(written("mine.toml", f'extends = "{base}"\nprotocol = "{FILE}"\n'))
-    assert "durable" not in spec.document.data
+    assert ("durable" in spec.document.data) == (release == SINCE)
 
 
 def test_a_spec_without_a_file_of_its_own_inherits_the_list():

@@ -159,6 +159,7 @@ ALIASES: Final = {
     "checker._decide.analyses.endings": "MOST_TOLD=MAX_SHOWN",
     "checker._core.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
     "checker._core.explore.core.random_walks": "Ground.walk.told=progress",
+    "checker._core.explore.kernels.edge_kernels": "mark_sources.more=direction",
     "checker._commands.export.labels": "told=edge_sentence",
     "checker._commands.export.page": "page_of.film=timeline",
     "checker._commands.export.svg": "DOUBT=WARNING svg_of.film=timeline",

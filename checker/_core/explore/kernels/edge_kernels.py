@@ -147,4 +147,5 @@ def source(words: int) -> str:
     choice = Choice(*[0] * len(Choice._fields))
     ways = Ways(0, 0, 0, 0)
     finding = {find_edges: (functions, table, rows, batch, 0, links, 0, 0, 0)}
-    return text_of({**finding, choose_edges: (choice, 0), mark_sources: (ways, 0, 0, 0)})
+    # `compat` wraps `mark_sources` to accept an older keyword, and `py_func` is the kernel itself.
+    return text_of({**finding, choose_edges: (choice, 0), mark_sources.py_func: (ways, 0, 0, 0)})
