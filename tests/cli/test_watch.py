@@ -2,11 +2,13 @@
 
 import json
 import re
+import shutil
 import signal
 import subprocess
 import sys
 import time
 from contextlib import contextmanager, suppress
+from functools import partial
 from pathlib import Path
 
 import psutil
@@ -15,6 +17,7 @@ from command_line import own_cache, started, tidegauge
 from typed_edits import COMMITS, JOINS, project
 
 from tidegauge.checker._base.processes import available_cores
+from tidegauge.checker.cli import _watch
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -166,6 +169,63 @@ def test_a_check_that_is_killed_is_reported(counter):
         session.checking()[0].kill()
         assert session.code() == 128 + signal.SIGKILL
         assert session.save("limit.py", limit(2)) == 0
+
+
+def test_it_follows_a_replaced_folder_and_leaves_no_earlier_verdict(counter):
+    def make_project(number):
+        Path("next").mkdir()
+        for name, text in {counter: SPEC, "counter.py": COUNTER, "limit.py": limit(number)}.items():
+            Path("next", name).write_text(text)
+        Path("next").rename("design")
+
+    make_project(2)
+    result = Path("result.json").absolute()
+    with watching(counter, f"--json={result}", start=partial(started, cwd="design")) as session:
+        assert (session.code(), result.exists()) == (0, True)
+        shutil.rmtree("design")
+        assert (session.code(), result.exists()) == (2, False)
+        make_project(4)
+        session.expect("Exit code 1")
+        assert json.loads(result.read_text())["verdict"] == "violated"
+        assert (session.save("design/limit.py", "def ("), result.exists()) == (2, False)
+
+
+def test_a_file_that_is_no_result_is_not_removed(counter):
+    with _watch._discard_stale_result(counter):
+        pass
+    assert Path(counter).read_text() == SPEC
+
+
+def test_a_stopped_check_starts_again_although_its_file_is_back_unchanged(counter, monkeypatch):
+    endings = [Path(counter), 2]
+    monkeypatch.setattr(_watch, "_warm_up", lambda _: None)
+    monkeypatch.setattr(_watch, "_checked", lambda *_: endings.pop(0))
+    monkeypatch.setattr(_watch, "_next_save", lambda *_: pytest.fail("it waits for another save"))
+    assert (tidegauge("check", counter, "--watch").code, endings) == (2, [])
+
+
+def test_it_ends_when_its_output_is_closed(counter):
+    with started("check", counter, "--watch", stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+        try:
+            assert any("Waiting" in str(line) for line in process.stderr)
+            process.stdout.close()
+            assert process.wait(PATIENCE) == 0
+        finally:
+            process.kill()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux kills a process with its parent")
+def test_a_check_in_a_long_builtin_call_ends_with_it(counter):
+    Path("limit.py").write_text(f"{limit(2)}print('summing', flush=True)\nTOTAL = sum(range(10**12))\n")
+    with watching(counter) as session:
+        session.expect("summing")
+        checks = session.checking()
+    try:
+        assert checks
+        await_end(checks)
+    finally:
+        for process in filter(is_running, checks):
+            process.kill()
 
 
 @pytest.mark.parametrize("flag", ["--scratch", "--checkpoint", "--resume"])
