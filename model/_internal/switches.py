@@ -13,6 +13,10 @@ AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
 UNSTAGED: Final = ContextVar[Any]("unstaged", default=None)
 #: While a machine's file runs, what is added to the limit of each `per_pair` kind of message.
 MORE_PER_PAIR: Final = ContextVar("more_per_pair", default=0)
+#: While a user's file runs for a check, the most bits that the state of its protocol may have.
+BIT_LIMIT: Final = ContextVar[int | None]("bit_limit", default=None)
+#: Set while code is staged at bounds that the user has not asked for, so that no warning describes those bounds.
+IS_QUIET: Final = ContextVar("is_quiet", default=False)
 #: Collects the lines at which symbolic staging loses track of the numbers that code is about.
 OPAQUE: Final = ContextVar[Any]("opaque", default=None)
 

@@ -123,9 +123,11 @@ class MachineSource(UserSource):
         """Stage the copy as a variant of Kafka."""
         if self.is_bare:
             return with_claims(self.as_written(), self.base, Bounds(**self.size), self.aids)
-        pair, variant = self._parts()
         if self.is_original:
+            pair, variant = self._parts()
             return replace(pair.original, _on_request=variant._on_request)
+        with self._limit_bits():
+            _, variant = self._parts()
         return self._checked(variant)
 
     def names(self) -> dict[str, Any]:

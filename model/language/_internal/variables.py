@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final
 
 from tidegauge.model._internal.seen import Caution
-from tidegauge.model._internal.switches import MORE_PER_PAIR
+from tidegauge.model._internal.switches import BIT_LIMIT, MORE_PER_PAIR
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.messages import (
     RECEIVER,
@@ -18,6 +18,13 @@ from tidegauge.model.language._internal.messages import (
     with_more_per_pair,
 )
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.state_size import (
+    StateTooLargeError,
+    advise_on_size,
+    count_bits,
+    explain_size,
+    locate_variable,
+)
 from tidegauge.model.language._internal.typed import Struct, domain_of
 from tidegauge.model.language.domains import Domain, leaf_count
 
@@ -34,11 +41,19 @@ def variables_of(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, 
 
 def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mapping[str, Domain]:
     """Refuse what is far too large before anything of its size is made."""
+    caller = here()
     for name, domain in (variables := variables_of(declared)).items():
         want_outermost(domain)
         if (count := leaf_count(domain)) > most:
             what = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"
-            raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or elements")
+            declaration = caller and locate_variable(name, variables, caller.file)
+            raise ModelError(what, where=declaration or caller, instead=advise_on_size(domain))
+    limit = BIT_LIMIT.get()
+    if limit and caller and not caller.is_ours:  # Kafka's model tests its own size
+        bits = sum(map(count_bits, variables.values()))
+        if bits > limit:
+            why, instead = explain_size(variables, caller.file)
+            raise StateTooLargeError(f"{bits:,} bits per state (at most {limit:,})", why=why, instead=instead)
     return variables
 
 
