@@ -80,6 +80,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: LaterGroup | None = None) ->
         check.stages = checklist(check.clock, recovery, *STAGES)
     check.run_plan(BOUNDED).run_plan(AFTER_A_STALL, to_the_end=True)
     known().note(map(check.verdict, check.properties))
+    check.is_announced = True  # the test for thresholds may still keep the user waiting
     return outcome_of(check, method)
 
 

@@ -8,7 +8,7 @@ from contextvars import ContextVar
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from tidegauge.model._internal.switches import switched
+from tidegauge.model._internal.switches import IS_QUIET, switched
 from tidegauge.model._sources import SNAPSHOT, read_once
 from tidegauge.model.errors import SourceLocation
 
@@ -28,7 +28,7 @@ class Caution(NamedTuple):
 
 def warn(cautions: Iterable[Caution]) -> None:
     for place, text, _ in cautions:
-        if place not in warned_lines:
+        if place not in warned_lines and not IS_QUIET.get():
             import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
 
             warned_lines.add(place)

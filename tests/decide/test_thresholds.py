@@ -3,15 +3,17 @@
 import json
 import shutil
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._commands.suite import gate
+from tidegauge.checker._decide.outcome import thresholds
 from tidegauge.checker._decide.outcome.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec import Spec, load_spec
 
 PROTOCOL = """from tidegauge.model.language import *
 def above(a, b): return a > b
@@ -48,15 +50,50 @@ def project(condition):
         ("(state.n + 1) // 2 > 1", 7),
         ("state.seen.is_some & (state.n - state.seen > 1)", 7),
         ("state.n + 1 > 3 - 2 * buggy + top", None),
+        *((condition, 7) for condition in ("state.n >= top - 2", "state.n + (2 - top) >= 0")),
         ("above(state.n, 2)", 2),
         *((f"state.n {each}", None) for each in ("> 0", ">= 1", "== 1", ">= 0", "<= top", "== -1")),
         ("maximum(state.n, 0) == 1", None),
         ("any_of(state.n == k for k in range(1, 9))", None),
     ],
 )
-def test_the_line_and_the_bound(condition, line):
+@pytest.mark.parametrize("budget", [0, 10**6])
+def test_the_line_and_the_bound(condition, line, budget, monkeypatch):
+    monkeypatch.setattr(thresholds, "_WORK_BUDGET", budget)
     found = {name: (each._threshold, each.bound) for name, each in out_of_reach(project(condition)).items()}
     assert found == ({"Low": (f"c.py:{line}", "top")} if line else {})
+
+
+@pytest.mark.parametrize(("budget", "is_staged_again"), [(0, False), (10**6, True)])
+def test_a_harmless_comparison_is_tested_only_within_the_budget(budget, is_staged_again, monkeypatch):
+    monkeypatch.setattr(thresholds, "_WORK_BUDGET", budget)
+    with patch.object(Spec, "_resized", autospec=True, side_effect=Spec._resized) as resize:
+        assert out_of_reach(project("state.n >= 0")) == {}
+    assert resize.called == is_staged_again
+
+
+def test_the_verdict_comes_first_and_ctrl_c_keeps_the_count(monkeypatch):
+    def interrupt(*_):
+        raise KeyboardInterrupt
+
+    project("state.n <= 2")
+    monkeypatch.setattr(thresholds, "_WORK_BUDGET", 0)
+    monkeypatch.setattr(Spec, "_resized", interrupt)
+    ended = tidegauge("check", "c.toml", "--method=search", "--json=out.json")
+    explored = json.loads(Path("out.json").read_text())["explored"]
+    assert "So far: Low" in ended.err
+    assert (ended.code, explored["distinct"], explored["complete"]) == (3, 3, True)
+
+
+def test_no_warning_is_about_raised_bounds(caplog):
+    project("state.n <= 2")
+    network = "dict(net=Messages(note=Record(number=Range(1, 70 * top))), "
+    Path("c.py").write_text(Path("c.py").read_text().replace("dict(", network))
+    spec = load_spec("c.toml")
+    assert out_of_reach(spec)
+    assert not caplog.records
+    spec.changed({"top": 3}).protocol()
+    assert "210 keys" in caplog.text
 
 
 def test_the_threshold_of_a_property_is_its_own():

@@ -6,10 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.limits import LimitReached, reason_of
 from tidegauge.checker._base.observer import Clock
 from tidegauge.checker._base.text import listed
-from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker._core.results.account import Account
 from tidegauge.checker._core.results.exercise import with_exercise, with_thresholds
 from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
@@ -31,7 +31,7 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     thresholds = _thresholds(check)  # first, since it may set `check.limit`
     outcome = _extent(check)
     traces: dict[str, Trace | None] = {}
-    has_sought_witnesses = not check.limit and (check.searched or not check.refuted)
+    has_sought_witnesses = outcome.explored.complete or (not check.limit and (check.searched or not check.refuted))
     if has_sought_witnesses:
         traces = {each.name: check.trace_to(each) for each in check.with_coverage_goals.witnesses}
     outcome = replace(
@@ -88,7 +88,7 @@ def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
     if any(check.verdict(each).verdict is Verdict.HOLDS for each in check.properties):
         try:
             with check.clock.phase("staging"):
-                return out_of_reach(check.spec, check.limiting)
+                return out_of_reach(check.spec, check.limiting, check.announce)
         except KeyboardInterrupt as interruption:
             check.limit = interruption
     return {}
@@ -97,6 +97,8 @@ def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
 def _extent(check: BoundedCheck) -> Outcome:
     """Return an outcome without verdicts, which says how much was explored, and why no more."""
     phases = check.clock.seconds
+    if check.limit and check.searched and check.searched.explored.complete:
+        return _stop_after_search(check, replace(check.searched, phases=phases), reason_of(check.limit))
     if check.limit:
         return cut_short((), check.limit, check.clock)
     if check.searched:
@@ -107,6 +109,17 @@ def _extent(check: BoundedCheck) -> Outcome:
     counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(counts.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
     return replace(counts, explored=explored, phases=phases)
+
+
+def _stop_after_search(check: BoundedCheck, searched: Outcome, stopped: Stopped) -> Outcome:
+    """Keep the counts of a complete search, in an outcome that Ctrl-C or a limit has since made inconclusive."""
+    has_queries = check.spec and check.spec.queries
+    if has_queries or check.scope.is_chosen or not check.command.announces:
+        # Queries, gates and further plans would draw conclusions from a search that is marked as complete.
+        explored = replace(searched.explored, stopped=stopped)
+        return replace(searched, explored=explored)
+    why = f"The search is complete, but the check did not finish: {stopped.text}."
+    return searched.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
 
 
 def replayed_outcome(check: BoundedCheck, method: str) -> Outcome:

@@ -8,15 +8,17 @@ makes the margin smaller.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from functools import cache
 from typing import Final, TypeAlias
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.outcome import Exercise
+from tidegauge.checker._decide.outcome.sign_tests import has_falling_number, is_sign_test
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.model._internal.switches import IS_QUIET, switched
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, SpecError, UsageError
 from tidegauge.model.language._margins import ACTIONS, Site, margin
 from tidegauge.model.language._symbolic.terms import CROWD
@@ -24,14 +26,19 @@ from tidegauge.model.language.domains import INT, Option
 
 #: The most by which a bound is raised so that a quotient changes. `offset // 3` needs a rise of 3.
 _LONGEST_STEP: Final = 4
+#: The budget of the test, in steps times cells at the spec's bounds. Staging a step may visit every cell.
+_WORK_BUDGET: Final = 10_000
 #: A comparison, as its owner and its place in the code. The owner is the name of a property, or else `ACTIONS`.
 _Comparison: TypeAlias = tuple[str, Site]
 
 
-def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, Exercise]:
+def out_of_reach(
+    spec: Spec, among: Collection[str] | None = None, announce: Callable[[], None] = lambda: None
+) -> dict[str, Exercise]:
     """Return, for each property, the first threshold that the bounds keep out of reach. `among` selects the bounds.
 
     All bounds are raised together to find the thresholds, and then one at a time to find which to name in the advice.
+    If that may take long, `announce` is called first.
     """
     if not spec.code:
         return {}
@@ -40,17 +47,17 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     # A bound's *partner* is one that it limits: a log does not get longer than the records allow.
     partners = traits.stretched_bounds()
     is_kafka = traits.is_shipped or bool(traits.edits())
-    # A custom protocol's bound of 0 switches something off.
-    bounds = [name for name in partners if name not in spec.unbounded and (is_kafka or used[name])]
-    if among is not None:
-        bounds = [name for name in bounds if name in among]
-    # A partner that is above its limit is lowered to it, since the excess is never used.
-    lowered = {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
+    bounds = _select_bounds(spec, partners, among, is_kafka)
+    lowered = _lower_partners(bounds, partners, used)
     sizes = used | lowered
     # If the code refuses the lowered bounds, take the spec's own. `step` is how far to raise a bound.
     margins, step = _margins(spec, lowered) or _margins(spec, {}) or ({}, 1)
     # A margin of 0 means that both results are in reach.
     constant = {comparison: distance for comparison, distance in margins.items() if distance}
+    if constant and bounds and (is_kafka or _is_past_budget(spec)):
+        if not is_kafka and _is_harmless(spec, constant):
+            return {}
+        announce()
 
     @cache
     def nearer(*names: str, at: Site | None = None) -> Collection[_Comparison] | None:
@@ -82,11 +89,43 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
             to_raise = bounds
         else:
             continue
-        place = _location(site, 0).portable
-        missing = Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
         affected = spec.invariants if owner == ACTIONS else [owner]
-        found = dict.fromkeys(affected, missing) | found  # an earlier threshold stays
+        found = dict.fromkeys(affected, _describe_threshold(site, to_raise)) | found  # an earlier threshold stays
     return found
+
+
+def _select_bounds(spec: Spec, names: Collection[str], among: Collection[str] | None, is_kafka: bool) -> list[str]:
+    """Return the bounds to raise. A custom protocol's bound of 0 switches something off, and so stays."""
+    bounds = [name for name in names if name not in spec.unbounded and (is_kafka or spec.used_bounds()[name])]
+    return [name for name in bounds if among is None or name in among]
+
+
+def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mapping[str, int]) -> dict[str, int]:
+    """Lower each partner that is above its limit to that limit, since the excess is never used."""
+    return {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
+
+
+@sized_for_proofs()
+def _is_past_budget(spec: Spec) -> bool:
+    protocol = spec.window().full_protocol()
+    return len(protocol.steps) * len(protocol.cells) > _WORK_BUDGET
+
+
+@sized_for_proofs()
+def _is_harmless(spec: Spec, comparisons: Collection[_Comparison]) -> bool:
+    """Whether none of these constant comparisons could hide a violation.
+
+    A threshold fails a strict gate. So if there may be one, the test must finish, whatever it costs.
+    """
+    protocol = spec.window().full_protocol()
+    if has_falling_number(spec.code):
+        return False
+    return all(is_sign_test(_location(site, 0), protocol._margins[owner][site]) for owner, site in comparisons)
+
+
+def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:
+    place = _location(site, 0).portable
+    return Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
 
 
 def _location(site: Site, frame: int) -> SourceLocation:
@@ -104,7 +143,7 @@ def _margins(
     They are those of the actions and the selected properties. With a site, a machine's other actions are left out.
     None if the code does not take these bounds."""
     try:
-        with sized_for_proofs():
+        with sized_for_proofs(), switched(IS_QUIET, bool(bounds)):
             sized = spec._resized(bounds) if bounds else spec.window()
             edits = None if spec.user_invariants or spec.queries else traits_of(sized.protocol_source).edits()
             if edits is None:
