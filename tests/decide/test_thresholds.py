@@ -3,7 +3,6 @@
 import json
 import shutil
 from pathlib import Path
-from unittest.mock import patch
 
 import pytest
 from command_line import elsewhere, tidegauge
@@ -51,25 +50,18 @@ def project(condition):
         ("state.seen.is_some & (state.n - state.seen > 1)", 7),
         ("state.n + 1 > 3 - 2 * buggy + top", None),
         *((condition, 7) for condition in ("state.n >= top - 2", "state.n + (2 - top) >= 0")),
+        ("state.n + (1 if top < 3 else 0) - 1 >= 0", 7),
+        ("state.n + len(range(top, 3)) - 1 >= 0", 7),
         ("above(state.n, 2)", 2),
         *((f"state.n {each}", None) for each in ("> 0", ">= 1", "== 1", ">= 0", "<= top", "== -1")),
         ("maximum(state.n, 0) == 1", None),
         ("any_of(state.n == k for k in range(1, 9))", None),
     ],
 )
-@pytest.mark.parametrize("budget", [0, 10**6])
-def test_the_line_and_the_bound(condition, line, budget, monkeypatch):
-    monkeypatch.setattr(thresholds, "_WORK_BUDGET", budget)
+def test_the_line_and_the_bound(condition, line, monkeypatch):
+    monkeypatch.setattr(thresholds, "_WORK_BUDGET", 0)  # no threshold is missed past the budget
     found = {name: (each._threshold, each.bound) for name, each in out_of_reach(project(condition)).items()}
     assert found == ({"Low": (f"c.py:{line}", "top")} if line else {})
-
-
-@pytest.mark.parametrize(("budget", "is_staged_again"), [(0, False), (10**6, True)])
-def test_a_harmless_comparison_is_tested_only_within_the_budget(budget, is_staged_again, monkeypatch):
-    monkeypatch.setattr(thresholds, "_WORK_BUDGET", budget)
-    with patch.object(Spec, "_resized", autospec=True, side_effect=Spec._resized) as resize:
-        assert out_of_reach(project("state.n >= 0")) == {}
-    assert resize.called == is_staged_again
 
 
 def test_the_verdict_comes_first_and_ctrl_c_keeps_the_count(monkeypatch):

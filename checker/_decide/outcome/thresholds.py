@@ -14,7 +14,6 @@ from typing import Final, TypeAlias
 
 from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.outcome import Exercise
-from tidegauge.checker._decide.outcome.sign_tests import has_falling_number, is_sign_test
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -26,7 +25,7 @@ from tidegauge.model.language.domains import INT, Option
 
 #: The most by which a bound is raised so that a quotient changes. `offset // 3` needs a rise of 3.
 _LONGEST_STEP: Final = 4
-#: The budget of the test, in steps times cells at the spec's bounds. Staging a step may visit every cell.
+#: The most work that a verdict waits for, in steps times cells at the spec's bounds. A step may visit every cell.
 _WORK_BUDGET: Final = 10_000
 #: A comparison, as its owner and its place in the code. The owner is the name of a property, or else `ACTIONS`.
 _Comparison: TypeAlias = tuple[str, Site]
@@ -38,7 +37,7 @@ def out_of_reach(
     """Return, for each property, the first threshold that the bounds keep out of reach. `among` selects the bounds.
 
     All bounds are raised together to find the thresholds, and then one at a time to find which to name in the advice.
-    If that may take long, `announce` is called first.
+    If that may take long, `announce` is called first. The test still finishes, since a threshold fails a strict gate.
     """
     if not spec.code:
         return {}
@@ -55,8 +54,6 @@ def out_of_reach(
     # A margin of 0 means that both results are in reach.
     constant = {comparison: distance for comparison, distance in margins.items() if distance}
     if constant and bounds and (is_kafka or _is_past_budget(spec)):
-        if not is_kafka and _is_harmless(spec, constant):
-            return {}
         announce()
 
     @cache
@@ -109,18 +106,6 @@ def _lower_partners(bounds: list[str], partners: Mapping[str, str], used: Mappin
 def _is_past_budget(spec: Spec) -> bool:
     protocol = spec.window().full_protocol()
     return len(protocol.steps) * len(protocol.cells) > _WORK_BUDGET
-
-
-@sized_for_proofs()
-def _is_harmless(spec: Spec, comparisons: Collection[_Comparison]) -> bool:
-    """Whether none of these constant comparisons could hide a violation.
-
-    A threshold fails a strict gate. So if there may be one, the test must finish, whatever it costs.
-    """
-    protocol = spec.window().full_protocol()
-    if has_falling_number(spec.code):
-        return False
-    return all(is_sign_test(_location(site, 0), protocol._margins[owner][site]) for owner, site in comparisons)
 
 
 def _describe_threshold(site: Site, to_raise: list[str]) -> Exercise:
