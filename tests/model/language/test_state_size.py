@@ -65,6 +65,11 @@ def test_another_protocol_of_the_file_may_be_too_large():
     assert load(FULL, "other =", small).protocol().name == "small"
 
 
+def test_one_helper_may_make_a_small_protocol_and_a_large_one():
+    calls = "model = make(dict(flag=Bool()))\nlarge = make(variables)"
+    assert len(load(FULL, "def make(variables): return", calls).protocol().cells) == 1
+
+
 def test_a_machine_is_refused_before_staging():
     note = "class Note(Struct):\n    sender: Replica\n    receiver: Replica\n    end: Offset"
     edit = (*net(note, "Messages(note=Note).per_pair(100)"), *action("fail(me: Replica)", "own.missing = True"))
