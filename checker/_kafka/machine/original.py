@@ -17,7 +17,6 @@ from tidegauge.checker._kafka.machine.cells import cells_of
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.staging import with_kept_steps
 from tidegauge.checker._kafka.machine.stamps import STAMPED, Original
-from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import Document, load_document
@@ -31,15 +30,13 @@ from tidegauge.model.user_code import run, written_in_language
 
 #: The truncation policy that every machine runs with.
 POLICY: Final = "kip-279"
-#: The spec that the machine with late messages equals.
-WITH_MESSAGES: Final = "strong/fixed-release"
 
 
 def spec_of(base: Original, on_fetch: bool = False) -> Document:
     """Return the shipped spec that the machine equals. With `on_fetch`, its followers truncate on a fetch (KIP-595)."""
-    if base.has_messages:
-        return load_document(WITH_MESSAGES)
-    return load_document(POLICIES[f"{POLICY}-on-fetch" if on_fetch else POLICY])
+    if on_fetch and base.spec_on_fetch:
+        return load_document(base.spec_on_fetch)
+    return load_document(base.spec)
 
 
 @lru_cache(maxsize=8)
@@ -59,7 +56,7 @@ def run_original(base: Original, on_fetch: bool, bounds: Mapping[str, Any]) -> A
     """Call the machine's function with these bounds, which may be unknown.
 
     The machine with messages has no parameter `on_fetch`."""
-    switches = {} if base.has_messages else {"on_fetch": on_fetch}
+    switches = {"on_fetch": on_fetch} if base.spec_on_fetch else {}
     return definition_of(base)(policy=load_policy(POLICY), **switches, **bounds)
 
 

@@ -25,7 +25,7 @@ from tidegauge.checker._kafka.machine.original import (
     truncates_on_fetch,
 )
 from tidegauge.checker._kafka.machine.staging import in_part
-from tidegauge.checker._kafka.machine.stamps import SMALL, STAMPED, UNSTAMPED, Original
+from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED, Original
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.machine.world import with_losses
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
@@ -68,7 +68,7 @@ class MachineSource(UserSource):
     def reads_history(self) -> bool:
         """Whether the file's lemmas need the history of epochs, or the terms that it restates for Kafka's lemmas do."""
         file = UserSource(self.name, self.path, self.function)
-        return self.base is SMALL and _imports_facts(file, self._definition())
+        return self.base.has_epoch_history and _imports_facts(file, self._definition())
 
     @property
     def has_own_lemmas(self) -> bool:

@@ -13,14 +13,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
-from pathlib import Path
 from typing import Any, cast
 
 from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import Pair, declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import OF_THE_QUESTION, weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.stamps import SMALL
 from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.machine.world import World
@@ -151,7 +149,8 @@ class MachineEdits:
         self.quote = self._lines.quote
         self.sketch = self._lines.original.sketch
         self.records = self._lines.original.records
-        self.mined = Path(__file__).parent / "runs" / self.sketch.name
+        self.mined = self._lines.original.runs
+        self.original_name = self._lines.original.name
 
     @property
     def _pair(self) -> Pair:
@@ -160,7 +159,7 @@ class MachineEdits:
 
     def in_any_cluster(self) -> MachineSource | None:
         """Return the copy with an unknown number of brokers. Only the small machine has a proof for that."""
-        return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
+        return replace(self._source, is_crowd=True) if self._lines.original.has_any_cluster_proof else None
 
     def with_aids(self, aids: Aids) -> MachineSource:
         return replace(self._source, aids=aids)
@@ -170,7 +169,7 @@ class MachineEdits:
 
     def can_use_history(self) -> bool:
         pair = self._pair
-        return pair.base is SMALL and bool(pair.added) and VARIABLES.keys().isdisjoint(pair.copy.variables)
+        return pair.base.has_epoch_history and bool(pair.added) and VARIABLES.keys().isdisjoint(pair.copy.variables)
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
         """Return the copy without the steps of these actions, unless they are crashes."""

@@ -69,6 +69,8 @@ class Assumptions(Interface):
 
 
 class Edits(Interface):
+    #: Identifies the original among the shipped machines, for cache keys.
+    original_name: str
     #: The file with the original's plans of recovery. They are checked like any others.
     sketch: Path
     #: The file with the runs that refute the original's mutants. They are only replayed.

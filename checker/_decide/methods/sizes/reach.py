@@ -31,7 +31,7 @@ def unreached(spec: Spec, system: System, fixed: Collection[str]) -> set[str]:
     if not alike:
         return set()
     ours = Outline.of(system)
-    theirs = _of_the_original(spec, system, fixed, edits.sketch.name)  # that file's name identifies the original
+    theirs = _of_the_original(spec, system, fixed, edits.original_name)
     if not {*theirs.types} <= {*ours.types}:  # the copy may add variables, but not change one
         return set()
     # The first action makes the initial states. It need not be in `alike`, since every audit compares those.
