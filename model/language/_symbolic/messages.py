@@ -17,7 +17,7 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.containers import RecordValue
 from tidegauge.model.language._symbolic.scalars import CONTAINERS, every, term_of, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
-from tidegauge.model.language.domains import Scalar
+from tidegauge.model.language.domains import Range, Scalar
 
 
 def sent(kind: Kind, table: Term, keys: Sequence[Term], payload: Sequence[Term], copies: int | None = None) -> Term:
@@ -119,7 +119,10 @@ class KindValue(cells.KindValue):
             yield [loop] if loop else [], term_of(held, t.BOOLEAN)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Any:
-        """A binder counts over one key field, so the others are listed."""
+        """A binder counts over one key field, so the others are listed.
+
+        A fixed range of numbers, such as the positions in a pair, is always listed: no proof can count over numbers.
+        """
         domains = {name: each for name, each in self._kind.keys.items() if name not in fields}
         free = sorted(domains, key=lambda name: loops.listed(every(domains[name])) is None)
         given, total = wrap(self._given(fields)), wrap(t.ZERO)
@@ -128,7 +131,9 @@ class KindValue(cells.KindValue):
             return given & body(tuple(self._key(name, {**fields, **chosen}) for name in self._kind.keys))
 
         for keys in product(*(list(domains[name]) for name in free[:-1])):
-            lasts = domains[free[-1]] if free else [None]
+            lasts: Any = domains[free[-1]] if free else [None]
+            if isinstance(lasts, Range) and loops.listed(every(lasts)) is not None:
+                lasts = list(lasts)
             total += loops.count(holds(dict(zip(free, (*keys, each), strict=False))) for each in lasts)
         return total
 
