@@ -118,7 +118,8 @@ def _with_own_liveness(
     if sized.verdict is Verdict.VIOLATED:
         return replace(sized, invariants=invariants)
     reasons = (*first.reservations, *sized.reasons)
-    return replace(first, invariants=invariants, reservations=reasons, _noted=sized._noted)
+    account = replace(first._account, safe_shortcuts=sized._account.safe_shortcuts)
+    return replace(first, invariants=invariants, reservations=reasons, _noted=sized._noted, _account=account)
 
 
 def _at_given_bounds(check: AllSizesCheck, looks_first: bool) -> Outcome:

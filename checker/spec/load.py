@@ -20,6 +20,7 @@ from tidegauge.checker.spec._internal.keys import (
     RESTRICTS,
     SCENARIOS,
     START,
+    STRICTNESS,
     VARIANT,
 )
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
@@ -69,6 +70,7 @@ KEYS: Final = (
     DURABLE,
     RELIABLE,
     SCENARIOS,
+    STRICTNESS,
 )
 
 
@@ -104,6 +106,8 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         _want_restrictable(top, source, vocabulary)
     if not is_trusted:
         _want_known_assumptions(top, source)
+    if STRICTNESS in top.values:
+        _require_known_strictness(top, source)
     invariants = _properties(top, vocabulary)
     quick = top.table("quick")
     loaded = replace(
@@ -153,6 +157,14 @@ def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:
             for kind in filter(edits.world().per_pair().__contains__, kinds):
                 what = f"{kind} cannot be reliable, since per_pair loses messages"
                 raise top.error(what, key, instead="Remove it from the list, and let its sender send it again")
+
+
+def _require_known_strictness(top: Table, source: ProtocolSource) -> None:
+    if not traits_of(source).edits():
+        raise top.error(f"{STRICTNESS} is only for an edited machine", STRICTNESS, instead="Remove the key")
+    level = top.values[STRICTNESS]
+    if type(level) is not int or level not in (1, 2):
+        raise top.error(f"{STRICTNESS} must be 1 or 2", STRICTNESS, instead=f"Write {STRICTNESS} = 2")
 
 
 def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:

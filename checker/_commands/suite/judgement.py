@@ -18,7 +18,7 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec._internal.keys import RESTRICTS, STRICTNESS
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.load import KEYS
 from tidegauge.checker.spec.proof import SIZELESS
@@ -58,6 +58,7 @@ class Kind(enum.Enum):
     CANNOT_FAIL = "cannot fail"
     ASSUMED = "undeclared assumption"
     SCENARIO = "failed scenario"
+    UNPROVED_SHORTCUT = "unproved shortcut"
 
 
 class About(enum.Enum):
@@ -88,6 +89,8 @@ _WITH_RESTRICTS: Final = {
     Kind.UNSEEN: Kind.INCONCLUSIVE,
     Kind.UNCOMPARED: Kind.INCONCLUSIVE,
 }
+#: The further notices that `--strict` fails on if the spec has `strictness = 2`, as a new project does.
+_AT_STRICTNESS_2: Final = (Kind.UNPROVED_SHORTCUT,)
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
 
 
@@ -187,6 +190,8 @@ def strictly(judged: SpecResult) -> SpecResult:
         # Learning has spared the search that would have decided it, and a custom protocol cannot have the key.
         kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
     keys = judged.spec.document.data if judged.spec else {}  # a spec from before a list gets only the notice
+    if keys.get(STRICTNESS) == 2:
+        kinds |= {kind: kind for kind in _AT_STRICTNESS_2}
     assumed = [each for each in judged.notices if each.kind is Kind.ASSUMED and each.name in keys]
     failing = (*(replace(each, kind=kinds[each.kind]) for each in judged.notices if each.kind in kinds), *assumed)
     notices = tuple(each for each in judged.notices if each.kind not in kinds and each not in assumed)

@@ -53,7 +53,12 @@ class Findings:
     def caveats(self, *kinds: CaveatKind | Shown) -> list[Caveat]:
         """Return the caveats of these kinds, or that are shown in these places, in the order of `CaveatKind`."""
         wanted = (kind for kind in CaveatKind if kind in kinds or kind.shown in kinds)
-        return [each for kind in wanted for each in self.found if isinstance(each, Caveat) and each.kind == kind]
+        caveats = [each for kind in wanted for each in self.found if isinstance(each, Caveat) and each.kind == kind]
+        return [caveat for caveat in caveats if not self._is_declared_shortcut(caveat)]
+
+    def _is_declared_shortcut(self, finding: Difference | Caveat) -> bool:
+        """Whether this is an unproved shortcut that the spec accepts. It is then stated, but is no warning."""
+        return finding.kind is CaveatKind.UNPROVED_SHORTCUT and finding.name in self.declared
 
     def text(self, *kinds: CaveatKind | Shown, name: str | None = None) -> str:
         """Return the sentences of those caveats. With a `name`, return only those that have it."""
@@ -133,6 +138,8 @@ class Findings:
     def intended(self) -> str:
         """Sentences on what is no reason for a warning: the declared restrictions, and the changed effects."""
         sentences = [*self.restrictions(self.declared).values()]
+        shortcuts = filter(self._is_declared_shortcut, self.found)
+        sentences += (f"As declared, the shortcut {shortcut.name} is not proved to be safe." for shortcut in shortcuts)
         variables = dict.fromkeys(name for names in self.effects.values() for name in names)
         if variables:
             sentences.append(f"Custom code changes the effect of {listed([*self.effects])} on {listed([*variables])}.")

@@ -50,6 +50,8 @@ class Account:
     to_write: tuple[str, ...] = ()
     is_reviewed: bool = False  # whether those lines also show the state from which a step breaks a claim
     ruled_out: RuledOut | None = None
+    #: Each action of a machine whose shortcut a proof for all sizes has shown to be safe, with that proof's bounds.
+    safe_shortcuts: tuple[tuple[str, tuple[tuple[str, int | str], ...]], ...] = ()
 
     @property
     def aids(self) -> Aids:

@@ -12,10 +12,18 @@ from typing import Final
 from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide.groups.conclusion import Conclusion
 from tidegauge.checker._decide.groups.rows import Block, Plan, Row
-from tidegauge.checker._decide.methods.findings import lost_messages, one_more, stalls, unused_runs, world
-from tidegauge.checker._decide.plans.conditions import is_large, unless
+from tidegauge.checker._decide.methods.findings import lost_messages, one_more, shortcuts, stalls, unused_runs, world
+from tidegauge.checker._decide.plans import budgets
+from tidegauge.checker._decide.plans.conditions import is_large, is_refutable, unless
 from tidegauge.checker._decide.plans.recovery import BRIEF_RECOVERY, LISTED_STALL, RECOVERY, STALL_SEARCH
-from tidegauge.checker._decide.plans.shared_rows import LONG_SAMPLING, SHORT_SEARCH, SIDE_SAMPLING
+from tidegauge.checker._decide.plans.shared_rows import (
+    INDUCTION,
+    LONG_SAMPLING,
+    SHORT_SEARCH,
+    SIDE_SAMPLING,
+    TRIAL_SEARCH,
+    learner,
+)
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
@@ -152,6 +160,13 @@ TURN_OF_RECOVERY: Final[Plan] = [
     )
 ]
 
+#: Decides at fixed bounds whether a shortcut of the original is safe, once its usual lemmas have failed.
+_SHORTCUT: Final[Plan] = [
+    SHORT_SEARCH,
+    INDUCTION,
+    Block([*SIDE_SAMPLING, TRIAL_SEARCH, learner(budgets.FIRST_LESSON)], when=[is_refutable]),
+]
+
 #: For every spec.
 FINDINGS: Final[Plan] = [
     Row("one more message", one_more.search, when=[tests_vacuity, would_pass, limits_messages], plan=LONG_SAMPLING),
@@ -175,4 +190,5 @@ FINDINGS: Final[Plan] = [
     ),
     Row("unused runs", unused_runs.unused_runs, when=[lists_runs]),
     Row("comparison with the original", world.with_the_original, when=[tests_vacuity]),
+    Row("shortcuts", shortcuts.check_shortcuts, when=[tests_vacuity, is_machine, has_good_verdict], plan=_SHORTCUT),
 ]

@@ -17,7 +17,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
-from itertools import starmap
 from typing import Any, Final, TypeAlias, cast
 
 from tidegauge.checker._kafka.machine.carried import Carried
@@ -99,7 +98,8 @@ def _crashes(state: Any, after: Any, replica: Any) -> Truth:
 
 def crashes_are_counted(state: Any, after: Any) -> Truth:
     """`crashes_left` changes only by one, when a broker crashes."""
-    return any_of(after.crashes_left == state.crashes_left, *(_crashes(state, after, each) for each in state.replicas))
+    is_crash = any_of(_crashes(state, after, replica) for replica in state.replicas)
+    return any_of(after.crashes_left == state.crashes_left, is_crash)
 
 
 def losses_are_counted(state: Any, after: Any) -> Truth:
@@ -137,7 +137,7 @@ def new_records_have_new_ids(state: Any, after: Any) -> Truth:
         return implies((own.leader == leader) & own.log.has(at), is_known | is_new)
 
     ids_are_right = (has_right_id(each, at) for each in state.replicas for at in state.replicas[each].log.offsets)
-    return all_of(state.next_record <= after.next_record, *ids_are_right)
+    return all_of(state.next_record <= after.next_record, all_of(ids_are_right))
 
 
 def records_are_counted(state: Any, after: Any) -> Truth:
@@ -160,7 +160,7 @@ def elections_are_announced(state: Any, after: Any) -> Truth:
         after.requests[at].leader == where(elects & (epoch == at), new.leader, state.requests[at].leader)
         for at in state.requests
     )
-    return all_of(stays | elects, *are_announced)
+    return all_of(stays | elects, all_of(are_announced))
 
 
 def leaders_are_elected(state: Any, after: Any) -> Truth:
@@ -184,6 +184,11 @@ def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     # and forget its request.
     forgotten = sum(where(old.proposal.isr == new.proposal.isr, 0, 1) for old, new in brokers)
     outdates_all = all_of(forgotten <= 1, *(~new.proposal.stands for _, new in brokers))
+    return outdates_all | keeps_isr_requests(state, after)
+
+
+def keeps_isr_requests(state: Any, after: Any) -> Truth:
+    """The rule on ISR requests, for a step that does not outdate all of them."""
 
     def stays_or_ends(old: Any, new: Any) -> Truth:
         request = old.proposal
@@ -195,8 +200,7 @@ def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     return any_of(
         state.quorum.isr != after.quorum.isr,
         state.quorum.leader_epoch != after.quorum.leader_epoch,
-        outdates_all,
-        all_of(starmap(stays_or_ends, brokers)),
+        all_of(stays_or_ends(state.replicas[replica], after.replicas[replica]) for replica in state.replicas),
     )
 
 
@@ -271,7 +275,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
             breaches += _changes(pair, step, twin)
         for rule, violation in zip(applied, violations, strict=True):
             name, what = RULES[rule]
-            # The original's steps break the rules only in unreachable states. There, a copy may do so too.
+            # Where the twin breaks the rule too, the state must be unreachable. `shortcuts.py` sees to that.
             states = ex.conjunction((violation(step), ex.negate(violation(twin)) if twin else ex.TRUE))
             if rule in (commits_are_acknowledged, new_records_have_new_ids):  # a fetched value may only seem new
                 states = ex.conjunction((states, carried.unexcused(step, name)))

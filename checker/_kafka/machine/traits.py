@@ -18,6 +18,7 @@ from typing import Any, cast
 from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import Pair, declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import OF_THE_QUESTION, weakenings
+from tidegauge.checker._kafka.machine.shortcuts import list_shortcuts
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
 from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
@@ -25,7 +26,7 @@ from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker._kafka.spec.bounds_table import KafkaBounds
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.edits import Deviation, Weakening
+from tidegauge.checker.spec._internal.edits import Deviation, Shortcut, Weakening
 from tidegauge.checker.spec._internal.guesses import Aids, Subject
 from tidegauge.checker.spec._internal.keys import MERGED_REQUEST, RESTRICTS
 from tidegauge.checker.spec._internal.traits import Place, Traits
@@ -281,6 +282,9 @@ class MachineEdits:
             edited = frozenset((*self.actions(), *self._pair.edited))
             with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited)
             yield from remote_uses(with_room.pair(), self._lines, has_spare_slot=True)
+
+    def list_shortcuts(self) -> Iterator[Shortcut]:
+        return list_shortcuts(self._pair)
 
     def is_of_the_question(self, variable: str) -> bool:
         return variable in OF_THE_QUESTION

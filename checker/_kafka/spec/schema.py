@@ -148,6 +148,7 @@ def _keys() -> dict[str, Schema]:
         "restricts": _names("Actions of Kafka that custom code is meant to block; gate --strict fails on any other."),
         "durable": _names("For a machine: the new variables of a broker that a crash keeps, or takes for the disk."),
         "reliable": _names("For a machine: the kinds of message whose loss would leave the partition stuck."),
+        "strictness": {"description": "For a machine: with 2, gate --strict fails on more warnings.", "enum": [1, 2]},
         "bounds": _own_bounds("How large the model is."),
         FEATURES: _table("Single rules in which the spec differs from its variant.", _features())
         | {"additionalProperties": {"type": "string"}},

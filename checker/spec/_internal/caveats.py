@@ -49,6 +49,7 @@ class CaveatKind(enum.StrEnum):
     SIZES = "sizes"
     OTHER_CLUSTER = "other cluster", Shown.ASIDE
     LARGER_BOUNDS = "restricted at larger bounds", Shown.ASIDE
+    UNPROVED_SHORTCUT = "unproved shortcut", Shown.ASIDE, "unproved shortcut"  # named as `restricts` declares it
     LOSSES_OPEN = "open with lost messages", Shown.ASIDE
     STALL = "stuck state", Shown.ASIDE
     UNUSED_RUN = "unused run", Shown.ASIDE, "code not used"

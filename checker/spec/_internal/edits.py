@@ -11,6 +11,7 @@ from tidegauge.checker.spec._internal.guesses import Aids, Subject
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 
@@ -24,6 +25,27 @@ class Weakening(NamedTuple):
     states: Expr
     is_remote: bool = False  # it uses another actor's variable
     is_merged: bool = False  # it does so as the original's merged requests do, so `ACTION:merged-request` declares it
+
+
+class Shortcut(NamedTuple):
+    """An action that keeps a rule in the original only because some states are unreachable there."""
+
+    action: str
+    variable: str
+    what: str  # completes "lets the action …"
+    #: Each of the action's steps in the copy, with the states from which it breaks the rule.
+    breaches: Sequence[tuple[Step, Expr]]
+    #: The rule as an unstaged invariant of a step, for a proof for all sizes.
+    rule: PredicateFunction
+    #: A step need not keep the rule if it satisfies this from every state, reachable or not.
+    exemption: PredicateFunction
+    #: The names of the lemmas to try first.
+    lemmas: Sequence[str]
+
+    @property
+    def name(self) -> str:
+        """What declares it under `restricts`."""
+        return f"{self.action}:{self.variable}"
 
 
 class Deviation(NamedTuple):
@@ -145,6 +167,9 @@ class Edits(Interface):
 
     def weakenings(self) -> Iterator[Weakening]:
         """The ways in which a step of the copy may change the question."""
+
+    def list_shortcuts(self) -> Iterator[Shortcut]:
+        """Yield the original's shortcuts that an edit of another action could make unsafe."""
 
     def is_of_the_question(self, variable: str) -> bool:
         """Whether another effect on this variable may be such a way, as for a bound's counter or a history."""

@@ -15,4 +15,5 @@ ANY_CRASH: Final = "any_crash"  # under `restricts`: a broker's own variables ma
 MERGED_REQUEST: Final = "merged-request"  # under `restricts`, after an action; no variable can have this name
 DURABLE: Final = "durable"
 RELIABLE: Final = "reliable"
+STRICTNESS: Final = "strictness"  # 1 unless stated. `new` writes 2, with which `gate --strict` fails on more
 SCENARIOS: Final = "scenarios"

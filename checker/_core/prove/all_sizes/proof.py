@@ -33,6 +33,7 @@ from tidegauge.checker._core.prove.all_sizes.trees import Tree
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.model.language._symbolic import Predicate
 from tidegauge.model.language.domains import Scalarset
+from tidegauge.model.language.marks import PredicateFunction
 
 #: The number of batches. It is the same for any number of workers, so that the result is too.
 _BATCHES: Final = 4
@@ -179,6 +180,24 @@ class Induction:
         self._prover.context.spent = 0
         with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goals:
             return goals.follow(guard, str(step))
+
+    def proves_rule(self, action: str, rule: PredicateFunction, exemption: PredicateFunction) -> bool:
+        """Whether the claims are shown to imply that each step of the action satisfies an invariant of steps.
+
+        A step also passes if it satisfies the `exemption` whatever the claims say.
+        """
+        system = self._system
+        steps = [step for step in system.steps if step.action.name == action]
+        for case in (case for step in steps for case in step.cases()):
+            both_states = Lowering(system.before, case.after)
+            self._prover.context.spent = 0
+            situation = Situation(condition=case.guard, named=case.named, most_members=case.action.most_members)
+            with self._prover.goals(self._claims, situation) as goals:
+                if goals.follow(system.holds(system.form.predicate(rule), both_states), str(case)):
+                    continue
+            if not self.allows(case, system.holds(system.form.predicate(exemption), both_states)):
+                return False
+        return True
 
     def _follows(self, claim: Formula, name: str) -> bool:
         """Whether the claims are shown to imply a formula about the same state."""

@@ -18,6 +18,7 @@ from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
 from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, resized, with_aids, without_report
 from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker._decide.methods.sizes import growth
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -71,7 +72,9 @@ def any_cluster_induction(check: MachineCheck, work: int | None = None) -> Itera
     left = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
     check.one_cluster = " ".join(f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in left)
     if attempt.certificate:
-        yield Inductive.for_all_sizes(attempt.certificate, spec)
+        proof = Inductive.for_all_sizes(attempt.certificate, spec)
+        shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
+        yield proof
 
 
 def _note_failure(check: MachineCheck, attempt: Attempt) -> None:

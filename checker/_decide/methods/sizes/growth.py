@@ -15,6 +15,7 @@ from tidegauge.checker._decide.groups.machine import MachineCheck
 from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE, with_fewest_replicas
 from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.actions import custom_actions
+from tidegauge.checker._decide.methods.findings import shortcuts
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.guesses import NO_AIDS
 from tidegauge.checker.spec._internal.symbolic import for_induction
@@ -60,7 +61,10 @@ def all_sizes_induction(check: AllSizesCheck, work: int | None, plan: Plan = ())
     if attempt.certificate and isinstance(check, MachineCheck):
         check.may_block = Comparison(check, attempt.finite, attempt.unreached).may_block()
     if attempt.certificate:
-        yield Inductive.for_all_sizes(attempt.certificate, spec)
+        proof = Inductive.for_all_sizes(attempt.certificate, spec)
+        if isinstance(check, MachineCheck):
+            shortcuts.prove_for_all_sizes(check, attempt.induction, proof.scope)
+        yield proof
 
 
 def not_inductive(check: AllSizesCheck, with_replicas: Callable[[Spec], Spec]) -> Iterator[Spec]:

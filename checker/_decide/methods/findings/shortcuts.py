@@ -1,0 +1,176 @@
+"""Checks that an edit has not made a shortcut of the original unsafe. This is trusted code.
+
+Some of the original's steps would break a rule, such as "a sender cannot take a request back", but only in states that
+the original never reaches. A verdict on a copy needs the same premise, at the same scope. There are three outcomes:
+
+- The premise is proved, and the report says nothing.
+- A replayed run breaks the rule. That is a restriction, which the spec must declare.
+- Neither is found, and the report warns.
+
+A proof for all sizes calls `prove_for_all_sizes` while it still has its lemmas. The plan `FINDINGS` later calls
+`check_shortcuts`, which handles verdicts within bounds, looks for runs, and reports.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.restrictions.design import COMPARING
+from tidegauge.checker._core.restrictions.difference import WEAKENS, Difference
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.compact import run_of
+from tidegauge.checker._decide.groups.bounded import BoundedCheck, fits_a_search
+from tidegauge.checker._decide.groups.conclusion import Conclusion
+from tidegauge.checker._decide.groups.machine import MachineCheck
+from tidegauge.checker._decide.groups.other_bounds import TOO_LARGE
+from tidegauge.checker._decide.groups.rows import Plan
+from tidegauge.checker._decide.methods.findings.stalls import above_the_edit
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.edits import Edits, Shortcut
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.model.errors import ModelFault, SourceLocation
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.evaluate import apply, evaluate, step_text
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate, Protocol, State
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.all_sizes.proof import Induction
+
+
+def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope) -> None:
+    """Note the shortcuts that the lemmas of a finished proof show to be safe in its scope."""
+    from tidegauge.checker._core.prove.all_sizes.solver import tuned
+
+    with suppress(*TOO_LARGE), check.clock.phase(COMPARING), tuned():
+        for shortcut in check.edits.list_shortcuts():
+            if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption):
+                check.own.note(safe_shortcuts=(*check.own.account.safe_shortcuts, (shortcut.action, scope.bounds)))
+
+
+def check_shortcuts(check: Conclusion, plan: Plan) -> None:
+    """Report each shortcut that is not proved safe wherever an invariant holds. The plan decides at fixed bounds."""
+    assert check.findings is not None
+    reported = {(difference.action, difference.what) for difference in check.findings.differences}
+    for shortcut in _get_edits(check.spec).list_shortcuts():
+        if (shortcut.action, shortcut.what) in reported:  # the action's own edit already breaks this rule
+            continue
+        if finding := _judge_shortcut(check, shortcut, plan):
+            check.notes.append(finding)
+
+
+def _judge_shortcut(check: Conclusion, shortcut: Shortcut, plan: Plan) -> Difference | Caveat | None:
+    """Return a restriction with its run, a warning, or None if the shortcut is safe in the scope of every verdict."""
+    outcome = check.outcome()
+    shown_spec = outcome._spec or check.spec
+    shown_bounds = Scope.of_any(shown_spec.unbounded, shown_spec).bounds
+    scopes = [
+        result._bounds or shown_bounds
+        for result in outcome.invariants
+        if result.verdict is Verdict.HOLDS and not result.is_about_runs
+    ]
+    for bounds in dict.fromkeys(scopes or [shown_bounds]):
+        if (shortcut.action, bounds) in outcome._account.safe_shortcuts:
+            continue
+        numbers = {name: value for name, value in bounds if isinstance(value, int)}
+        is_bounded = len(numbers) == len(bounds)
+        # A run is cheapest to find at the spec's own bounds, so those come first.
+        specs = [check.spec.window()]
+        larger_spec = check.spec._resized(numbers) if is_bounded else above_the_edit(check.spec)
+        if larger_spec and larger_spec.all_bounds() != specs[0].all_bounds():
+            specs.append(larger_spec)
+        is_proved = is_bounded
+        for spec in specs:
+            answer = _decide_at_bounds(check, spec, shortcut.action, plan)
+            if isinstance(answer, Difference):
+                return answer
+            is_proved = is_proved and answer
+        if not is_proved:
+            return _describe_open_shortcut(shortcut, scope_text(bounds))
+    return None
+
+
+def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) -> Difference | bool:
+    """Return a restriction if a run breaks the action's rule at these bounds, or else whether none is proved to."""
+    options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
+    options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
+    edits = _get_edits(spec)
+    with suppress(*TOO_LARGE), sized_for_proofs(), prints_aside():
+        with check.clock.phase(COMPARING):
+            full_protocol = spec.full_protocol()
+            shortcut = next(shortcut for shortcut in edits.list_shortcuts() if shortcut.action == action)
+            is_safe = ex.negate(ex.disjunction(states for _, states in shortcut.breaches))
+            goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), None, "")
+            if _follows_from_lemmas(check, full_protocol, goal, shortcut.lemmas):
+                return True
+        if fits_a_search(full_protocol):
+            question = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
+            search = BoundedCheck(question, full_protocol, None, options, check.clock).run_plan(plan)
+            if trace := search.trace_to(goal):
+                return _describe_run(edits, shortcut, trace)
+            search.raise_limit()
+            return search.verdict(goal).verdict is Verdict.HOLDS
+    return False
+
+
+def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate, names: Sequence[str]) -> bool:
+    """Whether induction proves the goal with only the named lemmas, which is far quicker than with all of them.
+
+    Such a proof covers the runs without a model error. The verdict itself has shown that there are no others.
+    """
+    from tidegauge.checker._core.prove.induction import prove_inductive
+
+    lemmas = [lemma for lemma in protocol.lemmas if lemma.name in names]
+    certificate = prove_inductive(protocol, [*lemmas, goal], cache=check.options.kept())
+    return goal.name in certificate.names
+
+
+def _get_edits(spec: Spec) -> Edits:
+    edits = traits_of(spec.protocol_source).edits()
+    assert edits is not None
+    return edits
+
+
+def _describe_open_shortcut(shortcut: Shortcut, scope: str) -> Caveat:
+    text = (
+        f"The edit may let {shortcut.action} {shortcut.what}. No such run was found, but none is ruled out {scope}. "
+        f'That can hide a loss. Add a lemma that rules it out, or add "{shortcut.name}" to {RESTRICTS}.'
+    )
+    return Caveat(CaveatKind.UNPROVED_SHORTCUT, text, shortcut.name)
+
+
+def _describe_run(edits: Edits, shortcut: Shortcut, trace: Trace) -> Difference:
+    """Return the restriction that a trace shows. The trace ends just before the step that breaks the rule."""
+    last_step = next(step for step, states in shortcut.breaches if evaluate(states, trace.states[-1]))
+    run = "; ".join((*run_of(trace), step_text(trace.protocol, last_step)))
+    what = f"{shortcut.what}. The original's shortcut in that step is unsafe in this run: {run}"
+    place = _find_cause(edits, trace) or edits.line(shortcut.action, None)
+    return Difference(shortcut.action, WEAKENS, place, shortcut.variable, what)
+
+
+def _find_cause(edits: Edits, trace: Trace) -> SourceLocation | None:
+    """Return the line of the last edit that the trace needs. If it needs no single edit, return its first."""
+
+    def still_fails(state: State, steps_done: int) -> bool:
+        with suppress(ModelFault):
+            for step in trace.steps[steps_done:]:
+                if evaluate(step.enabled, state):
+                    state = apply(trace.protocol, step, state)
+            return not evaluate(trace.predicate.expr, state)
+        return False
+
+    place = None
+    for deviation in edits.causes(trace.steps, trace.states):
+        if place is None or (deviation.usual and not still_fails(deviation.usual, deviation.number)):
+            place = deviation.place
+    return place

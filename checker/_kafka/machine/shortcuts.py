@@ -1,0 +1,64 @@
+"""States what must be true of a copy for the original's shortcuts to stay harmless. This is trusted code.
+
+`question.py` does not blame a step for breaking a rule where the original's step breaks it too, because the original
+never reaches such a state. A copy might. For example, `leader_replays_partition` forgets the leader's ISR request once
+the ISR has changed. If an edit lets a request outlive that change, this unedited step takes back a request in flight.
+
+The originals are frozen, so `test_shortcuts.py` proves once where this can happen. Their steps keep twelve of the
+thirteen rules in every state, and so in every state of a copy. The rule on ISR requests is broken only by the actions
+in `Original.forgets_requests`. For those, `_decide/methods/findings/shortcuts.py` checks each copy.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, Final, cast
+
+from tidegauge.checker._kafka.machine.cells import cells_of, effect, is_set
+from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.checker._kafka.machine.question import RULES, isr_requests_stay_in_flight, keeps_isr_requests
+from tidegauge.checker.spec._internal.edits import Shortcut
+from tidegauge.model.language import Truth, all_of, invariant, protocol
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
+
+#: Kafka's lemmas that are enough to justify the shortcuts of the originals. They are proved again for each copy.
+_LEMMAS: Final = (
+    "ValidProposalsAreCurrent",
+    "ValidRequestsAreCurrent",
+    "ResponsesAnswerRequests",
+    "CurrentEpochIsTheLatest",
+    "BrokersTrailTheController",
+    "BrokersKnowTheirLeader",
+    "EpochsEndWithTheProcess",
+    "LeaderIsInItsIsr",
+    "LeadersCountThemselves",
+    "IsrIsActive",
+)
+
+
+def outdates_isr_requests(state: Any, after: Any) -> Truth:
+    """No request stands after the step. If that is so whichever stood before it, the step begins a partition epoch."""
+    return all_of(~after.replicas[replica].proposal.stands for replica in state.replicas)
+
+
+def list_shortcuts(pair: Pair) -> Iterator[Shortcut]:
+    """Yield a shortcut for each action in which the original forgets an ISR request.
+
+    `isr_requests_stay_in_flight` would not do as the rule here. It takes any step after which no request stands for
+    a new partition epoch. In a reachable state only one request stands, so to drop it would always pass.
+    """
+    variable, harm = RULES[isr_requests_stay_in_flight]
+    rule = invariant(keeps_isr_requests)
+    staged = protocol("rule", variables=pair.copy.variables, actions=[], invariants=[rule])
+    violation = cast("StepInvariant", staged.invariants[0]).violations()
+    flags = cells_of(pair.copy, "replicas.proposal.stands")
+    all_standing = {flag.number: ex.TRUE for flag in flags}
+    for action in pair.base.forgets_requests:
+        breaches = []
+        for step in pair.copy.steps:
+            if step.action == action:
+                stands_afterwards = substituted(is_set(flags), effect(step))
+                keeps_partition_epoch = substituted(stands_afterwards, all_standing)
+                breaches.append((step, ex.conjunction((violation(step), keeps_partition_epoch))))
+        yield Shortcut(action, variable, harm, breaches, rule, invariant(outdates_isr_requests), _LEMMAS)

@@ -1,0 +1,211 @@
+"""An edit must not make a state reachable in which one of the original's steps breaks a rule."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from command_line import own_cache, schema, tidegauge
+from typed_edits import project, redesign
+
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.proof import Induction
+from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker._decide.plans import conclusion
+from tidegauge.checker._kafka.machine import question
+from tidegauge.checker._kafka.machine.shortcuts import outdates_isr_requests
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.model.errors import SpecError
+from tidegauge.model.language import all_of, any_of, implies, invariant, protocol, where
+from tidegauge.model.language import expr as ex
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
+TINY = "progress = []\nbounds = { log_size = 1, records = 1, epochs = 1, crashes = 0, losses = 0 }"
+NAME = "leader_replays_partition:replicas.proposal"
+OUTLIVES_FENCING = "shortcut-request-outlives-fencing"
+ON_FETCH = ("on_fetch = parameter(False)", "on_fetch = parameter(True)")
+ORIGINALS = [("small", ()), ("small", ON_FETCH), ("messages", ())]
+
+
+def list_rules(original):
+    return [rule for rule in question.RULES if original.has_messages or rule is not question.late_copies_stay_in_flight]
+
+
+# The originals break only the rule on ISR requests, and only in the listed actions.
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(("replicas", "min_insync"), [(1, 1), (2, 2), (3, 2), (4, 3)])
+@pytest.mark.parametrize(("name", "edits"), ORIGINALS)
+def test_the_shortcuts_are_all_listed(name, edits, replicas, min_insync):
+    bounds = f"progress = []\nbounds = {{ replicas = {replicas}, min_insync = {min_insync} }}"
+    pair = load_spec(project(name, edits, bounds)).protocol_source.pair()
+    rules = list_rules(pair.base)
+    staged = protocol("rules", variables=pair.original.variables, actions=[], invariants=[*map(invariant, rules)])
+    state = arbitrary(pair.original.cells)
+    broken = set()
+    with SatSolver(state) as solver:
+        for rule, staged_rule in zip(rules, staged.invariants, strict=True):
+            violation = staged_rule.violations()
+            for step in pair.original.steps:
+                if solver.prove(-state.holds(violation(step))) != Proved():
+                    broken.add((rule, step.action))
+    listed = {(question.isr_requests_stay_in_flight, action) for action in pair.base.forgets_requests}
+    assert broken == (listed if replicas > 1 else set())
+
+
+def commits_one_acknowledged_record(state, after):
+    """Implies both rules on commits, whose loops have no form for all sizes."""
+
+    def commits(replica):
+        old, new = state.replicas[replica], after.replicas[replica]
+        return ((old.leader == replica) | (new.leader == replica)) & (old.high_watermark < new.high_watermark)
+
+    def committed_id(replica):
+        return after.replicas[replica].log[state.replicas[replica].high_watermark].id
+
+    def acknowledges(replica):
+        offset, new = state.replicas[replica].high_watermark, after.replicas[replica]
+        return all_of(
+            new.high_watermark == offset + 1, new.log.has(offset), after.acknowledged[committed_id(replica)] == offset
+        )
+
+    return all_of(implies(commits(replica), acknowledges(replica)) for replica in state.replicas) & all_of(
+        (state.acknowledged[record] == after.acknowledged[record])
+        | any_of(commits(replica) & (committed_id(replica) == record) for replica in state.replicas)
+        for record in state.acknowledged
+    )
+
+
+def late_copies_stay_or_a_change_is_logged(state, after):
+    """The rule on late copies, with the epoch of the logged change spelled out for the solver."""
+    epoch = where(after.quorum.leader_epoch < 0, 0, after.quorum.leader_epoch)
+    return ~after.unread[epoch][0].isr.is_empty | question.late_copies_stay_in_flight(state, after)
+
+
+FOR_ALL_SIZES = {
+    question.commits_are_acknowledged: commits_one_acknowledged_record,
+    question.only_commits_are_acknowledged: commits_one_acknowledged_record,
+    question.late_copies_stay_in_flight: late_copies_stay_or_a_change_is_logged,
+    question.isr_requests_stay_in_flight: question.keeps_isr_requests,
+}
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(("name", "edits"), ORIGINALS)
+def test_larger_sizes_have_no_further_shortcut(name, edits):
+    spec = load_spec(project(name, edits, "progress = []"))
+    original = spec.protocol_source.base
+    spec = replace(
+        spec, protocol_source=traits_of(spec.protocol_source).edits().in_any_cluster() or spec.protocol_source
+    )
+    system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
+    prover = Induction(Finite(system, spec.full_protocol(), spec.all_bounds()), Context(), (), symmetry=False)
+    broken = set()
+    for rule in list_rules(original):
+        claim = invariant(FOR_ALL_SIZES.get(rule, rule))
+        exemption = invariant(outdates_isr_requests) if rule is question.isr_requests_stay_in_flight else claim
+        with tuned():
+            broken |= {
+                (rule, action.name)
+                for action in system.actions[1:]
+                if not prover.proves_rule(action.name, claim, exemption)
+            }
+    assert broken == {(question.isr_requests_stay_in_flight, action) for action in original.forgets_requests}
+
+
+# A copy
+
+
+def run_strict_gate():
+    """Return the findings on restrictions and shortcuts that fail the gate, and those that are only notices."""
+    document = json.loads(tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-").out)
+    schema("result").validate(document)
+    result = document["specs"][0]
+    assert "error" not in [finding["kind"] for finding in result["findings"]]
+    kinds = ("undeclared restriction", "unproved shortcut")
+    return [[finding for finding in result[key] if finding["kind"] in kinds] for key in ("findings", "notices")]
+
+
+def list_kinds():
+    return [[finding["kind"] for finding in findings] for findings in run_strict_gate()]
+
+
+def add_to_spec(file, line):
+    spec = file.with_suffix(".toml")
+    spec.write_text(f"{line}\n{spec.read_text(encoding='utf-8')}", encoding="utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "spec", [pytest.param(TINY, id="bounded"), pytest.param("progress = []", id="all-sizes", marks=THOROUGH)]
+)
+def test_a_run_fails_an_older_spec_until_it_is_declared(spec):
+    file = project("", redesign(OUTLIVES_FENCING), spec)
+    (finding,), notices = run_strict_gate()
+    assert (finding["kind"], finding["name"], notices) == ("undeclared restriction", "leader_replays_partition", [])
+    assert "unfence(replica=" in finding["text"]
+    above = "\n".join(file.read_text(encoding="utf-8").splitlines()[: finding["line"]])
+    assert above.rpartition("\ndef ")[2].startswith("fence(")
+    add_to_spec(file, f'restricts = ["{NAME}"]')
+    assert list_kinds() == [[], []]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages():
+    project("messages", ("    new_partition_epoch(state)  # the fix for overtaken-request\n", ""), TINY)
+    findings, _ = run_strict_gate()
+    assert [(finding["kind"], finding["name"]) for finding in findings] == [
+        ("undeclared restriction", "leader_gives_up_request")
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_shortcut_that_is_safe_only_at_the_first_bounds_is_reported():
+    stores = "    store_isr(state, isr)\n"
+    outdates_at_first = f"{stores}    if state.next_epoch < 5:\n        change_isr(state, isr)\n"
+    project("", [text.replace(stores, outdates_at_first) for text in redesign(OUTLIVES_FENCING)], "progress = []")
+    assert list_kinds() == [[], ["unproved shortcut"]]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
+    own_cache(tmp_path, monkeypatch)
+    without_search = replace(conclusion.FINDINGS[-1], plan=[conclusion.INDUCTION])
+    monkeypatch.setattr("tidegauge.checker._decide.driver.FINDINGS", [*conclusion.FINDINGS[:-1], without_search])
+    file = project("", redesign(OUTLIVES_FENCING), TINY)
+    assert list_kinds() == [[], ["unproved shortcut"]]
+    add_to_spec(file, "strictness = 2")
+    assert list_kinds() == [["unproved shortcut"], []]
+    add_to_spec(file, f'restricts = ["{NAME}"]')
+    assert list_kinds() == [[], []]
+
+
+def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():
+    forgets = '    reset(own, "proposal")\n'
+    spec = load_spec(project("", (forgets, f"{forgets}    change_isr(state, state.quorum.isr)\n"), TINY))
+    (shortcut,) = traits_of(spec.protocol_source).edits().list_shortcuts()
+    assert {states for _, states in shortcut.breaches} == {ex.FALSE}
+
+
+def test_a_new_project_has_the_higher_strictness():
+    assert load_spec(project("")).document.data["strictness"] == 2
+
+
+@pytest.mark.parametrize("value", ["3", "true", '"2"'])
+def test_an_unknown_strictness_is_refused(value):
+    with pytest.raises(SpecError, match="strictness") as raised:
+        load_spec(project("", (), f"strictness = {value}\n{TINY}"))
+    assert raised.value.where.line == 2
