@@ -18,7 +18,7 @@ from tidegauge.checker._kafka.machine.cells import cells_of, effect, is_set
 from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.checker._kafka.machine.question import RULES, isr_requests_stay_in_flight, keeps_isr_requests
 from tidegauge.checker.spec._internal.edits import Shortcut
-from tidegauge.model.language import Truth, all_of, invariant, protocol
+from tidegauge.model.language import Truth, all_of, implies, invariant, lemma, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
 
@@ -34,12 +34,30 @@ _LEMMAS: Final = (
     "LeaderIsInItsIsr",
     "LeadersCountThemselves",
     "IsrIsActive",
+    "LeaderlessIsrIsMinimal",
+    "LeaderIsUnfenced",
+    "LeadersRegisterFirst",
+    "LastLeaderNeedsNoLeader",
+    "ResponsesComeFromLeaders",
+    "UnreadIsrsShrink",
+    "LastRecordHasTheIsr",
+    "UnstartedEpochsOnlyShrink",
 )
 
 
 def outdates_isr_requests(state: Any, after: Any) -> Truth:
     """No request stands after the step. If that is so whichever stood before it, the step begins a partition epoch."""
     return all_of(~after.replicas[replica].proposal.stands for replica in state.replicas)
+
+
+def refused_isr_requests_are_outdated(state: Any) -> Truth:
+    """A request that the controller has refused no longer stands, so its sender may give it up."""
+    brokers = state.replicas.values()
+    return all_of(implies(broker.isr_response == "ineligible", ~broker.proposal.stands) for broker in brokers)
+
+
+#: By action, what its shortcut needs beyond Kafka's lemmas.
+_FURTHER_LEMMAS: Final = {"leader_gives_up_request": lemma(refused_isr_requests_are_outdated)}
 
 
 def list_shortcuts(pair: Pair) -> Iterator[Shortcut]:
@@ -50,6 +68,7 @@ def list_shortcuts(pair: Pair) -> Iterator[Shortcut]:
     """
     variable, harm = RULES[isr_requests_stay_in_flight]
     rule = invariant(keeps_isr_requests)
+    exemption = invariant(outdates_isr_requests)
     staged = protocol("rule", variables=pair.copy.variables, actions=[], invariants=[rule])
     violation = cast("StepInvariant", staged.invariants[0]).violations()
     flags = cells_of(pair.copy, "replicas.proposal.stands")
@@ -61,4 +80,4 @@ def list_shortcuts(pair: Pair) -> Iterator[Shortcut]:
                 stands_afterwards = substituted(is_set(flags), effect(step))
                 keeps_partition_epoch = substituted(stands_afterwards, all_standing)
                 breaches.append((step, ex.conjunction((violation(step), keeps_partition_epoch))))
-        yield Shortcut(action, variable, harm, breaches, rule, invariant(outdates_isr_requests), _LEMMAS)
+        yield Shortcut(action, variable, harm, breaches, rule, exemption, _LEMMAS, _FURTHER_LEMMAS.get(action))

@@ -41,6 +41,8 @@ class Shortcut(NamedTuple):
     exemption: PredicateFunction
     #: The names of the lemmas to try first.
     lemmas: Sequence[str]
+    #: A lemma that only this shortcut needs, and that the proof of the invariants therefore lacks.
+    further_lemma: PredicateFunction | None
 
     @property
     def name(self) -> str:

@@ -7,6 +7,7 @@ import pytest
 from command_line import own_cache, schema, tidegauge
 from typed_edits import project, redesign
 
+from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, notices_of, strictly
 from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._core.prove.all_sizes.proof import Induction
 from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
@@ -17,6 +18,8 @@ from tidegauge.checker._core.prove.symbolic import arbitrary
 from tidegauge.checker._decide.plans import conclusion
 from tidegauge.checker._kafka.machine import question
 from tidegauge.checker._kafka.machine.shortcuts import outdates_isr_requests
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
@@ -123,6 +126,27 @@ def test_larger_sizes_have_no_further_shortcut(name, edits):
     assert broken == {(question.isr_requests_stay_in_flight, action) for action in original.forgets_requests}
 
 
+def nothing_is_written(state):
+    return state.next_record == 0
+
+
+def something_is_written(state):
+    return state.next_record > 0
+
+
+def an_epoch_has_begun(state):
+    return state.next_epoch > 0
+
+
+@pytest.mark.slow
+def test_a_further_lemma_counts_only_if_it_is_inductive():
+    spec = load_spec(project("", (), TINY))
+    system = System(symbolic_form(spec, ("replicas", "min_insync"))[0])
+    prover = Induction(Finite(system, spec.full_protocol(), spec.all_bounds()), Context(), (), symmetry=False)
+    claims = map(invariant, (nothing_is_written, something_is_written, an_epoch_has_begun))
+    assert [prover.proves_rule("fence", claim, claim, lemma=claim) for claim in claims] == [False, False, True]
+
+
 # A copy
 
 
@@ -162,6 +186,14 @@ def test_a_run_fails_an_older_spec_until_it_is_declared(spec):
 
 @pytest.mark.slow
 @pytest.mark.thorough
+@pytest.mark.parametrize("spec", [TINY, "progress = []"], ids=["bounded", "all-sizes"])
+def test_the_unedited_machine_with_messages_needs_no_declaration(spec):
+    project("messages", (), f"strictness = 2\n{spec}")
+    assert list_kinds() == [[], []]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
 def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages():
     project("messages", ("    new_partition_epoch(state)  # the fix for overtaken-request\n", ""), TINY)
     findings, _ = run_strict_gate()
@@ -172,11 +204,12 @@ def test_a_refusal_that_leaves_the_request_standing_is_found_with_late_messages(
 
 @pytest.mark.slow
 @pytest.mark.thorough
-def test_a_shortcut_that_is_safe_only_at_the_first_bounds_is_reported():
-    stores = "    store_isr(state, isr)\n"
-    outdates_at_first = f"{stores}    if state.next_epoch < 5:\n        change_isr(state, isr)\n"
-    project("", [text.replace(stores, outdates_at_first) for text in redesign(OUTLIVES_FENCING)], "progress = []")
-    assert list_kinds() == [[], ["unproved shortcut"]]
+def test_a_shortcut_that_is_safe_only_at_the_first_bounds_is_reported(tmp_path, monkeypatch):
+    own_cache(tmp_path, monkeypatch)
+    monkeypatch.setattr(Induction, "proves_rule", lambda *_: False)
+    ended = tidegauge("check", str(project("", (), "progress = []")), "--workers=1")
+    assert ended.code == 0
+    assert NAME in ended.out
 
 
 @pytest.mark.slow
@@ -186,11 +219,20 @@ def test_an_open_shortcut_fails_only_a_new_project(tmp_path, monkeypatch):
     without_search = replace(conclusion.FINDINGS[-1], plan=[conclusion.INDUCTION])
     monkeypatch.setattr("tidegauge.checker._decide.driver.FINDINGS", [*conclusion.FINDINGS[:-1], without_search])
     file = project("", redesign(OUTLIVES_FENCING), TINY)
-    assert list_kinds() == [[], ["unproved shortcut"]]
+    outcome = check(load_spec(file), Options(workers=1))
+
+    def fails_and_warns():
+        spec = load_spec(file)
+        result = strictly(SpecResult("", "", (), spec, notices=tuple(notices_of(spec, outcome))))
+        return [
+            Kind.UNPROVED_SHORTCUT in {finding.kind for finding in part} for part in (result.findings, result.notices)
+        ]
+
+    assert fails_and_warns() == [False, True]
     add_to_spec(file, "strictness = 2")
-    assert list_kinds() == [["unproved shortcut"], []]
+    assert fails_and_warns() == [True, False]
     add_to_spec(file, f'restricts = ["{NAME}"]')
-    assert list_kinds() == [[], []]
+    assert fails_and_warns() == [False, False]
 
 
 def test_a_step_that_begins_a_partition_epoch_may_forget_its_request():

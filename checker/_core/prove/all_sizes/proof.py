@@ -181,23 +181,47 @@ class Induction:
         with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goals:
             return goals.follow(guard, str(step))
 
-    def proves_rule(self, action: str, rule: PredicateFunction, exemption: PredicateFunction) -> bool:
+    def proves_rule(
+        self, action: str, rule: PredicateFunction, exemption: PredicateFunction, lemma: PredicateFunction | None = None
+    ) -> bool:
         """Whether the claims are shown to imply that each step of the action satisfies an invariant of steps.
 
-        A step also passes if it satisfies the `exemption` whatever the claims say.
+        A step also passes if it satisfies the `exemption` whatever the claims say. The further `lemma` is assumed only
+        if it is proved first.
         """
         system = self._system
+        stage = system.form.predicate
+        assumed = f.TRUE
+        if lemma and self._is_inductive(stage(lemma)):
+            assumed = system.holds(stage(lemma))
         steps = [step for step in system.steps if step.action.name == action]
         for case in (case for step in steps for case in step.cases()):
             both_states = Lowering(system.before, case.after)
-            self._prover.context.spent = 0
-            situation = Situation(condition=case.guard, named=case.named, most_members=case.action.most_members)
-            with self._prover.goals(self._claims, situation) as goals:
-                if goals.follow(system.holds(system.form.predicate(rule), both_states), str(case)):
-                    continue
-            if not self.allows(case, system.holds(system.form.predicate(exemption), both_states)):
+            if self._follows_in_step(case, assumed, system.holds(stage(rule), both_states)):
+                continue
+            if not self.allows(case, system.holds(stage(exemption), both_states)):
                 return False
         return True
+
+    def _is_inductive(self, lemma: Predicate) -> bool:
+        """Whether a further lemma is shown to hold initially, and to be preserved wherever the claims hold."""
+        system = self._system
+        for start in (case for step in system.starts for case in step.cases()):
+            if not self.allows(start, system.holds(lemma, Lowering(start.after))):
+                return False
+        before = system.holds(lemma)
+        for case in (case for step in system.steps for case in step.cases()):
+            after = system.holds(lemma, Lowering(case.after))
+            if after is not before and not self._follows_in_step(case, before, after):
+                return False
+        return True
+
+    def _follows_in_step(self, case: Step, assumed: Formula, goal: Formula) -> bool:
+        """Whether the goal is shown to follow from the claims, the guard of a step's case, and what is `assumed`."""
+        self._prover.context.spent = 0
+        situation = Situation(f.both(case.guard, assumed), named=case.named, most_members=case.action.most_members)
+        with self._prover.goals(self._claims, situation) as goals:
+            return goals.follow(goal, str(case))
 
     def _follows(self, claim: Formula, name: str) -> bool:
         """Whether the claims are shown to imply a formula about the same state."""

@@ -13,7 +13,6 @@ A proof for all sizes calls `prove_for_all_sizes` while it still has its lemmas.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -43,6 +42,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State
+from tidegauge.model.language.staging import adding
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.proof import Induction
@@ -54,7 +54,7 @@ def prove_for_all_sizes(check: MachineCheck, induction: Induction, scope: Scope)
 
     with suppress(*TOO_LARGE), check.clock.phase(COMPARING), tuned():
         for shortcut in check.edits.list_shortcuts():
-            if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption):
+            if induction.proves_rule(shortcut.action, shortcut.rule, shortcut.exemption, shortcut.further_lemma):
                 check.own.note(safe_shortcuts=(*check.own.account.safe_shortcuts, (shortcut.action, scope.bounds)))
 
 
@@ -111,7 +111,7 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
             shortcut = next(shortcut for shortcut in edits.list_shortcuts() if shortcut.action == action)
             is_safe = ex.negate(ex.disjunction(states for _, states in shortcut.breaches))
             goal = Predicate(shortcut.name, Formula(Shape.ATOM, is_safe), None, "")
-            if _follows_from_lemmas(check, full_protocol, goal, shortcut.lemmas):
+            if _follows_from_lemmas(check, full_protocol, goal, shortcut):
                 return True
         if fits_a_search(full_protocol):
             question = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
@@ -123,14 +123,16 @@ def _decide_at_bounds(check: Conclusion, spec: Spec, action: str, plan: Plan) ->
     return False
 
 
-def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate, names: Sequence[str]) -> bool:
-    """Whether induction proves the goal with only the named lemmas, which is far quicker than with all of them.
+def _follows_from_lemmas(check: Conclusion, protocol: Protocol, goal: Predicate, shortcut: Shortcut) -> bool:
+    """Whether induction proves the goal with only the shortcut's lemmas, which is far quicker than with all.
 
     Such a proof covers the runs without a model error. The verdict itself has shown that there are no others.
     """
     from tidegauge.checker._core.prove.induction import prove_inductive
 
-    lemmas = [lemma for lemma in protocol.lemmas if lemma.name in names]
+    lemmas = [lemma for lemma in protocol.lemmas if lemma.name in shortcut.lemmas]
+    if shortcut.further_lemma:
+        lemmas += adding(replace(protocol, lemma_sources=()), [shortcut.further_lemma], {}).lemmas
     certificate = prove_inductive(protocol, [*lemmas, goal], cache=check.options.kept())
     return goal.name in certificate.names
 
