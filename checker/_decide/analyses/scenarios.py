@@ -39,7 +39,8 @@ def scenario_results(spec: Spec) -> tuple[ScenarioResult, ...]:
         if not isinstance(value, dict):
             instead = "Give each a table of its own: [scenarios.NAME]"
             raise listed.error(f"{name} is not a scenario", name, instead=instead)
-    return tuple(_result(spec, name, table) for name in listed.values if (table := listed.table(name)))
+    tables = ((name, listed.table(name)) for name in listed.values)
+    return tuple(_result(spec, name, table) for name, table in tables if table)
 
 
 def failed_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome | None:

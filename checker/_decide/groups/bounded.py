@@ -99,7 +99,9 @@ class BoundedCheck(Group):
         command = command or Command()
         with clock.phase("staging"):
             whole = spec.window().full_protocol()
-            idle = () if command.judges_idle else spec.never_enabled
+            idle = spec.never_enabled
+            if command.judges_idle:  # the command verifies this list, so the list excuses nothing
+                idle = ()
             return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
 
     def add(self, found: Evidence) -> None:
@@ -142,7 +144,9 @@ class BoundedCheck(Group):
     @property
     def sought(self) -> tuple[str, ...]:
         """The witnesses that queries ask for."""
-        return self.spec.sought if self.spec else ()
+        if self.spec is None:
+            return ()
+        return self.spec.sought
 
     @property
     def expected_violated(self) -> set[str]:
