@@ -1,1 +1,6 @@
-"""The one way to a verdict. Start with `plans/`, whose tables say what runs when."""
+"""Decides the verdicts of a spec, by running searches and proofs in a fixed order.
+
+`check.py` is the entry point. It splits the spec's properties into groups (`groups/`), and runs a plan on each group. A
+plan (`plans/`) is a table that says which search or proof (`methods/`) runs when. The methods yield evidence, such as a
+counterexample, and `outcome/` turns the evidence into the result that reports print. Start reading at `plans/`.
+"""

@@ -1,7 +1,8 @@
-"""A second worker, which begins at once the work that a check needs last. It saves time, and changes no result.
+"""Starts the work that a check needs last in a second process, to save time. No result depends on that process.
 
-That work is either the proof of `Recoverability`, whose result it hands over, or what `warm_cache` leaves in the cache.
-A `Team` is a set of worker processes, and here it has at most one.
+There are two such jobs. `driver.py` starts `prove_recovery`, which proves `Recoverability` (that the partition can
+always recover once faults stop) and hands its result to the main process. `chosen_bounds.py` starts `warm_cache`, whose
+results the main process later finds in the cache. A `Team` is a pool of worker processes, here of at most one.
 """
 
 from __future__ import annotations
@@ -34,14 +35,14 @@ from tidegauge.model.errors import TidegaugeError
 
 @contextmanager
 def background_worker(
-    work: Callable[[Spec, Options], object], spec: Spec, options: Options, helps: bool
+    job: Callable[[Spec, Options], object], spec: Spec, options: Options, helps: bool
 ) -> Iterator[Team]:
-    """Start the work in a second process, which is killed on exit.
+    """Start the job in a second process, which is killed when the `with` block ends.
 
-    None starts unless the caller says that it `helps`. Nor does one if the spec expects a violation, or if it would
-    have to share a core or scarce memory.
+    No process starts if the caller says that it is not useful, if the spec expects a violation, or if the process would
+    have to share a core or scarce memory. The team is then not `busy`.
     """
-    team = Team(work, inf)  # with no time limit
+    team = Team(job, inf)  # with no time limit
     is_wanted = helps and spec._is_hopeful and not options.memory_limit
     try:
         if is_wanted and processes_for(options.workers) > 1 and has_room_for_workers():
@@ -52,7 +53,10 @@ def background_worker(
 
 
 def warm_cache(spec: Spec, options: Options) -> None:
-    """Fill the cache with the audit and the search for a stuck state. Errors are left to the first process."""
+    """Run the first part of the proof for all sizes and the search for a stuck state, to leave their results cached.
+
+    Errors are ignored here, and left to the main process.
+    """
     from tidegauge.checker._core.prove.all_sizes.solver import Context
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
@@ -64,41 +68,46 @@ def warm_cache(spec: Spec, options: Options) -> None:
 
 
 def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved | None:
-    """Return a proof of `Recoverability`, or its failure.
+    """Return a proof of `Recoverability`, the reason why there is none, or None to leave the work to the main process.
 
-    A trace, an error or a warning is dropped, since the first process finds it again. A machine's budget depends on
-    the verdict on its invariants. So it gets the smaller one here, and a failure is dropped too."""
+    A trace, an error or a warning is dropped, since the main process finds it again. For an edited machine, the proper
+    budget depends on the verdict on the invariants, which is not known yet. So the smaller budget is used here, and a
+    failure is dropped too.
+    """
     plan = RECOVERY
     if traits_of(spec.protocol_source).edits():
         plan = BRIEF_RECOVERY
     with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
-            result = check.run_plan(plan).result()
+            outcome = check.run_plan(plan).result()
         except Unproved as failure:
             if plan is BRIEF_RECOVERY:
                 return None
             return failure
-        return result if result.verdict is Verdict.HOLDS else None
+        return outcome if outcome.verdict is Verdict.HOLDS else None
     return None
 
 
 def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
-    """Return the second worker's proof of recovery. While waiting, do the staging that would follow it."""
+    """Return the worker's proof of recovery. Before waiting, build the protocols that the check will need
+    afterwards.
+    """
     with check.clock.phase("proving recovery"):
         warn(check.roomy._cautions)  # the worker has dropped these warnings
         if check.command.tests_vacuity:
-            out_of_reach(check.own.spec or check.spec)  # the later search for thresholds reuses what this stages
+            out_of_reach(check.own.spec or check.spec)  # the later vacuity check reuses this work
         return proof_from(team)
 
 
 def proof_from(team: Team) -> InvariantOutcome | None:
-    """Wait for the result of `prove_recovery`, and raise its `Unproved`."""
-    result: InvariantOutcome | Unproved | None = None
+    """Wait for the result of `prove_recovery`, and raise it if it is an `Unproved`."""
+    answer: InvariantOutcome | Unproved | None = None
     while team.busy:
+        # This raises once the time limit has passed.
         want_time()
         # The team has one task, so at most one round of this loop gets a value.
-        result = next((each.value for _, each in team.finished()), None) or result
-    if isinstance(result, Unproved):
-        raise result
-    return result
+        answer = next((finished_job.value for _, finished_job in team.finished()), None) or answer
+    if isinstance(answer, Unproved):
+        raise answer
+    return answer

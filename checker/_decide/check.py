@@ -1,4 +1,9 @@
-"""The check of a spec, for every command."""
+"""The entry point that checks a spec, for `tidegauge check`, `tidegauge gate`, the pytest plugin and the Python API.
+
+`decided` runs the searches and proofs (`driver.py`), and returns an `Outcome` with a verdict for each property: holds,
+violated or inconclusive. The `Command` says what else the caller needs, such as shortest counterexamples. Under
+`@snapshot()` each of the user's files is read only once, so the whole check sees one version of the file.
+"""
 
 from __future__ import annotations
 
@@ -23,14 +28,16 @@ if TYPE_CHECKING:
 
 @snapshot()
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
-    """Check a spec, and finish its outcome so that no report has to stage or solve. Raises what `run.check` raises.
+    """Check a spec, and return an outcome that a report can print without further solving. Raises as `run.check` does.
 
-    Wherever Ctrl-C or a limit ends the check, the outcome has what was known by then."""
+    If Ctrl-C or a resource limit ends the check, the outcome has the verdicts that were known by then.
+    """
     conclusion = Conclusion(spec, options, options.clock(observer), command, is_announced=True)
-    # For the time of the check, set the cache in use and a fresh record of the verdicts so far.
+    # Set two context variables for the duration of the check: its cache, and a fresh record of partial results.
     with switched(IN_USE, options.kept()), switched(KNOWN, Known()):
         try:
             run_groups(conclusion)
+            # The next check replays this counterexample first, to see whether an edit has fixed it.
             if command.replays_last:
                 keep_counterexample(spec, options, conclusion.outcome())
             if known().is_interrupted:
@@ -43,7 +50,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
 
 
 def _with_analyses(conclusion: Conclusion) -> Outcome:
-    """Give the outcome with the results of `--threats` and `--all`."""
+    """Return the outcome, with the results of `--threats` and `--all` if the command asks for them."""
     outcome = conclusion.outcome()
     if conclusion.command.finds_threats:
         from tidegauge.checker._decide.analyses.threats import with_threats
@@ -58,6 +65,6 @@ def _with_analyses(conclusion: Conclusion) -> Outcome:
 
 def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:
     """Return the outcome, made inconclusive if one of the spec's files was saved during the check."""
-    saved = saved_meanwhile(spec.files)
-    reason = InconclusiveReason(ReasonKind.REQUEST, f"{saved}; check again.")
-    return outcome.with_reason(reason) if saved and reason not in outcome.reservations else outcome
+    change_message = saved_meanwhile(spec.files)
+    reason = InconclusiveReason(ReasonKind.REQUEST, f"{change_message}; check again.")
+    return outcome.with_reason(reason) if change_message and reason not in outcome.reservations else outcome

@@ -1,4 +1,11 @@
-"""How a spec is checked. The spec, the options and the command each have a say, and only this module weighs them."""
+"""Chooses the bounds at which a spec is checked, and the method. The spec, the options and the command all affect both.
+
+`driver.py` calls `choose_sizes`, whose answer selects the plan: the list of searches and proofs to run. A machine (a
+user's edited copy of a shipped state machine) begins at its base bounds, which are the bounds in its spec.
+
+A check at fixed bounds then has one of three methods. `search` explores every state. `auto` may replace that search
+with a proof. `quick` may too, and it also stops at the first counterexample, which need not be a shortest one.
+"""
 
 from __future__ import annotations
 
@@ -39,19 +46,21 @@ def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
     """Choose the sizes of a check.
 
     With `method = "all-sizes"` (`SIZELESS`), a spec leaves its bounds to the checker. The user may still ask for one
-    size: by bounds on the command line, a query or another method. If the given bounds limit no log, epoch or crash,
-    as with `--replicas 2`, the spec is *unsized*."""
+    size, by bounds on the command line, a query or another method. A spec is unsized if the given bounds limit no log,
+    epoch or crash, as with `--replicas 2`.
+    """
     if spec.document.data.get("method") != SIZELESS:
         return Sizes.OWN
-    has_safety = any(name not in spec.vocabulary().progress for name in spec.invariants)
+    # `progress` has the temporal properties.
+    has_invariants = any(name not in spec.vocabulary().progress for name in spec.invariants)
     is_default_question = not (spec.queries or options.method or needing_search(options))
-    is_sizeless = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
+    wants_all_sizes = is_default_question and spec.method == SIZELESS  # given bounds change `spec.method`
     if traits_of(spec.protocol_source).edits():  # a machine
         is_check_or_gate = command.may_stop_early or command.judges_idle
-        return Sizes.MACHINE if is_sizeless and has_safety and is_check_or_gate else Sizes.FIRST
-    if not (has_safety or spec.queries):  # only temporal properties
+        return Sizes.MACHINE if wants_all_sizes and has_invariants and is_check_or_gate else Sizes.FIRST
+    if not (has_invariants or spec.queries):  # only temporal properties
         return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.OWN
-    if is_sizeless:
+    if wants_all_sizes:
         return Sizes.ALL
     if is_default_question and spec._is_unsized:
         return Sizes.LONGER_LOGS
@@ -61,7 +70,7 @@ def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
 
 
 def with_method(spec: Spec, options: Options, command: Command) -> Options:
-    """Return the options with a method: the given one, the complete search if an option needs it, or the spec's."""
+    """Return the options with a method: the user's choice, else `search` if an option needs it, else the spec's."""
     if options.method:
         method = options.method
     elif needing_search(options):
@@ -76,30 +85,30 @@ def with_method(spec: Spec, options: Options, command: Command) -> Options:
 
 
 def fitting_method(check: BoundedCheck) -> str:
-    """Return the method of the check's options, unless its question needs another. Raises `UsageError`."""
+    """Return the method in the check's options, unless the question needs another method. Raises `UsageError`."""
     method = check.options.method or SEARCH
     if method != SEARCH:
         require_compatible(check.options)
-    # A proof would cover only the window, the finite range in which an unbounded search stays.
+    # An unbounded search keeps its states within a finite range. A proof would cover only that range.
     if check.spec and check.spec.unbounded:
         return SEARCH
-    wants_shortest = check.sought or not check.properties  # a query, or only witnesses
+    wants_shortest = check.sought or not check.properties  # a query, or only reachability goals
     return AUTO if method == QUICK and wants_shortest else method
 
 
 def needing_search(options: Options) -> list[str]:
-    """Return the given options that are about the complete search."""
-    given = {
+    """Return the flags that the user has given and that work only with the complete search."""
+    search_flags = {
         "--coverage": options.coverage,
         "--symmetry=audit": options.symmetry == "audit",
         "--checkpoint": options.checkpoint is not None,
         "--resume": options.resume is not None,
     }
-    return [name for name, is_given in given.items() if is_given]
+    return [name for name, is_given in search_flags.items() if is_given]
 
 
 def require_compatible(options: Options) -> None:
     """Raise `UsageError` if an option needs the complete search."""
-    if given := needing_search(options):
-        what = f"{given[0]} needs the complete search, which the method {options.method} avoids"
-        raise UsageError(what, instead="Use --method search")
+    if flags := needing_search(options):
+        message = f"{flags[0]} needs the complete search, which the method {options.method} avoids"
+        raise UsageError(message, instead="Use --method search")

@@ -1,8 +1,11 @@
-"""Runs the plan of a spec that leaves its bounds to the checker, and makes its `Outcome`.
+"""Checks a spec that leaves its bounds to the checker (`method = "all-sizes"`), and builds its `Outcome`.
 
-`choice.sizes_for` has said which `Sizes` to check. The functions here build the group for each of those cases, run its
-plan, and join the outcomes if there are several. `safety` is the names of the invariants, as opposed to the temporal
-properties. `recovery` is the group of `Recoverability`, in which a plan may look for a stall early.
+`driver.py` calls `check_at_chosen_bounds` with the case that `choose_sizes` has selected. Each case creates a check,
+runs a plan (a list of searches and proofs) on the check, and merges the outcomes if there are several. Invariants can
+be proved for all sizes, but temporal properties need every state, so they are checked apart at small bounds.
+
+A machine is a user's edited copy of a shipped state machine, and its base bounds are the bounds in its spec. `recovery`
+is the check of `Recoverability`. That check has its turn later, but a plan may use it to look for a stuck state early.
 """
 
 from __future__ import annotations
@@ -38,13 +41,13 @@ from tidegauge.model.errors import ModelFault
 def at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None
 ) -> Outcome:
-    """Decide a spec at the sizes that `sizes_for` has chosen."""
-    safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
-    if sizes is Sizes.MACHINE and len(safety) < len(spec.invariants):
-        return _with_own_liveness(spec, safety, options, clock, command, recovery)
+    """Decide a spec at the sizes that `choose_sizes` has selected."""
+    invariant_names = [name for name in spec.invariants if name not in spec.vocabulary().progress]
+    if sizes is Sizes.MACHINE and len(invariant_names) < len(spec.invariants):
+        return _with_own_liveness(spec, invariant_names, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
         return _of_a_machine(spec, options, clock, command, recovery)
-    check = AllSizesCheck(spec, safety, options, clock, command, recovery=recovery, is_announced=True)
+    check = AllSizesCheck(spec, invariant_names, options, clock, command, recovery=recovery, is_announced=True)
     if sizes is Sizes.LIVENESS:
         return liveness_outcome(check.run_plan([LIVENESS]))
     if sizes is Sizes.ALL:
@@ -57,92 +60,110 @@ def at_chosen_bounds(
 
 
 def _for_all_sizes(check: AllSizesCheck) -> Outcome:
-    """Decide a policy for all sizes. A second worker fills the cache meanwhile."""
+    """Decide a spec of the full Kafka model for all sizes. A second process fills the cache meanwhile."""
     options = check.options
     titles = ["Check of short runs", "Proof at small bounds", "Proof for all sizes, or a deep counterexample"]
     if check.live.names:
         titles.insert(1, f"{listed(check.live.names)} at small bounds")
     check.stages = checklist(check.clock, check.recovery, *titles)
     busy_workers = 2 if check.recovery else 1  # this process, and the one that proves recovery
-    helps = options.cache and options.workers > busy_workers
-    with background_worker(warm_cache, replace(check.spec, invariants=tuple(check.safety)), options, helps):
+    has_spare_worker = options.cache and options.workers > busy_workers
+    with background_worker(warm_cache, replace(check.spec, invariants=tuple(check.safety)), options, has_spare_worker):
         return all_sizes_outcome(check.run_plan(POLICY))
 
 
 def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None) -> Outcome:
-    """Decide a machine's invariants at its first bounds, and then at larger ones."""
+    """Decide a machine's invariants at its base bounds, and then at larger bounds."""
     try:
-        own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
-        own.stages = checklist(clock, recovery, *STAGES, "Larger sizes")
+        base_check = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
+        base_check.stages = checklist(clock, recovery, *STAGES, "Larger sizes")
         check = MachineCheck(
-            spec, spec.invariants, options, clock, command, own=own, recovery=recovery, is_announced=True
+            spec, spec.invariants, options, clock, command, own=base_check, recovery=recovery, is_announced=True
         )
         check.run_plan(MACHINE)
         if not check.is_refuted:
-            own.run_plan(AFTER_A_STALL, to_the_end=True)
+            base_check.run_plan(AFTER_A_STALL, to_the_end=True)
         return machine_outcome(check)
     except LimitReached as limit:
         return cut_short(spec.invariants, limit, clock)
-    except ModelFault as fault:
-        raise spec.rephrase(fault) from fault
+    except ModelFault as model_error:
+        raise spec.rephrase(model_error) from model_error
 
 
 def _with_own_liveness(
-    spec: Spec, safety: Sequence[str], options: Options, clock: Clock, command: Command, recovery: LaterGroup | None
+    spec: Spec,
+    invariant_names: Sequence[str],
+    options: Options,
+    clock: Clock,
+    command: Command,
+    recovery: LaterGroup | None,
 ) -> Outcome:
-    """Decide all of a machine's properties at its first bounds, and then the invariants at larger ones.
+    """Decide all of a machine's properties at its base bounds, and then the invariants at larger bounds.
 
-    Earlier releases checked a machine with temporal properties only at its first bounds. So a project that one of them
-    has created (`is_stored`) still passes when larger sizes stay undecided."""
-    first = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
-    if any(each.verdict is not Verdict.HOLDS for each in first.invariants if each.name in safety):
-        return first
-    if first.verdict is Verdict.VIOLATED and command.may_stop_early:
-        return first
-    is_stored = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # newer projects have these keys
+    Earlier releases checked a machine with temporal properties only at its base bounds. So a project that such a
+    release has created must still pass when larger sizes stay undecided.
+    """
+    base_outcome = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
+    if any(prop.verdict is not Verdict.HOLDS for prop in base_outcome.invariants if prop.name in invariant_names):
+        return base_outcome
+    if base_outcome.verdict is Verdict.VIOLATED and command.may_stop_early:
+        return base_outcome
+    is_older_project = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # newer projects have these keys
     try:
-        sized = _of_a_machine(replace(spec, invariants=tuple(safety)), options, clock, command, recovery)
-    except ModelFault as fault:
-        if not is_stored:
+        larger_outcome = _of_a_machine(
+            replace(spec, invariants=tuple(invariant_names)), options, clock, command, recovery
+        )
+    except ModelFault as model_error:
+        if not is_older_project:
             raise
-        return first._noting(Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {fault.what}"))
-    # An older project keeps the verdict of its first bounds, if larger sizes would only make it weaker.
-    is_weaker = sized.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in sized.invariants)
-    is_cut_short = any(each.stopped in LIMITS for each in sized.reasons)  # a pass must not depend on a limit
-    if is_stored and is_weaker and not is_cut_short and sized.verdict is not Verdict.VIOLATED:
-        return first._noting(*sized._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
-    # Otherwise join the invariants of the larger sizes with the temporal properties of the first bounds.
-    first_bounds = tuple(spec.used_bounds().items())
-    temporal = (replace(each, _bounds=first_bounds) for each in first.invariants if each.name not in safety)
-    invariants = (*sized.invariants, *temporal)
-    if sized.verdict is Verdict.VIOLATED:
-        return replace(sized, invariants=invariants)
-    reasons = (*first.reservations, *sized.reasons)
-    return replace(first, invariants=invariants, reservations=reasons, _noted=sized._noted)
+        return base_outcome._noting(Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {model_error.what}"))
+    # An older project keeps the verdict of its base bounds, if larger sizes would only make the verdict weaker.
+    is_weaker = larger_outcome.verdict is Verdict.INCONCLUSIVE or any(
+        prop.unexercised for prop in larger_outcome.invariants
+    )
+    # Whether the project passes must not depend on a time or memory limit.
+    is_cut_short = any(reason.stopped in LIMITS for reason in larger_outcome.reasons)
+    if is_older_project and is_weaker and not is_cut_short and larger_outcome.verdict is not Verdict.VIOLATED:
+        return base_outcome._noting(*larger_outcome._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+    # Otherwise join the invariants of the larger sizes with the temporal properties of the base bounds.
+    base_bounds = tuple(spec.used_bounds().items())
+    temporal_verdicts = (
+        replace(prop, _bounds=base_bounds) for prop in base_outcome.invariants if prop.name not in invariant_names
+    )
+    invariants = (*larger_outcome.invariants, *temporal_verdicts)
+    if larger_outcome.verdict is Verdict.VIOLATED:
+        return replace(larger_outcome, invariants=invariants)
+    reasons = (*base_outcome.reservations, *larger_outcome.reasons)
+    return replace(base_outcome, invariants=invariants, reservations=reasons, _noted=larger_outcome._noted)
 
 
 def _at_given_bounds(check: AllSizesCheck, looks_first: bool) -> Outcome:
-    """Decide the invariants at the spec's bounds, and temporal properties at small ones of their own.
+    """Decide the invariants at the spec's bounds, and the temporal properties at small bounds.
 
-    With `looks_first`, a cheaper search with fewer replicas comes before that."""
+    With `tries_fewer_replicas`, first look for a counterexample with fewer replicas, which is much cheaper.
+    """
     spec = replace(check.spec, invariants=tuple(check.safety), method=QUICK)
-    with_fewer = replace(check, spec=spec)
+    smaller_check = replace(check, spec=spec)
     if looks_first:
-        with_fewer.run_plan(FEWER_REPLICAS)
-    if with_fewer.last and with_fewer.is_refuted:
-        outcome = outcome_of(with_fewer.last, QUICK)
-    elif with_fewer.limit:
-        outcome = unfinished(spec.invariants, reason_of(with_fewer.limit))
+        smaller_check.run_plan(FEWER_REPLICAS)
+    if smaller_check.last and smaller_check.is_refuted:
+        outcome = outcome_of(smaller_check.last, QUICK)
+    elif smaller_check.limit:
+        outcome = unfinished(spec.invariants, reason_of(smaller_check.limit))
     else:
         outcome = at_own_bounds(spec, check.options, check.clock, check.command, check.recovery)
     if not check.live.names:
         return outcome
-    stopped = outcome.explored.stopped
-    if stopped and stopped in LIMITS:
-        live = unfinished(check.live.names, stopped)
+    stop_reason = outcome.explored.stopped
+    if stop_reason and stop_reason in LIMITS:
+        liveness = unfinished(check.live.names, stop_reason)
     else:
-        live = liveness_outcome(check.run_plan([LIVENESS]))
-    reasons = (*outcome.reservations, *(each for each in live.reasons if each not in outcome.reasons))
+        liveness = liveness_outcome(check.run_plan([LIVENESS]))
+    reasons = (*outcome.reservations, *(reason for reason in liveness.reasons if reason not in outcome.reasons))
     # The report shows the bounds of the first counterexample.
-    shown = live if live.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED else outcome
-    return replace(outcome, invariants=(*outcome.invariants, *live.invariants), reservations=reasons, _spec=shown._spec)
+    shown_outcome = (
+        liveness if liveness.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED else outcome
+    )
+    return replace(
+        outcome, invariants=(*outcome.invariants, *liveness.invariants), reservations=reasons, _spec=shown_outcome._spec
+    )

@@ -1,4 +1,8 @@
-"""What each command asks of a check, beyond the verdicts."""
+"""Describes what each command needs from a check, so that all commands can share one implementation.
+
+A caller passes a `Command` to `check.decided`. For example, `tidegauge check` may stop at the first counterexample,
+because a user is waiting. `tidegauge compare` compares the lengths of counterexamples, and so needs shortest ones.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +12,7 @@ from typing import Final
 
 
 class Stalls(enum.Enum):
-    """What a stuck state means in a spec that does not select `Recoverability`."""
+    """How to report a state from which the partition cannot recover, if the spec does not select `Recoverability`."""
 
     WARN = enum.auto()
     FAIL = enum.auto()
@@ -16,7 +20,9 @@ class Stalls(enum.Enum):
 
 @dataclass(frozen=True)
 class Command:
-    """What a command wants of a check. The conditions of the plans read these fields."""
+    """The needs of one command. The conditions in `plans/` read these fields to decide which searches and proofs
+    run.
+    """
 
     #: Whether the first counterexample may end the check. If not, a spec's method `quick` is taken as `auto`.
     may_stop_early: bool = False
@@ -24,7 +30,8 @@ class Command:
     compares_lengths: bool = False
     #: Whether to verify that the actions under `never_enabled` never run. If not, the list only silences warnings.
     judges_idle: bool = False
-    #: Whether a proved invariant must be exercised, and actions must be seen to run.
+    #: Whether to check that `holds` is not vacuous: runs reach the cases that an invariant is about, and actions can
+    #: run.
     tests_vacuity: bool = True
     #: Whether the caller has looked for a counterexample already.
     has_searched: bool = False
@@ -32,15 +39,16 @@ class Command:
     replays_last: bool = False
     #: Whether to tell the observer each result when it is known.
     announces: bool = False
-    #: `--threats`: find which invariants a mutant violates.
+    #: `--threats`: find which invariants are violated if one rule of the model is weakened.
     finds_threats: bool = False
     #: `--all`: find all shortest counterexamples.
     finds_endings: bool = False
-    #: What a stuck state means if `Recoverability` is not selected. With None, none is looked for then.
+    #: How to report a stuck state if `Recoverability` is not selected. None means that there is no search for one then.
     stalls: Stalls | None = None
 
 
 CHECK: Final = Command(may_stop_early=True, replays_last=True, announces=True)
+# `gate`, which tests the expectations in specs
 GATE: Final = Command(judges_idle=True)
 EXACT: Final = Command(compares_lengths=True)  # `compare`, `overview`, `diff` and `shrink`
 STRETCH: Final = Command(tests_vacuity=False)  # the checks at raised bounds of `--stretch`

@@ -1,8 +1,11 @@
-"""Splits a spec's properties into groups, and runs the plan of each.
+"""Runs the three phases of a check in order, for `check.decided`.
 
-`Recoverability` is decided apart from the other properties, and after them. `end` is the `Conclusion`, which collects
-the results: that of the other properties in `first`, and that of `Recoverability` in `on_recovery`. The plan `FINDINGS`
-then adds what qualifies them.
+1. Decide the invariants and temporal properties.
+2. Decide `Recoverability`, if the spec selects it: once faults stop, the partition can always recover.
+3. Look for findings that qualify the verdicts, such as an assumption that the spec does not declare.
+
+Each phase runs a plan, which is a list of searches and proofs, and leaves its results in the `Conclusion`. A machine is
+a user's edited copy of a shipped state machine.
 """
 
 from __future__ import annotations
@@ -31,10 +34,10 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 
 def run_groups(end: Conclusion) -> None:
-    """Run every plan of a check. `end` has the question, and gets the results."""
+    """Run every plan of a check. The conclusion supplies the spec and options, and receives the results."""
     spec = end.spec
-    is_hopeful = spec._is_hopeful and not end.options._needs_lengths
-    if end.command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
+    expects_pass = spec._is_hopeful and not end.options._needs_lengths
+    if end.command.judges_idle and expects_pass and traits_of(spec.protocol_source).edits():
         end.command = replace(end.command, may_stop_early=True)  # one counterexample fails a machine's gate
     if RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         _with_recovery(end)
@@ -47,36 +50,41 @@ def _with_recovery(end: Conclusion) -> None:
     """Decide the other properties, and then `Recoverability`, which a second worker may begin at once."""
     from tidegauge.checker._decide.background import background_worker, prove_recovery, teams_proof
 
-    rest = _without_recovery(end)
+    spec_and_options = _without_recovery(end)
     recovery = end.recovery = RecoveryCheck(end.spec, end.options, end.clock, end.command, is_announced=True)
     recovery.with_losses = with_losses(recovery)
-    # If some messages always arrive without being declared reliable, the second worker takes them as lossy.
-    # A proof of that covers the spec's own network too.
-    hardest = recovery.with_losses or recovery
-    with background_worker(prove_recovery, hardest.spec, end.options, helps=len(end.spec.invariants) > 1) as team:
+    # If some messages always arrive without being declared reliable, the second worker assumes that they can be lost. A
+    # proof under that assumption covers the spec's own network too.
+    strongest_check = recovery.with_losses or recovery
+    with background_worker(
+        prove_recovery, strongest_check.spec, end.options, helps=len(end.spec.invariants) > 1
+    ) as team:
         if team.busy:
-            hardest.workers_proof = partial(teams_proof, hardest, team)
-        _decide_others(end, *rest)
+            strongest_check.workers_proof = partial(teams_proof, strongest_check, team)
+        _decide_others(end, *spec_and_options)
         end.run_plan(TURN_OF_RECOVERY)
 
 
 def _without_recovery(end: Conclusion) -> tuple[Spec, Options]:
     """Return the spec and options for everything but `Recoverability`.
 
-    If only witnesses and actions are left, the method is `auto`, since they need no complete search."""
+    If only reachability goals and action coverage are left, the method is `auto`, since they need no complete search.
+    """
     spec = end.spec
     if spec.unbounded:
-        what = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
-        raise UsageError(what, instead="Give a number, or check invariants alone with --invariant")
-    others = tuple(name for name in spec.invariants if name != RECOVERABILITY)
-    rest = replace(spec, invariants=others, expect={name: spec.expect[name] for name in others if name in spec.expect})
-    if others or spec.queries or spec.counts or needing_search(end.options):
-        return rest, end.options
-    return with_chosen_bounds(rest, end.options, end.clock), replace(end.options, method=AUTO)
+        message = f"{RECOVERABILITY} is decided within bounds, not for unbounded {listed(spec.unbounded)}"
+        raise UsageError(message, instead="Give a number, or check invariants alone with --invariant")
+    other_names = tuple(name for name in spec.invariants if name != RECOVERABILITY)
+    remaining_spec = replace(
+        spec, invariants=other_names, expect={name: spec.expect[name] for name in other_names if name in spec.expect}
+    )
+    if other_names or spec.queries or spec.counts or needing_search(end.options):
+        return remaining_spec, end.options
+    return with_chosen_bounds(remaining_spec, end.options, end.clock), replace(end.options, method=AUTO)
 
 
 def _decide_others(end: Conclusion, spec: Spec, options: Options) -> None:
-    """Decide the properties of this spec, at the sizes that it calls for."""
+    """Decide every property but `Recoverability`, at the sizes that the spec calls for."""
     recovery = end.recovery
     sizes = sizes_for(spec, options, end.command)
     if end.command.announces:
@@ -89,7 +97,7 @@ def _decide_others(end: Conclusion, spec: Spec, options: Options) -> None:
         from tidegauge.checker._decide.chosen_bounds import at_chosen_bounds
 
         outcome = at_chosen_bounds(sizes, spec, options, end.clock, end.command, recovery)
-    if recovery and recovery.is_refuted:  # by an early search
+    if recovery and recovery.is_refuted:  # an early search has found a stuck state
         end.first = replace(outcome, _account=recovery.own.account)
         end.on_recovery = recovery.result()
     elif recovery:
@@ -104,6 +112,6 @@ def _decide_others(end: Conclusion, spec: Spec, options: Options) -> None:
 
 
 def _is_old_copy(spec: Spec) -> bool:
-    """Whether it is a machine from 0.6.0 whose spec chooses neither method nor size. Such a copy has one size."""
-    is_chosen = spec._is_own("method") or any(spec._is_own("bounds", name) for name in SIZES)
-    return not is_chosen and traits_of(spec.protocol_source).edits() is not None
+    """Return whether this is a machine whose spec, as in 0.6.0, states no method or size. It is checked at one size."""
+    states_method_or_size = spec._is_own("method") or any(spec._is_own("bounds", name) for name in SIZES)
+    return not states_method_or_size and traits_of(spec.protocol_source).edits() is not None

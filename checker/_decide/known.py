@@ -1,4 +1,8 @@
-"""What a check has established so far. That is its result if Ctrl-C or a limit ends it outside a plan."""
+"""Keeps the verdicts that the running check has reached so far, so that Ctrl-C or a resource limit does not lose them.
+
+`check.decided` puts a fresh `PartialResults` in a context variable, and each part of the check records its verdicts
+there. If the check is interrupted before it has built an outcome, `Conclusion` builds the outcome from this record.
+"""
 
 from __future__ import annotations
 
@@ -16,25 +20,25 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class Known:
-    """The verdicts of the running check so far. Each group notes its own once its plan has run."""
+    """The latest verdict on each property, by name, and the state that all parts of one check share."""
 
     verdicts: dict[str, InvariantOutcome] = field(default_factory=dict)
-    #: Whether Ctrl-C has ended any plan, even one whose result is optional. No further plan starts then.
+    #: Whether Ctrl-C has ended any search or proof, even an optional one. No further search or proof starts then.
     is_interrupted: bool = False
-    #: None unless a user waits for this check's results.
+    #: Prints verdicts as they arrive. None unless a user waits for this check's results.
     announcer: Announcer | None = None
 
     def note(self, verdicts: Iterable[InvariantOutcome]) -> None:
-        self.verdicts |= {each.name: each for each in verdicts}
+        self.verdicts |= {verdict.name: verdict for verdict in verdicts}
 
     def outcome(self, spec: Spec, stopped: Stopped) -> Outcome:
-        """Give the outcome of a check that ends before its groups have made one."""
-        nothing = unfinished(spec.invariants, stopped)
-        verdicts = tuple(self.verdicts.get(each.name, each) for each in nothing.invariants)
-        outcome = replace(nothing, invariants=verdicts, method=QUICK)
-        for each in verdicts:
-            if each.trace and each.trace.bounds:  # the report shows the bounds of its counterexample
-                return replace(outcome, _spec=spec._resized(dict(each.trace.bounds)))
+        """Return the outcome of an interrupted check. A property without a recorded verdict is inconclusive."""
+        empty_outcome = unfinished(spec.invariants, stopped)
+        verdicts = tuple(self.verdicts.get(verdict.name, verdict) for verdict in empty_outcome.invariants)
+        outcome = replace(empty_outcome, invariants=verdicts, method=QUICK)
+        for verdict in verdicts:
+            if verdict.trace and verdict.trace.bounds:  # the report shows the bounds of its counterexample
+                return replace(outcome, _spec=spec._resized(dict(verdict.trace.bounds)))
         return outcome
 
 
@@ -42,5 +46,5 @@ KNOWN: Final = ContextVar[Known]("known")
 
 
 def known() -> Known:
-    """Give the record of the running check. Outside one, nobody reads it."""
+    """Return the record of the running check. Outside a check, return a throwaway record."""
     return KNOWN.get(Known())

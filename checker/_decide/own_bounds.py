@@ -1,4 +1,11 @@
-"""A check at the spec's own bounds: which plan the spec, the options and the command call for."""
+"""Checks a spec at exactly the bounds that it states, such as three replicas and two epochs.
+
+`driver.py` and `chosen_bounds.py` call `check_at_stated_bounds`. It usually runs `BOUNDED`, the plan (list of searches
+and proofs) for fixed bounds. If the spec lists a counterexample for every invariant, replaying those is enough.
+
+`recovery` is the check of `Recoverability`. That check has its turn later, but the plan may use it to look for a stuck
+state early.
+"""
 
 from __future__ import annotations
 
@@ -38,10 +45,10 @@ STAGES = (
 def at_own_bounds(
     spec: Spec, options: Options, clock: Clock, command: Command, recovery: LaterGroup | None = None
 ) -> Outcome:
-    """Decide a spec at its own bounds. A model error is rephrased in the spec's terms."""
-    begun = as_begun(spec, options.resume)
-    if begun is not spec:  # a resumed search keeps the rules with which it began
-        return replace(at_own_bounds(begun, options, clock, command, recovery), _spec=begun)
+    """Decide a spec at its stated bounds. A model error, such as a value out of range, is put in the spec's terms."""
+    resumed_spec = as_begun(spec, options.resume)
+    if resumed_spec is not spec:  # a resumed search keeps the rules with which it began
+        return replace(at_own_bounds(resumed_spec, options, clock, command, recovery), _spec=resumed_spec)
     try:
         check = BoundedCheck.of(spec, with_method(spec, options, command), clock, command)
         if _has_runs(spec, check.protocol) and not (options.method or needing_search(options)):
@@ -49,13 +56,13 @@ def at_own_bounds(
         outcome = advised(spec, run_bounded_plan(check, recovery))
     except LimitReached as limit:
         return cut_short(spec.invariants, limit, clock)
-    except ModelFault as fault:
-        raise spec.rephrase(fault) from fault
+    except ModelFault as model_error:
+        raise spec.rephrase(model_error) from model_error
     return outcome if outcome.fault is None else replace(outcome, fault=spec.rephrase(outcome.fault))
 
 
 def checklist(clock: Clock, recovery: LaterGroup | None, *titles: str) -> Checklist:
-    """Show these stages, and then that of recovery if it is selected."""
+    """Show the user these stages, followed by `Recoverability` if that is selected."""
     if recovery:
         titles += (RECOVERABILITY,)
     return Checklist(clock.observer, *titles)
@@ -89,14 +96,16 @@ def _for_liveness(protocol: Protocol, options: Options) -> Options:
     The check of liveness finds the edges of the graph by looking states up in one table, in memory."""
     if not protocol.progress:
         return options
-    for each in protocol.progress:
-        if isinstance(each, Recovery):
-            raise UsageError(f"{each.name} needs spare epochs, which a staged protocol lacks", instead="Check a spec")
+    for temporal_property in protocol.progress:
+        if isinstance(temporal_property, Recovery):
+            raise UsageError(
+                f"{temporal_property.name} needs spare epochs, which a staged protocol lacks", instead="Check a spec"
+            )
     for option in ("scratch", "checkpoint", "resume", "cluster"):
         if getattr(options, option) is not None:
-            what = f"liveness checking ({listed(names_of(protocol.progress))}) needs all states in memory"
-            raise UsageError(what, instead=f"Leave out --{option}, or check invariants alone with --invariant")
+            message = f"liveness checking ({listed(names_of(protocol.progress))}) needs all states in memory"
+            raise UsageError(message, instead=f"Leave out --{option}, or check invariants alone with --invariant")
     if protocol.wants_fairness and options.symmetry == "audit":
-        what = "liveness is checked without symmetry, so there is nothing to audit"
-        raise UsageError(what, instead="Leave out --symmetry, or check invariants alone with --invariant")
+        message = "liveness is checked without symmetry, so there is nothing to audit"
+        raise UsageError(message, instead="Leave out --symmetry, or check invariants alone with --invariant")
     return replace(options, workers=1)

@@ -1,6 +1,7 @@
-"""The store for what was decided in earlier runs.
+"""Caches Python objects between runs, such as learned lemmas or the fact that a search found nothing.
 
-Entries are pickled. So a key must include the hash of the sources that make its entry, whose classes may change.
+`remember` pickles an object into the cache, and `recall` loads it. The searches and proofs of a check use them, and so
+does the gate. A key must include the hash of the source files that make its entry, since pickled classes may change.
 """
 
 from __future__ import annotations
@@ -15,10 +16,10 @@ _Entry = TypeVar("_Entry")
 
 
 def recall(cache: Cache, key: str | None, kind: type[_Entry]) -> _Entry | None:
-    """Return the stored entry. One that is damaged or of another type counts as absent."""
-    stored = cache.load(KIND, key) if key else None
+    """Load the entry for this key. Return None if the entry is missing, is damaged or is not of the type `kind`."""
+    pickled_entry = cache.load(KIND, key) if key else None
     try:
-        entry = pickle.loads(stored) if stored else None
+        entry = pickle.loads(pickled_entry) if pickled_entry else None
     except (pickle.UnpicklingError, AttributeError, EOFError, ImportError, LookupError, TypeError, ValueError):
         return None
     return entry if isinstance(entry, kind) else None

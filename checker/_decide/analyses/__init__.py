@@ -1,1 +1,1 @@
-"""Questions beside the verdict: scenarios, `--all` and `--threats`."""
+"""Optional analyses that accompany a check: a spec's `[scenarios]`, `check --all` and `check --threats`."""

@@ -1,8 +1,11 @@
-"""`check --all`: every shortest counterexample of an invariant, up to symmetry.
+"""Implements `check --all`, which counts every shortest counterexample of an invariant, up to renaming of replicas.
 
-There are often hundreds, most of which take the same steps in another order. So they are grouped by final state: one
-trace for each, and the number of traces that lead there. The states on shortest counterexamples come from
-`levels.py`, and are then traversed forwards without symmetry, so that replicas keep their names.
+There are often hundreds, most of which take the same steps in another order. So they are grouped by their final state.
+An `Ending` has one example trace to such a state, and the number of traces that lead there.
+
+`check.py` calls `with_endings` after the verdicts. A new breadth-first search stops at the violation, and `levels.py`
+selects the stored states that lie on a shortest counterexample. Those states are then traversed forwards without
+symmetry reduction, so that replicas keep their names along a trace.
 """
 
 from __future__ import annotations
@@ -32,7 +35,7 @@ if TYPE_CHECKING:
 MAX_SHOWN: Final = 12
 """The most states for which a trace is given: hundreds would be too many to read."""
 
-#: An element of the symmetry group: permutations that are applied in turn. It *fixes* what it leaves unchanged.
+#: An element of the symmetry group, as permutations that are applied in turn. It fixes a state that it maps to itself.
 Element: TypeAlias = Sequence[Permutation]
 
 
@@ -40,25 +43,25 @@ def with_endings(outcome: Outcome, options: Options = DEFAULTS, observer: Observ
     """Add all shortest counterexamples of the violated invariants to an outcome.
 
     Where there are too many states before a violation, that is recorded in `reservations`."""
-    found: dict[str, Endings] = {}
+    endings_by_invariant: dict[str, Endings] = {}
     for invariant in outcome.invariants:
         name = invariant.name
         trace = invariant.trace
         if trace is None or name not in trace.protocol.invariant_names:
             continue
         try:
-            found[name] = endings(trace, options, observer)
+            endings_by_invariant[name] = endings(trace, options, observer)
         except UsageError as error:
             outcome = outcome.with_reason(_not_known(name, error.what))
         except KeyboardInterrupt as interruption:
-            stopped = reason_of(interruption)
-            outcome = outcome.with_reason(_not_known(name, stopped.text, stopped))
-    return replace(outcome, endings=found)
+            stop_reason = reason_of(interruption)
+            outcome = outcome.with_reason(_not_known(name, stop_reason.text, stop_reason))
+    return replace(outcome, endings=endings_by_invariant)
 
 
 def _not_known(name: str, why: str, stopped: Stopped | None = None) -> InconclusiveReason:
-    what = f"Not all shortest counterexamples of {name} are known: {why}."
-    return InconclusiveReason(ReasonKind.REQUEST, what, stopped)
+    message = f"Not all shortest counterexamples of {name} are known: {why}."
+    return InconclusiveReason(ReasonKind.REQUEST, message, stopped)
 
 
 def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILENT) -> Endings:
@@ -69,27 +72,29 @@ def endings(trace: Trace, options: Options = DEFAULTS, observer: Observer = SILE
     if isinstance(trace.predicate, StepInvariant):
         raise UsageError("--all needs an invariant of one state, and this is an invariant of a step")
     invariant = trace.predicate.name
-    alone = trace.protocol.selecting([invariant], witnesses=())
+    protocol = trace.protocol.selecting([invariant], witnesses=())
     clock = options.clock(observer)
-    report = symmetry_report(alone, options, clock)
-    prepared = compiled(alone, report.certificate if report else None, options, clock)
+    symmetry = symmetry_report(protocol, options, clock)
+    prepared = compiled(protocol, symmetry.certificate if symmetry else None, options, clock)
     with clock.phase("searching"):  # until the only invariant, the lowest bit of the mask, is violated
         search = prepared.search(replace(options, max_states=MOST_STORED, depth=None), observer, stop_mask=1)
-    stopped = search.exploration.stopped
-    if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
-        raise LimitReached(stopped)
+    stop_reason = search.exploration.stopped
+    if stop_reason in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
+        raise LimitReached(stop_reason)
     first_level(search, invariant)  # raises unless the search has ended at a violation
     with clock.phase("walking back"):
-        kept = kept_levels(prepared, search)
-        group = report.certificate.group if report else Group()
-        return _ShortestTraces(prepared, group, kept, search.packed_representative).endings(trace)
+        relevant_states = kept_levels(prepared, search)
+        group = symmetry.certificate.group if symmetry else Group()
+        return _ShortestTraces(prepared, group, relevant_states, search.packed_representative).endings(trace)
 
 
 @dataclass(frozen=True)
 class _ShortestTraces:
-    """The graph of all shortest counterexamples, without symmetry. `kept` has each level's states up to symmetry.
+    """The graph of all shortest counterexamples, without symmetry reduction.
 
-    States are packed into `Words`, and `representative` gives the one that a search stores for its permutations."""
+    States are packed into `Words`. A search stores one state for all its permutations, and `representative` returns
+    that state. `relevant_states` has, for each level, the representatives that lie on a shortest counterexample.
+    """
 
     prepared: Prepared
     group: Group
@@ -97,34 +102,34 @@ class _ShortestTraces:
     representative: Callable[[Words], Words]
 
     def endings(self, known: Trace) -> Endings:
-        """Return one ending for each final state, up to symmetry. The `known` trace stands for its own."""
-        last = self._packed(known.states[-1])
-        ends: dict[Words, Words] = {}
-        for end in (last, *self._levels[-1]):
-            ends.setdefault(self.representative(end), end)
-        counts = {end: self._count(end) for end in ends.values()}
-        shown = []
-        for end in list(counts)[:MAX_SHOWN]:
-            trace = known if end == last else self._trace(known, end)
-            shown.append(Ending(trace, counts[end]))
-        return Endings(sum(counts.values()), len(counts), tuple(shown))
+        """Return one ending for each final state, up to symmetry. The reported trace is the first example."""
+        reported_end = self._packed(known.states[-1])
+        final_states: dict[Words, Words] = {}
+        for end in (reported_end, *self._levels[-1]):
+            final_states.setdefault(self.representative(end), end)
+        trace_counts = {end: self._count(end) for end in final_states.values()}
+        examples = []
+        for end in list(trace_counts)[:MAX_SHOWN]:
+            trace = known if end == reported_end else self._trace(known, end)
+            examples.append(Ending(trace, trace_counts[end]))
+        return Endings(sum(trace_counts.values()), len(trace_counts), tuple(examples))
 
     @cached_property
     def _levels(self) -> list[dict[Words, list[tuple[Words, int]]]]:
-        """For each level its states, each with its arrivals: the previous state and the step that leads from it."""
+        """For each level, a map from its states to their incoming edges: the predecessor and the step's number."""
         from tidegauge.checker._core.explore.core.visited import successors
 
         functions = replace(self.prepared.functions, canonical=0)  # a null pointer: no symmetry
-        starts = map(self._packed, self.prepared.protocol.initial)
+        initial_states = map(self._packed, self.prepared.protocol.initial)
         levels: list[dict[Words, list[tuple[Words, int]]]] = [
-            {state: [] for state in starts if self.representative(state) in self.kept[0]}
+            {state: [] for state in initial_states if self.representative(state) in self.kept[0]}
         ]
-        for ahead in self.kept[1:]:
+        for representatives in self.kept[1:]:
             level: dict[Words, list[tuple[Words, int]]] = {}
             for state in levels[-1]:
-                for step, after in successors(functions, state):
-                    if self.representative(after) in ahead:
-                        level.setdefault(after, []).append((state, step))
+                for step, successor in successors(functions, state):
+                    if self.representative(successor) in representatives:
+                        level.setdefault(successor, []).append((state, step))
             levels.append(level)
         return levels
 
@@ -136,7 +141,7 @@ class _ShortestTraces:
         return self.prepared.packing.pack(state)
 
     def _trace(self, known: Trace, end: Words) -> Trace:
-        """Return a trace that ends in this state, by following the first arrivals backwards."""
+        """Return a trace that ends in this state, by following each state's first incoming edge backwards."""
         steps = []
         state = end
         while self._arrivals[state]:
@@ -148,31 +153,31 @@ class _ShortestTraces:
         """Count the traces that end in a state, up to the permutations that fix that state.
 
         By Burnside's lemma, that is the average number of traces that such a permutation fixes."""
-        fixing = [element for element in self.group.elements() if self._stays(end, element)]
-        average, rest = divmod(sum(self._unchanged(end, element, {}) for element in fixing), len(fixing))
-        assert rest == 0, "the traces that end in a state do not fall into classes"
+        stabilizer = [element for element in self.group.elements() if self._stays(end, element)]
+        average, remainder = divmod(sum(self._unchanged(end, element, {}) for element in stabilizer), len(stabilizer))
+        assert remainder == 0, "the traces that end in a state do not fall into classes"
         return average
 
     def _unchanged(self, state: Words, element: Element, counts: dict[Words, int]) -> int:
-        """Count the traces that end in a state and that the element fixes. `counts` has those so far."""
+        """Count the traces that end in this state and that the group element maps to themselves."""
         if state not in counts:
-            arrivals = self._arrivals[state]
-            # It fixes a trace if it fixes every state and step on it. An initial state has no arrivals, and one trace.
-            same = (before for before, step in arrivals if self._is_the_same(before, step, element))
-            counts[state] = sum(self._unchanged(before, element, counts) for before in same) if arrivals else 1
+            edges = self._arrivals[state]
+            # A trace is fixed if all its states and steps are. An initial state has no incoming edge, and one trace.
+            fixed_predecessors = (source for source, step in edges if self._is_the_same(source, step, element))
+            counts[state] = (
+                sum(self._unchanged(source, element, counts) for source in fixed_predecessors) if edges else 1
+            )
         return counts[state]
 
-    def _is_the_same(self, state: Words, step: int, element: Element) -> bool:
-        """Whether the element fixes both the state and the step."""
-        taken = self.prepared.protocol.steps[step]
-        return self._stays(state, element) and _permuted_step(self.prepared.protocol, taken, element) is taken
+    def _is_the_same(self, state: Words, step_number: int, element: Element) -> bool:
+        step = self.prepared.protocol.steps[step_number]
+        return self._stays(state, element) and _permuted_step(self.prepared.protocol, step, element) is step
 
     def _stays(self, state: Words, element: Element) -> bool:
-        """Whether the element fixes the state."""
         if all(map(_is_identity, element)):
             return True
-        found = self.prepared.packing.unpack(state)
-        return reduce(self.prepared.protocol.permuted, element, found) == found
+        unpacked_state = self.prepared.packing.unpack(state)
+        return reduce(self.prepared.protocol.permuted, element, unpacked_state) == unpacked_state
 
 
 def _is_identity(permutation: Permutation) -> bool:
@@ -180,7 +185,7 @@ def _is_identity(permutation: Permutation) -> bool:
 
 
 def _permuted_step(protocol: Protocol, step: Step, element: Element) -> Step | None:
-    found: Step | None = step
+    image: Step | None = step
     for permutation in element:
-        found = found and protocol.permuted_step(found, permutation)
-    return found
+        image = image and protocol.permuted_step(image, permutation)
+    return image

@@ -1,4 +1,9 @@
-"""The stored states that lie on a shortest counterexample, found by walking a search's levels backwards."""
+"""Finds the states that lie on a shortest counterexample, for `check --all` and `_commands/analysis/shortest.py`.
+
+Level n of a breadth-first search has the states whose shortest path from an initial state has n steps. The search must
+have a single invariant, and stop after the first level that violates it. The levels are then walked backwards from the
+violating states: a state is kept if it has a successor that was kept on the next level.
+"""
 
 from __future__ import annotations
 
@@ -22,8 +27,8 @@ def first_level(search: Search, invariant: str) -> int:
 
     Raises `UsageError` if the search has not finished such a level."""
     exploration = search.exploration
-    if (fault := search.fault()) is not None:
-        raise fault
+    if (model_error := search.fault()) is not None:
+        raise model_error
     if exploration.stopped is Stopped.INTERRUPTED:
         raise KeyboardInterrupt
     if exploration.complete:
@@ -41,22 +46,24 @@ def kept_levels(prepared: Prepared, search: Search) -> list[set[Words]]:
     """Return, for each level, the stored states that lie on a shortest counterexample."""
     from tidegauge.checker._core.compile.python_calls import mask_of, successors_of
 
-    violations = mask_of(prepared.native)  # a bit for each invariant, and there is only one
-    following = successors_of(prepared.native)
-    *earlier, last = _levels(search)
-    kept = [{state for state in last if violations(state) & 1}]
-    for level in reversed(earlier):
-        ahead = kept[-1]
-        kept.append({each for each in level if _leads_to(ahead, following(each), search.packed_representative)})
-    return kept[::-1]
+    violation_mask = mask_of(prepared.native)  # a bit for each invariant, and there is only one
+    successors = successors_of(prepared.native)
+    *earlier_levels, last_level = _levels(search)
+    relevant_states = [{state for state in last_level if violation_mask(state) & 1}]
+    for level in reversed(earlier_levels):
+        targets = relevant_states[-1]
+        relevant_states.append(
+            {state for state in level if _leads_to(targets, successors(state), search.packed_representative)}
+        )
+    return relevant_states[::-1]
 
 
 def _levels(search: Search) -> list[Iterator[Words]]:
     """Return the stored states of each level."""
-    borders = accumulate(search.exploration.level_sizes, initial=0)
-    return [map(search.exploration.store.state, range(start, end)) for start, end in pairwise(borders)]
+    level_starts = accumulate(search.exploration.level_sizes, initial=0)
+    return [map(search.exploration.store.state, range(start, end)) for start, end in pairwise(level_starts)]
 
 
-def _leads_to(ahead: set[Words], after: list[Words], representative: Callable[[Words], Words]) -> bool:
-    """Whether one of the successors `after` is in `ahead`, up to symmetry."""
-    return any(representative(state) in ahead for state in after)
+def _leads_to(targets: set[Words], successors: list[Words], representative: Callable[[Words], Words]) -> bool:
+    """Return whether one of the successors is among the targets, up to symmetry."""
+    return any(representative(state) in targets for state in successors)

@@ -1,7 +1,11 @@
-"""Runs a spec's `[scenarios]` with the evaluator alone. They come before any check, and are never cached.
+"""Runs the tests that a user writes in the `[scenarios]` table of a spec.
 
-A scenario is a test that a user writes: `steps` that must be enabled in turn, a condition `then` that must hold after
-them, and `refused` steps that must be disabled there.
+A scenario has `steps` that must be enabled in turn, such as "write(leader=A)", a condition `then` that must hold after
+the steps, and `refused` steps that must be disabled at that point. No state on the way may violate an invariant, unless
+the spec expects that violation.
+
+The commands `check` and `gate` run the scenarios first, and a failure takes the place of the check. Scenarios need only
+the evaluator, with no search or solver, and are never cached.
 """
 
 from __future__ import annotations
@@ -32,84 +36,89 @@ def scenario_results(spec: Spec) -> tuple[ScenarioResult, ...]:
     """Run the spec's scenarios. Raises `SpecError` for one that is not well formed.
 
     Like expectations, they are about the model that the file describes. So none runs if an option has changed that."""
-    listed = Table(spec.document, (), dict(spec.document.data)).table(SCENARIOS)
-    if listed is None or not spec.is_as_written or spec.queries:
+    scenarios = Table(spec.document, (), dict(spec.document.data)).table(SCENARIOS)
+    if scenarios is None or not spec.is_as_written or spec.queries:
         return ()
-    for name, value in listed.values.items():
+    for name, value in scenarios.values.items():
         if not isinstance(value, dict):
-            instead = "Give each a table of its own: [scenarios.NAME]"
-            raise listed.error(f"{name} is not a scenario", name, instead=instead)
-    tables = ((name, listed.table(name)) for name in listed.values)
+            advice = "Give each a table of its own: [scenarios.NAME]"
+            raise scenarios.error(f"{name} is not a scenario", name, instead=advice)
+    tables = ((name, scenarios.table(name)) for name in scenarios.values)
     return tuple(_result(spec, name, table) for name, table in tables if table)
 
 
 def failed_outcome(spec: Spec, results: tuple[ScenarioResult, ...]) -> Outcome | None:
     """Return the outcome that takes the place of a check if a scenario has failed."""
-    if not any(each.failure for each in results):
+    if not any(scenario.failure for scenario in results):
         return None
     outcome = unfinished(spec.invariants, Stopped.SCENARIO)
-    traces = {each.trace.predicate.name: each.trace for each in results}
-    violated = {name: InvariantOutcome(name, Verdict.VIOLATED, traces[name], method=QUICK) for name in traces}
+    traces = {scenario.trace.predicate.name: scenario.trace for scenario in results}
+    violations = {name: InvariantOutcome(name, Verdict.VIOLATED, traces[name], method=QUICK) for name in traces}
     return replace(
         outcome,
-        invariants=tuple(violated.get(each.name, each) for each in outcome.invariants),
+        invariants=tuple(violations.get(invariant.name, invariant) for invariant in outcome.invariants),
         method=QUICK,
         _account=Account(SCENARIO),
-        _found=Findings(tuple(caveats_of(spec))),  # or a report would call the solver to find them
+        # without this, a report would call the solver to find them
+        _found=Findings(tuple(caveats_of(spec))),
         _scenarios=results,
     )
 
 
 def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
-    """Run one scenario from every initial state, and test the runs that get furthest. All of those must pass."""
+    """Run one scenario from every initial state. The runs that get through the most steps must all pass."""
     table.want_only(("steps", "then", "refused"))
     if not any(table.values.values()):
         raise table.error(f"the scenario {name} tests nothing", instead="Give steps, then or refused")
     protocol = spec.protocol()
-    text = table.text("then", lines=True) if "then" in table.values else "True"
+    condition_text = table.text("then", lines=True) if "then" in table.values else "True"
     steps = list(_steps(protocol, table, "steps"))
-    refused = list(_steps(protocol, table, "refused"))
-    may_fail = {name for name, each in spec.expect.items() if each.verdict is Verdict.VIOLATED}
-    invariants = [each for each in protocol.invariants if each.name not in may_fail]
+    refused_steps = list(_steps(protocol, table, "refused"))
+    expected_violated = {name for name, expectation in spec.expect.items() if expectation.verdict is Verdict.VIOLATED}
+    invariants = [invariant for invariant in protocol.invariants if invariant.name not in expected_violated]
 
-    def result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
+    def build_result(states: Sequence[State], failure: str, *key: str | int, goal: Predicate = WALK) -> ScenarioResult:
         """Return the result of the run through `states`. `key` is the path to the table's line that has failed."""
         trace = replay(protocol, goal, states[0], steps[: len(states) - 1])
         return ScenarioResult(name, replace(trace, _scenario=name), table.place(*key), failure)
 
-    runs = [_states(protocol, initial, steps) for initial in protocol.initial]
-    taken = max(map(len, runs)) - 1  # the steps of the longest run, which has one more state
-    for states in (each for each in runs if len(each) > taken):
-        before = None
-        for at, state in enumerate(states):
+    runs = [_states(protocol, initial_state, steps) for initial_state in protocol.initial]
+    steps_taken = max(map(len, runs)) - 1  # the steps of the longest run, which has one more state
+    for states in (run for run in runs if len(run) > steps_taken):
+        previous_state = None
+        for index, state in enumerate(states):
             for goal in invariants:
-                if not holds_on_arrival(goal, before, state):
-                    return result(states[: at + 1], f"It violates {goal.name}.", "steps", at - 1, goal=goal)
-            before = state
-        last = states[-1]
-        if taken < len(steps):
-            step = step_text(protocol, steps[taken])
-            why = unmet_requirement(protocol, steps[taken], last)
-            return result(states, f"Step {taken + 1}, {step}, is disabled. {why}.", "steps", taken)
+                if not holds_on_arrival(goal, previous_state, state):
+                    return build_result(states[: index + 1], f"It violates {goal.name}.", "steps", index - 1, goal=goal)
+            previous_state = state
+        final_state = states[-1]
+        if steps_taken < len(steps):
+            step = step_text(protocol, steps[steps_taken])
+            reason = unmet_requirement(protocol, steps[steps_taken], final_state)
+            return build_result(states, f"Step {steps_taken + 1}, {step}, is disabled. {reason}.", "steps", steps_taken)
         with blaming(table.place("then")):
-            then = Predicate("then", formula_in(last, spec, text, "then"), None, "")
-        if not evaluate(then.expr, last):
-            values = ", ".join(f"{each.path}={each.value}" for each in reason_for(protocol, then, last).readings)
-            failure = f"`{in_one_line(text)}` is false at the end."
-            return result(states, f"{failure} Values: {values}." if values else failure, "then")
-        for at, each in enumerate(refused):
-            if enabled(each, last):
-                return result(states, f"{step_text(protocol, each)} is not refused at the end.", "refused", at)
-    return result(max(runs, key=len), "")
+            condition = Predicate("then", formula_in(final_state, spec, condition_text, "then"), None, "")
+        if not evaluate(condition.expr, final_state):
+            values = ", ".join(
+                f"{reading.path}={reading.value}" for reading in reason_for(protocol, condition, final_state).readings
+            )
+            failure = f"`{in_one_line(condition_text)}` is false at the end."
+            return build_result(states, f"{failure} Values: {values}." if values else failure, "then")
+        for index, refused_step in enumerate(refused_steps):
+            if enabled(refused_step, final_state):
+                return build_result(
+                    states, f"{step_text(protocol, refused_step)} is not refused at the end.", "refused", index
+                )
+    return build_result(max(runs, key=len), "")
 
 
 def _steps(protocol: Protocol, table: Table, key: str) -> Iterator[Step]:
     """Yield the steps that the table lists under this key."""
-    texts = table.values.get(key, [])
-    if not isinstance(texts, list):
+    step_texts = table.values.get(key, [])
+    if not isinstance(step_texts, list):
         raise table.error(f"{key} is not a list", key, instead=f'Write {key} = ["write(leader=A)", …]')
-    for at, text in enumerate(texts):
-        with blaming(table.place(key, at)):
+    for index, text in enumerate(step_texts):
+        with blaming(table.place(key, index)):
             yield step_named(protocol, str(text))
 
 

@@ -1,8 +1,10 @@
-"""Vacuity: which invariants a mutant can violate. One that none violates may hold under any rules, or say nothing.
+"""Implements `check --threats`, which uses mutation testing to find invariants that may hold vacuously.
 
-Each rule of the model is weakened alone (`mutants.py`), and the mutant is searched until it violates an
-invariant that no mutant has violated yet. The analysis ends once some mutant has violated each invariant. So it usually
-takes a few searches, and one for each mutant only if an invariant holds in all of them.
+A mutant is the model with one rule weakened (`mutants.py`). It threatens an invariant if it violates that invariant. An
+invariant that no mutant threatens may hold under any rules, and so say nothing about the design.
+
+`check.py` calls `with_threats` after the verdicts. The mutants are searched in turn until each invariant has a threat.
+That usually takes a few searches. Every mutant is searched only if some invariant holds in all of them.
 """
 
 from __future__ import annotations
@@ -27,26 +29,26 @@ def with_threats(spec: Spec, outcome: Outcome, options: Options = DEFAULTS, obse
     `options` limit each search. If one of them reaches a limit or is interrupted by Ctrl-C, and a mutant might still
     violate some invariant, the result is inconclusive.
     """
-    safety = [each for each in outcome.invariants if not each.is_about_runs]
-    holding = [each.name for each in safety if each.verdict is Verdict.HOLDS]
-    undecided = tuple(each.name for each in safety if each.verdict is Verdict.INCONCLUSIVE)
-    violated = tuple(each.name for each in outcome.invariants if each.verdict is Verdict.VIOLATED)
-    search = _VacuitySearch(spec, holding, replace(options, fail_fast=False, coverage=False), observer)
-    stopped = search.run()
-    left = tuple(search.left)
-    if stopped is None or not left:
-        return replace(outcome, threats=VacuityReport(search.found, left, undecided, violated, search.tried))
-    threats = VacuityReport(search.found, (), left + undecided, violated, search.tried)
-    text = f"Whether a mutant violates {', '.join(left)} is not known: {stopped.text}."
-    return replace(outcome, threats=threats).with_reason(InconclusiveReason(ReasonKind.REQUEST, text, stopped))
+    invariants = [invariant for invariant in outcome.invariants if not invariant.is_about_runs]
+    holding_names = [invariant.name for invariant in invariants if invariant.verdict is Verdict.HOLDS]
+    undecided = tuple(invariant.name for invariant in invariants if invariant.verdict is Verdict.INCONCLUSIVE)
+    violated = tuple(invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED)
+    search = _VacuitySearch(spec, holding_names, replace(options, fail_fast=False, coverage=False), observer)
+    stop_reason = search.run()
+    unthreatened = tuple(search.left)
+    if stop_reason is None or not unthreatened:
+        return replace(outcome, threats=VacuityReport(search.found, unthreatened, undecided, violated, search.tried))
+    threats = VacuityReport(search.found, (), unthreatened + undecided, violated, search.tried)
+    message = f"Whether a mutant violates {', '.join(unthreatened)} is not known: {stop_reason.text}."
+    return replace(outcome, threats=threats).with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
 
 
 class _VacuitySearch:
-    """The search for mutants that violate invariants. `left` are the invariants that none has violated so far."""
+    """The search for one mutant that violates each of the given invariants."""
 
-    def __init__(self, spec: Spec, holding: list[str], options: Options, observer: Observer) -> None:
+    def __init__(self, spec: Spec, invariant_names: list[str], options: Options, observer: Observer) -> None:
         self.found: dict[str, Mutant] = {}
-        self.left = dict.fromkeys(holding)
+        self.left = dict.fromkeys(invariant_names)
         self.tried = 0
         self._spec = spec
         self._options = options
@@ -65,14 +67,14 @@ class _VacuitySearch:
         protocol = self._spec.protocol()
         mutants = mutants_of(protocol)
         # One compiled protocol has all mutants, and its initial states select one by its number.
-        prepared = prepare(mutant_schema(protocol, mutants), self._options, self._observer)
+        compiled_mutants = prepare(mutant_schema(protocol, mutants), self._options, self._observer)
         limit = None
-        for number, mutant in enumerate(mutants, start=1):
+        for mutant_number, mutant in enumerate(mutants, start=1):
             if not self.left:
                 return None
-            self._observer.phase(f"mutant {number} of {len(mutants)}")
+            self._observer.phase(f"mutant {mutant_number} of {len(mutants)}")
             self.tried += 1
-            for search in self._searches(prepared, number):
+            for search in self._searches(compiled_mutants, mutant_number):
                 self._take(search, mutant)
                 limit = limit or _limit(search)
                 if limit is Stopped.INTERRUPTED:
@@ -80,14 +82,15 @@ class _VacuitySearch:
         return limit if self.left else None
 
     def _searches(self, prepared: Prepared, number: int) -> Iterator[Search]:
-        """Search one mutant until it violates an invariant that is left, and again for as long as that succeeds."""
-        before = None
-        while self.left and before != len(self.left):
-            before = len(self.left)
+        """Search one mutant until it violates an unthreatened invariant, and repeat for as long as that succeeds."""
+        previous_count = None
+        while self.left and previous_count != len(self.left):
+            previous_count = len(self.left)
+            # The search stops at a violation of any invariant whose bit is set in the mask.
             invariants = enumerate(prepared.protocol.invariants)
-            stop_mask = sum(1 << bit for bit, invariant in invariants if invariant.name in self.left)  # a bit for each
-            initial = initial_states_of(prepared.protocol, number)
-            yield prepared.search(self._options, self._observer, initial, stop_mask)
+            stop_mask = sum(1 << bit for bit, invariant in invariants if invariant.name in self.left)
+            initial_states = initial_states_of(prepared.protocol, number)
+            yield prepared.search(self._options, self._observer, initial_states, stop_mask)
 
     def _take(self, search: Search, mutant: Mutant) -> None:
         """Note the mutant for each invariant that it is the first to violate."""
@@ -98,6 +101,6 @@ class _VacuitySearch:
 
 
 def _limit(search: Search) -> Stopped | None:
-    """Return the limit that ended a search. A model error is none, since the mutant has no meaning from there on."""
-    stopped = search.exploration.stopped
-    return None if stopped in (Stopped.FAIL_FAST, Stopped.FAULT) else stopped
+    """Return the limit that ended a search, if any. A model error is no limit: the mutant has no meaning after it."""
+    stop_reason = search.exploration.stopped
+    return None if stop_reason in (Stopped.FAIL_FAST, Stopped.FAULT) else stop_reason

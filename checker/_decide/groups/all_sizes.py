@@ -1,7 +1,11 @@
-"""The group of invariants for all sizes, with the evidence of its checks at chosen bounds.
+"""The state of a check whose invariants must hold for all sizes: any length of the logs, and any number of epochs.
 
-Its check runs several `BoundedCheck`s: one at small bounds, with which the proof for all sizes begins, and others at
-larger bounds, which look for a bug. A counterexample from any of them refutes the invariant for all sizes.
+`chosen_bounds.py` creates an `AllSizesCheck` and runs a plan (a list of searches and proofs) on it. The plan starts
+several subchecks at fixed bounds. One is at small bounds, and finds the lemmas with which the proof for all sizes
+begins. The others are at larger bounds, and look for a bug.
+
+A counterexample from a subcheck refutes the invariant for all sizes. But only a proof in which the bounds are symbolic
+makes the invariant hold. To stage a spec is to run its Python code, so as to obtain the formulas of its steps.
 """
 
 from __future__ import annotations
@@ -40,20 +44,20 @@ from tidegauge.model.language._symbolic import Refused
 
 @dataclass
 class AllSizesCheck(Group):
-    """The check of the invariants named in `safety`, for all sizes. The spec's other properties are in `live`."""
+    """The check of a spec's invariants for all sizes. Its temporal properties are left to `liveness_check`."""
 
     spec: Spec
     safety: Sequence[str]
     options: Options
     clock: Clock
     command: Command
-    #: The checks at fixed bounds whose evidence it has.
+    #: The checks at fixed bounds whose evidence this check has adopted.
     checks: list[BoundedCheck] = field(default_factory=list, init=False)
-    #: The numbers of replicas with which a bug was looked for at the ever larger bounds of `table.growing`.
+    #: The numbers of replicas with which the table's series of growing bounds has been searched for a bug.
     grown: set[int] = field(default_factory=set, init=False)
     #: The last action at which the induction for all sizes has failed.
     failed_action: str = field(default="", init=False)
-    #: Why there is no proof for all sizes, if there is none.
+    #: The report's sentence on why there is no proof for all sizes, if there is none.
     obstacle: str = field(default="No counterexample was found, and the induction for all sizes fails.", init=False)
 
     # The question
@@ -65,18 +69,17 @@ class AllSizesCheck(Group):
 
     @cached_property
     def live(self) -> LivenessCheck:
-        """The group of the spec's temporal properties."""
         names = [name for name in self.spec.invariants if name not in self.safety]
         return LivenessCheck(self.spec, names, self.options, self.clock)
 
     @cached_property
     def lifted(self) -> tuple[str, ...]:
-        """The bounds that are unknown in a proof for all sizes."""
+        """The names of the bounds that may have any value in a proof for all sizes."""
         return lifted_bounds(self.spec, kept_counts(self.spec))
 
     @property
     def fixed(self) -> set[str]:
-        """The bounds that keep their values in that proof."""
+        """The names of the bounds that keep their values in a proof for all sizes."""
         return {*self.spec.all_bounds()} - {*self.lifted}
 
     @cached_property
@@ -92,14 +95,15 @@ class AllSizesCheck(Group):
 
     @property
     def largest_number(self) -> int:
-        """The value of `constant`. If that is unknown, the large number that the table assumes instead."""
+        """The largest constant in the actions. If that is unknown, the table supplies a large number to assume."""
         return self.constant[0] if self.constant else self.table.UNKNOWN_NUMBER
 
     @cached_property
     def opaque_line(self) -> SourceLocation | None:
-        """A line that does more with a bound, an offset or an epoch than add and compare, if there is one.
+        """A line that does more with a bound, an offset or an epoch than add and compare, if there is such a line.
 
-        Such a line may have a threshold that `constant` does not show."""
+        Its behaviour may change at a size that `largest_constant` does not show.
+        """
         # Symbolic staging appends each such line to `OPAQUE`. The actions are staged one at a time.
         with switched(OPAQUE, []) as lines, self.clock.phase("staging"), prints_aside():
             try:
@@ -108,34 +112,38 @@ class AllSizesCheck(Group):
                     with suppress(Refused):  # one refusal must not hide the other actions
                         replace(form, action_functions=[action]).actions()
             except ModelError as error:  # then no action was inspected, so blame the user's line or else the whole file
-                is_users = error.where and Path(error.where.file).resolve() in map(Path.resolve, self.spec.code)
-                lines.append(error.where if is_users else SourceLocation(str(self.spec.code[0]), 0))
+                is_in_user_code = error.where and Path(error.where.file).resolve() in map(Path.resolve, self.spec.code)
+                lines.append(error.where if is_in_user_code else SourceLocation(str(self.spec.code[0]), 0))
         return next(filter(None, lines), None)
 
     # What is known
 
     @property
     def last(self) -> BoundedCheck | None:
-        """The latest check at fixed bounds."""
         return self.checks[-1] if self.checks else None
 
     @property
     def small(self) -> BoundedCheck | None:
-        """The check at small bounds with which the proof begins.
+        """The subcheck with which the proof begins.
 
-        It is known by its method: `at_small_bounds` alone asks for `auto`, and the other checks use `quick` or
-        `search`."""
-        return next((each for each in self.checks if each.options.method == AUTO), None)
+        It is recognised by its method: only `check_small_bounds` asks for `auto`, and the others use `quick` or
+        `search`.
+        """
+        return next((subcheck for subcheck in self.checks if subcheck.options.method == AUTO), None)
 
     @property
     def is_written(self) -> bool:
-        """Whether the written lemmas alone prove the invariants at the small bounds."""
-        small = self.small
-        return small is not None and not (small.unproved or small.account.learned or small.account.has_history)
+        """Whether the handwritten lemmas prove the invariants at the small bounds, with nothing added by the
+        checker.
+        """
+        subcheck = self.small
+        return subcheck is not None and not (
+            subcheck.unproved or subcheck.account.learned or subcheck.account.has_history
+        )
 
     @property
     def aids(self) -> Aids:
-        """What the proof at the small bounds had beyond the written lemmas: guessed ones, and the history of epochs."""
+        """The guessed lemmas and history variables that the checker had to add for the proof at the small bounds."""
         return self.small.account.aids if self.small else NO_AIDS
 
     @property
@@ -143,61 +151,64 @@ class AllSizesCheck(Group):
         if self.last is None:
             return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.safety]
         scope = Scope.of_any(self.lifted, self.spec)
-        return [judged(scope, each, self.evidence) for each in self.last.protocol.invariants]
+        return [judged(scope, invariant, self.evidence) for invariant in self.last.protocol.invariants]
 
     @property
     def is_refuted(self) -> bool:
-        return any(each.trace for each in self.verdicts)
+        return any(invariant.trace for invariant in self.verdicts)
 
     @property
     def is_open(self) -> bool:
-        return not self.is_refuted and any(each.verdict is Verdict.INCONCLUSIVE for each in self.verdicts)
+        return not self.is_refuted and any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in self.verdicts)
 
     def so_far(self) -> list[InvariantOutcome]:
         return self.verdicts
 
     def covered(self) -> str:
-        """Say what is known within bounds."""
-        by_scope: dict[str, list[str]] = {}
-        for each in self.verdicts:
-            if each._bounds:
-                by_scope.setdefault(scope_text(each._bounds), []).append(each.name)
-        how = ", by learned lemmas" if self.last and self.last.account.learned else ""
+        """Return sentences for the report that say within which bounds each invariant is proved."""
+        names_by_scope: dict[str, list[str]] = {}
+        for invariant in self.verdicts:
+            if invariant._bounds:
+                names_by_scope.setdefault(scope_text(invariant._bounds), []).append(invariant.name)
+        lemma_remark = ", by learned lemmas" if self.last and self.last.account.learned else ""
         return " ".join(
-            f"{listed(names)} {agreeing(len(names), 'are')} proved {scope}{how}." for scope, names in by_scope.items()
+            f"{listed(names)} {agreeing(len(names), 'are')} proved {scope}{lemma_remark}."
+            for scope, names in names_by_scope.items()
         )
 
-    # Checks at other bounds. A method makes one with `bounded`, runs its plan, and ends with `take` or `pass_on_end`.
+    # Subchecks. A caller makes one with `new_subcheck`, runs a plan on it, and ends with `adopt_evidence` or
+    # `raise_if_aborted`.
 
     def at(self, bounds: Mapping[str, int]) -> Spec:
-        """Return the spec with its lifted bounds set to these values. Its other bounds stay."""
+        """Return the spec with its symbolic bounds set to these values. Its other bounds stay."""
         return resized(self.spec, {name: bounds[name] for name in self.lifted}, self.safety)
 
     def searched_at(self, bounds: Mapping[str, int]) -> Spec:
-        """Return the spec of `at` without witnesses, for a check that only looks for a bug or a proof."""
+        """Return `spec_at(bounds)` without reachability goals, for a subcheck that only looks for a bug or a proof."""
         return replace(self.at(bounds), reachable=())
 
     def bounded(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
         """Stage a check at the bounds of this spec.
 
-        Its verdicts are announced only if it has this check's rules and cluster, and so is about the user's question.
+        Its verdicts are shown to the user only if it has this check's rules, replicas and min ISR. Otherwise it is not
+        about the user's question.
         """
         command = replace(self.command, compares_lengths=False, has_searched=False)
-        check = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
-        # Not so in another cluster, or in a side search, of which only the replayed counterexamples count.
-        has_own_rules = spec.protocol_source == self.at(spec.all_bounds()).protocol_source
-        return replace(check, limiting=self.fixed, is_announced=self.is_announced and has_own_rules)
+        subcheck = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
+        # This is false in another cluster, and in a side search of which only the replayed counterexamples count.
+        has_same_rules = spec.protocol_source == self.at(spec.all_bounds()).protocol_source
+        return replace(subcheck, limiting=self.fixed, is_announced=self.is_announced and has_same_rules)
 
     def take(self, check: BoundedCheck) -> Iterator[Evidence]:
-        """Yield the evidence of a check whose plan has run, and then raise what has ended it."""
-        if self.is_refuted:  # meanwhile, at other bounds
+        """Yield the evidence of a finished subcheck, and then raise the limit or error that ended it, if any."""
+        if self.is_refuted:  # a counterexample at other bounds was found while the subcheck ran
             return
         self.checks.append(check)
         yield from check.evidence
         self.pass_on_end(check)
 
     def pass_on_end(self, check: BoundedCheck) -> None:
-        """Raise the limit or the model error that has ended a check."""
+        """Raise the resource limit or the model error, such as a value out of range, that has ended a subcheck."""
         check.raise_limit()
         if check.refuted:
             return

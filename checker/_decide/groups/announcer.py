@@ -1,4 +1,8 @@
-"""Tells a waiting user each result when it is known. Nothing here affects a verdict."""
+"""Tells a waiting user each verdict as soon as it is known. Nothing here affects a verdict.
+
+`Group.announce` passes on the current verdicts after every search or proof. A new verdict gives a line such as "So far:
+Durability is proved within the given bounds. Still open: larger sizes and caveats."
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,9 @@ from tidegauge.checker.spec._internal.meaning import is_for_all_sizes, scope_tex
 
 
 class Announcer:
-    """Says each verdict once for each scope, with what is still open, and keeps a row for each property."""
+    """Prints each verdict once for each set of bounds, and updates the status that the observer shows for its
+    property.
+    """
 
     def __init__(self, observer: object, names: Sequence[str], tries_all_sizes: bool) -> None:
         self._observer = observer
@@ -22,31 +28,32 @@ class Announcer:
         tell_properties(observer, dict.fromkeys(names, "open"))
 
     def tell(self, verdicts: Iterable[InvariantOutcome]) -> None:
-        """Announce those that are news. Properties with the same result share a line."""
-        news: dict[str, list[str]] = {}
-        for each in verdicts:
-            result = _result(each)
-            if each.verdict is not Verdict.INCONCLUSIVE and (each.name, result) not in self._said:
-                self._said.add((each.name, result))
-                self._latest[each.name] = each
-                news.setdefault(result, []).append(each.name)
-                tell_properties(self._observer, {each.name: result.partition(" (")[0]})  # without the details
-        for result, names in news.items():
-            found = f"{listed(names)} {agreeing(len(names), 'are')} {result}"
-            tell_so_far(self._observer, f"So far: {found}. Still open: {listed(self._still_open())}.")
+        """Report the verdicts that the user has not seen yet. Properties with the same result share a line."""
+        names_by_result: dict[str, list[str]] = {}
+        for prop in verdicts:
+            description = _result(prop)
+            if prop.verdict is not Verdict.INCONCLUSIVE and (prop.name, description) not in self._said:
+                self._said.add((prop.name, description))
+                self._latest[prop.name] = prop
+                names_by_result.setdefault(description, []).append(prop.name)
+                tell_properties(self._observer, {prop.name: description.partition(" (")[0]})  # without the details
+        for description, names in names_by_result.items():
+            statement = f"{listed(names)} {agreeing(len(names), 'are')} {description}"
+            tell_so_far(self._observer, f"So far: {statement}. Still open: {listed(self._still_open())}.")
 
     def _still_open(self) -> list[str]:
-        """List what the report may yet add. That is never nothing, so no line reads as the final verdict."""
-        latest = self._latest.values()
-        left = [each.name for each in latest if each.verdict is Verdict.INCONCLUSIVE]
-        if any(each.verdict is Verdict.VIOLATED for each in latest):
-            return [*left, "the trace to report"]
-        scopes = [each._bounds for each in latest if each._bounds and not each.is_about_runs]
+        """List what the report may yet add. The list is never empty, so that no line reads as the final verdict."""
+        verdicts = self._latest.values()
+        questions = [prop.name for prop in verdicts if prop.verdict is Verdict.INCONCLUSIVE]
+        if any(prop.verdict is Verdict.VIOLATED for prop in verdicts):
+            return [*questions, "the trace to report"]
+        # `is_about_runs` marks a temporal property or `Recoverability`, as opposed to an invariant.
+        scopes = [prop._bounds for prop in verdicts if prop._bounds and not prop.is_about_runs]
         if self._tries_all_sizes and not all(map(is_for_all_sizes, scopes)):
-            left.append("larger sizes")
-        if self._tries_all_sizes and any(each.is_about_runs and each._bounds for each in latest):
-            left.append("stalls in longer logs")
-        return [*left, "caveats"]
+            questions.append("larger sizes")
+        if self._tries_all_sizes and any(prop.is_about_runs and prop._bounds for prop in verdicts):
+            questions.append("stalls in longer logs")
+        return [*questions, "caveats"]
 
 
 def _result(outcome: InvariantOutcome) -> str:

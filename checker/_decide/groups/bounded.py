@@ -1,4 +1,13 @@
-"""The group of goals at fixed bounds, with the evidence and the engines that its methods share."""
+"""The state of one check at fixed bounds: what is asked, the evidence so far, and the engines that are in use.
+
+`run_plan` passes a `BoundedCheck` to each search or proof in `methods/`, and adds the evidence that the method yields.
+The conditions in `plans/` read the properties below to choose the next method. Verdicts are never stored here:
+`verdict` derives them from the evidence each time.
+
+Besides invariants, a check has witnesses, which are conditions that some run must reach. The spec selects some. Others
+guard against a vacuous `holds`: each invariant names the situations that it is about, and a run should reach those too.
+A machine is a user's edited copy of a shipped state machine.
+"""
 
 from __future__ import annotations
 
@@ -35,36 +44,36 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.certificate import SymmetryCertificate
 
 _Shared = TypeVar("_Shared")
-#: What ends a whole check, and not only one of its searches.
+#: The reasons to stop that end a whole check, and not only one of its searches.
 LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
 
 
 def fits_a_search(protocol: Protocol) -> bool:
-    """Whether its states are small enough for a search to store."""
+    """Return whether the protocol's states have few enough bits for a search to store them."""
     return sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS
 
 
 @dataclass(frozen=True)
 class Counted(Evidence):
-    """What a breadth-first search has explored. It decides no goal."""
+    """The statistics of one breadth-first search. They are kept with the evidence, but decide no property."""
 
     #: An outcome without verdicts.
     counts: Outcome
-    #: The number of states on each level that it has finished.
+    #: The number of states on each level that the search has finished.
     levels: Sequence[int] = ()
-    #: Whether it ends the plan. If not, a later search may go further.
+    #: Whether this search ends the plan. If not, a later search may go further.
     is_final: bool = False
-    #: The budget in states of a short search, which has every invariant and no reductions. 0 for any other search.
+    #: The state limit of a short search, which looks for shallow bugs without reductions. 0 for any other search.
     budget: int = 0
 
     @property
     def stopped(self) -> Stopped | None:
-        """Why it ended. None if it is complete."""
+        """Why the search ended early, or None if it is complete."""
         return self.counts.explored.stopped
 
 
 class Faulty(Evidence):
-    """Evidence that a sampled state has a model error."""
+    """Evidence that a sampled state has a model error, such as a step that takes a value out of its range."""
 
 
 @dataclass
@@ -73,7 +82,7 @@ class BoundedCheck(Group):
 
     #: The protocol with only the selected properties and witnesses.
     protocol: Protocol
-    #: The same with all of them, since a proof may use the others as lemmas.
+    #: The full protocol, with all properties, since a proof may use the unselected ones as lemmas.
     whole: Protocol
     spec: Spec | None
     options: Options
@@ -83,26 +92,34 @@ class BoundedCheck(Group):
     command: Command = field(default_factory=Command)
     #: Whether only induction may show that a goal holds.
     needs_proof: bool = False
-    #: The bounds to blame if a threshold in the user's code is out of reach. None means all of them.
+    #: The bounds to blame if a comparison such as `offset > 5` in the user's code can never be true. None means all.
     limiting: Collection[str] | None = None
-    #: The check of a machine whose first bounds these are.
+    #: The enclosing check of a machine for all sizes, if this is its first check, at the bounds in its spec.
     machine: Group | None = field(default=None, init=False, repr=False)
-    #: How the same machine was proved at other bounds.
+    #: The notes on how the same machine was proved at other bounds.
     earlier: Account | None = field(default=None, init=False)
-    #: Details for the report. Methods add them with `note`.
+    #: Notes for the report, such as why a proof failed. Methods add them with `note`.
     account: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
     @classmethod
     def of(cls, spec: Spec, options: Options, clock: Clock, command: Command | None = None) -> BoundedCheck:
-        """Stage a spec, and return its check. No method has run yet."""
+        """Build the spec's protocol, and return a check of it on which no method has run yet."""
         command = command or Command()
         with clock.phase("staging"):
-            whole = spec.window().full_protocol()
-            idle = spec.never_enabled
+            full_protocol = spec.window().full_protocol()
+            excused_actions = spec.never_enabled
             if command.judges_idle:  # the command verifies this list, so the list excuses nothing
-                idle = ()
-            return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
+                excused_actions = ()
+            return cls(
+                full_protocol.selecting(spec.invariants, spec.reachable),
+                full_protocol,
+                spec,
+                options,
+                clock,
+                excused_actions,
+                command,
+            )
 
     def add(self, found: Evidence) -> None:
         """Add evidence. Raises `InternalError` if it is about another protocol or other bounds."""
@@ -133,7 +150,7 @@ class BoundedCheck(Group):
 
     @property
     def without_liveness(self) -> Protocol:
-        """The same without its temporal properties, which would rule out symmetry."""
+        """`with_coverage_goals` without the temporal properties, which would rule out symmetry reduction."""
         return replace(self.with_coverage_goals, progress=())
 
     @property
@@ -153,7 +170,7 @@ class BoundedCheck(Group):
         """The properties for which the spec expects a counterexample of a certain length."""
         if self.spec is None:
             return set()
-        return {name for name, each in self.spec.expect.items() if each.steps is not None}
+        return {name for name, expectation in self.spec.expect.items() if expectation.steps is not None}
 
     @property
     def expects_proof(self) -> bool:
@@ -164,6 +181,7 @@ class BoundedCheck(Group):
 
     @property
     def is_quick(self) -> bool:
+        """Whether any counterexample will do, and the first one ends the check."""
         return self.options.method == QUICK
 
     @property
@@ -178,7 +196,10 @@ class BoundedCheck(Group):
 
     @property
     def size(self) -> int:
-        """The steps times the cells. A search costs about this much for each state, and a proof its square."""
+        """The number of steps times the number of scalar cells in a state.
+
+        A search costs about this much for each state, and a proof costs about its square.
+        """
         return len(self.protocol.steps) * len(self.protocol.cells)
 
     @property
@@ -190,31 +211,33 @@ class BoundedCheck(Group):
 
     @property
     def counted(self) -> list[Counted]:
-        """The breadth-first searches so far, the latest first."""
-        return [each for each in reversed(self.evidence) if isinstance(each, Counted)]
+        """The statistics of the breadth-first searches so far, the latest first."""
+        return [evidence for evidence in reversed(self.evidence) if isinstance(evidence, Counted)]
 
     @property
     def searched(self) -> Outcome | None:
-        """The counts of the search that has ended the plan."""
-        return next((each.counts for each in self.counted if each.is_final), None)
+        """The statistics of the search that has ended the plan, if a search has."""
+        return next((search.counts for search in self.counted if search.is_final), None)
 
     @property
     def short_search(self) -> Counted | None:
         """The latest short search, if one has run."""
-        return next((each for each in self.counted if each.budget), None)
+        return next((search for search in self.counted if search.budget), None)
 
     @property
     def is_large(self) -> bool:
-        """Whether the short search ended only because the model has more states than its whole budget."""
-        short = self.short_search
-        if short is None or short.stopped is not Stopped.MAX_STATES:
+        """Whether the model has more states than the short search's budget. A lower `--max-states` does not show
+        that.
+        """
+        search = self.short_search
+        if search is None or search.stopped is not Stopped.MAX_STATES:
             return False
-        return self.capped(short.budget) == short.budget
+        return self.capped(search.budget) == search.budget
 
     @property
     def has_fault(self) -> bool:
         """Whether a sampled state has a model error."""
-        return any(isinstance(each, Faulty) for each in self.evidence)
+        return any(isinstance(evidence, Faulty) for evidence in self.evidence)
 
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)
@@ -224,38 +247,48 @@ class BoundedCheck(Group):
 
     def trace_to(self, goal: Predicate) -> Trace | None:
         """Return the best trace so far. If the checker has chosen the bounds, the trace names them."""
-        found = best_trace(goal, self.evidence)
-        if found is None:
+        evidence = best_trace(goal, self.evidence)
+        if evidence is None:
             return None
-        return found.placed() if self.scope.is_chosen else found.trace
+        return evidence.placed() if self.scope.is_chosen else evidence.trace
 
     @property
     def refuted(self) -> list[Predicate]:
         """The invariants that have a counterexample."""
-        return [each for each in self.protocol.invariants if self.trace_to(each)]
+        return [invariant for invariant in self.protocol.invariants if self.trace_to(invariant)]
 
     @property
     def unproved(self) -> tuple[Predicate, ...]:
         """The invariants that induction has not proved, even if a search has decided them."""
-        return tuple(each for each in self.protocol.invariants if self.verdict(each).method != PROOF)
+        return tuple(invariant for invariant in self.protocol.invariants if self.verdict(invariant).method != PROOF)
 
     @property
     def undecided(self) -> list[Predicate]:
         """The invariants that have no verdict yet."""
-        return [each for each in self.protocol.invariants if self.verdict(each).verdict is Verdict.INCONCLUSIVE]
+        return [
+            invariant
+            for invariant in self.protocol.invariants
+            if self.verdict(invariant).verdict is Verdict.INCONCLUSIVE
+        ]
 
     @property
     def provable(self) -> list[Predicate]:
-        """The undecided invariants to try a proof of.
+        """The undecided invariants that are worth an attempt at a proof.
 
-        One that the spec expects to be violated is left out, unless a proof is asked for."""
-        return [each for each in self.undecided if self.needs_proof or each.name not in self.expected_violated]
+        An invariant that the spec expects to be violated is left out, unless a proof is asked for.
+        """
+        return [
+            invariant
+            for invariant in self.undecided
+            if self.needs_proof or invariant.name not in self.expected_violated
+        ]
 
     @property
     def refutable(self) -> list[Predicate]:
-        """The undecided invariants for which any counterexample is of use.
+        """The undecided invariants for which a counterexample of any length is of use.
 
-        Except under `quick`, an expected length calls for a shortest one."""
+        If the spec expects a certain length, only a shortest counterexample will do, except under `quick`.
+        """
         if self.refuted and (self.options.fail_fast or self.is_quick):
             return []
         return self.undecided if self.is_quick else self.provable
@@ -265,24 +298,26 @@ class BoundedCheck(Group):
         """The witnesses that have no trace yet, and likewise the situations that exercise the proved invariants.
 
         If an invariant holds without a proof, the search was complete, and has met its situations anyway."""
-        unproved = names_of(self.unproved)
+        unproved_names = names_of(self.unproved)
         # An invariant's situations count up to the first that is impossible at these bounds.
         situations = {
             situation.expr
-            for each in self.protocol.invariants
-            if self.command.tests_vacuity and each.name not in unproved
-            for situation in takewhile(lambda situation: situation.expr is not FALSE, each.situations)
+            for invariant in self.protocol.invariants
+            if self.command.tests_vacuity and invariant.name not in unproved_names
+            for situation in takewhile(lambda situation: situation.expr is not FALSE, invariant.situations)
         }
-        selected = self.protocol.witness_names
-        wanted = (
-            each for each in self.with_coverage_goals.witnesses if each.name in selected or each.expr in situations
+        selected_names = self.protocol.witness_names
+        required_witnesses = (
+            witness
+            for witness in self.with_coverage_goals.witnesses
+            if witness.name in selected_names or witness.expr in situations
         )
-        return [each for each in wanted if not self.trace_to(each)]
+        return [witness for witness in required_witnesses if not self.trace_to(witness)]
 
     @property
     def taken(self) -> set[str]:
         """The actions that were seen to run."""
-        return {name for each in self.evidence if isinstance(each, Ran) for name in each.actions}
+        return {name for evidence in self.evidence if isinstance(evidence, Ran) for name in evidence.actions}
 
     def raise_limit(self) -> None:
         """Raise the limit that has ended its plan or its last search, if one has."""
@@ -320,15 +355,17 @@ class BoundedCheck(Group):
 
     def key(self, module: str, *limits: object) -> str:
         """Return the cache key for what a module finds out about this protocol within these limits."""
-        asked = (*limits, self.options.depth, self.options.symmetry)
-        return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(asked))
+        parameters = (*limits, self.options.depth, self.options.symmetry)
+        return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(parameters))
 
     def note(self, **changes: Any) -> None:
-        """Set fields of the account."""
+        """Set fields of `account`, the notes for the report."""
         self.account = replace(self.account, **changes)
 
     def shared(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
-        """Return `make(self)`, which is made only once. So a later method continues where an earlier one paused."""
+        """Return `make(self)`, computed once for this check. That lets a method resume an engine that another has
+        paused.
+        """
         if make not in self._shared:
             self._shared[make] = make(self)
         return cast("_Shared", self._shared[make])
@@ -337,9 +374,11 @@ class BoundedCheck(Group):
         """Free the memory of paused engines, if the process uses over a quarter of its limit.
 
         They repeat their work if a later method needs them, so only the time depends on this."""
-        paused = [each for each in self._shared.values() if each is not keep and hasattr(each, "release")]
-        is_scarce = 4 * resident_memory() > (self.clock.most_memory or inf)
-        if is_scarce and sum(each.release() for each in paused):  # `any` would stop at the first
+        paused_engines = [
+            engine for engine in self._shared.values() if engine is not keep and hasattr(engine, "release")
+        ]
+        is_memory_scarce = 4 * resident_memory() > (self.clock.most_memory or inf)
+        if is_memory_scarce and sum(engine.release() for engine in paused_engines):  # `any` would stop at the first
             gc.collect()
 
     @cached_property
@@ -350,9 +389,9 @@ class BoundedCheck(Group):
 
     @cached_property
     def prepared(self) -> Prepared:
-        """The compiled protocol, which the short searches and the width search share."""
+        """The protocol compiled to machine code, which the short searches and the sampling share."""
         return compiled(self.without_liveness, self.symmetry, self.options, self.clock)
 
 
-def names_of(claims: Iterable[Predicate]) -> list[str]:
-    return [each.name for each in claims]
+def names_of(predicates: Iterable[Predicate]) -> list[str]:
+    return [predicate.name for predicate in predicates]

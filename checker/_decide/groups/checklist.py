@@ -1,4 +1,11 @@
-"""The stages of a plan as a waiting user sees them. Nothing here affects a verdict."""
+"""Shows a waiting user how far a check has got. Nothing here affects a verdict.
+
+`Group.run_plan` advances the checklist at each `EndOfStage` in a plan. The observer then displays, for example:
+
+    ✓ Check of short runs
+    … Proof within bounds, or a deep counterexample
+    · Search for whatever is still open
+"""
 
 from __future__ import annotations
 
@@ -8,7 +15,7 @@ from tidegauge.checker._core.results.outcome import Outcome
 
 
 class Checklist:
-    """Shows a line for each stage: passed, failed, running or waiting. It first does so when it is made."""
+    """Shows a line for each stage: passed, failed, running or waiting. Creating a checklist shows it at once."""
 
     def __init__(self, observer: object = None, *titles: str) -> None:
         self._observer = observer
@@ -24,15 +31,15 @@ class Checklist:
 
     def _show(self) -> None:
         if self._ahead:
-            running, *waiting = self._ahead
-            lines = (*self._past, f"… {running}", *(f"· {title}" for title in waiting))
+            running_title, *waiting_titles = self._ahead
+            lines = (*self._past, f"… {running_title}", *(f"· {title}" for title in waiting_titles))
             tell_plan(self._observer, "\n".join(lines))
 
 
-def announce_last(title: str, so_far: Outcome, observer: object) -> None:
+def announce_last(title: str, outcome: Outcome, observer: object) -> None:
     """Show the verdicts so far, and a last stage that is running."""
-    past = (_ended(each.name, each.verdict is Verdict.HOLDS) for each in so_far.invariants)
-    tell_plan(observer, "\n".join((*past, f"… {title}")))
+    finished_lines = (_ended(invariant.name, invariant.verdict is Verdict.HOLDS) for invariant in outcome.invariants)
+    tell_plan(observer, "\n".join((*finished_lines, f"… {title}")))
 
 
 def _ended(title: str, has_passed: object) -> str:

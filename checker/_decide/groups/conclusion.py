@@ -1,4 +1,9 @@
-"""The last group of a check. It collects what follows the verdicts on the invariants, and builds the outcome."""
+"""Collects the results of all phases of a check, and merges them into the `Outcome` that the user sees.
+
+`check.decided` creates one `Conclusion`. `driver.py` fills in the verdicts on the invariants and temporal properties.
+The plans in `plans/conclusion.py` then add the verdict on `Recoverability`, and warnings that qualify the verdicts.
+`build_outcome` works at any point, so Ctrl-C or a resource limit still gives a report.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ from tidegauge.model.errors import ModelFault
 
 @dataclass
 class Conclusion(Group):
-    """The group that collects the parts of an outcome. Methods fill in its fields, and `outcome` joins them."""
+    """The parts of an outcome. It is a `Group`, so that plans can run on it and fill in its fields."""
 
     spec: Spec
     options: Options
@@ -32,60 +37,69 @@ class Conclusion(Group):
     recovery: RecoveryCheck | None = field(default=None, init=False)
     #: The outcome of every property but `Recoverability`. None until their plans have ended.
     first: Outcome | None = field(default=None, init=False)
-    #: Whether their plan was one for all sizes, however far it got.
+    #: Whether the check aimed at a proof for all sizes, however far it got.
     is_sizeless: bool = field(default=False, init=False)
     #: The verdict on `Recoverability`, if there is one.
     on_recovery: InvariantOutcome | None = field(default=None, init=False)
-    #: The thresholds that the bounds of that verdict do not reach.
+    #: By property, a comparison such as `offset > 5` that the bounds of the recovery verdict are too small to trigger.
     thresholds: dict[str, Exercise] = field(default_factory=dict, init=False)
     fault: ModelFault | None = field(default=None, init=False)
     reasons: list[InconclusiveReason] = field(default_factory=list, init=False)
     notes: list[Caveat | Difference] = field(default_factory=list, init=False)
-    #: The spec's own caveats, and how its code differs from the original.
+    #: The spec's own caveats, and how the user's code differs from the shipped rules that it replaces.
     findings: Findings | None = field(default=None, init=False)
 
     @property
     def is_refuted(self) -> bool:
-        return False  # so that the plan of the findings runs after a counterexample too
+        return False  # so that the search for warnings runs after a counterexample too
 
     def so_far(self) -> tuple[InvariantOutcome, ...]:
-        """Give the verdicts once `Recoverability` has one. If it is not selected, the report follows them soon."""
+        """Return the verdicts to announce, once `Recoverability` has one. If it is not selected, the report follows
+        soon.
+        """
         if self.on_recovery is None:
             return ()
         return self.outcome().invariants
 
     def outcome(self) -> Outcome:
-        """Build the outcome of what is known now. After a limit it is never `holds`, so no gate reuses it."""
-        first = self.first or known().outcome(self.spec, reason_of(self.limit or KeyboardInterrupt()))
+        """Build the outcome of what is known now. After a limit it is never `holds`, so that no gate reuses it as a
+        pass.
+        """
+        main_outcome = self.first or known().outcome(self.spec, reason_of(self.limit or KeyboardInterrupt()))
         outcome = replace(
-            self._with_recovery(first),
-            fault=self.fault or first.fault,
-            reservations=(*first.reservations, *self.reasons),
-            _noted=(*first._noted, *self.notes),
+            self._with_recovery(main_outcome),
+            fault=self.fault or main_outcome.fault,
+            reservations=(*main_outcome.reservations, *self.reasons),
+            _noted=(*main_outcome._noted, *self.notes),
             _found=self.findings,
             _is_sizeless=self.is_sizeless,
         )
         if self.limit is None:
             return outcome
-        stopped = reason_of(self.limit)
-        if all(each.stopped is not stopped for each in outcome.reasons):
-            why = f"The check did not finish: {stopped.text}."
-            outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, stopped))
-        return replace(outcome, _found=self.findings or findings_of(outcome._spec or self.spec, stopped))
+        stop_reason = reason_of(self.limit)
+        if all(reason.stopped is not stop_reason for reason in outcome.reasons):
+            message = f"The check did not finish: {stop_reason.text}."
+            outcome = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
+        return replace(outcome, _found=self.findings or findings_of(outcome._spec or self.spec, stop_reason))
 
-    def _with_recovery(self, first: Outcome) -> Outcome:
+    def _with_recovery(self, main_outcome: Outcome) -> Outcome:
         """Add the verdict on `Recoverability` to the outcome of the other properties.
 
         If it has the only counterexample and the checker has chosen the bounds, the report shows that trace's bounds.
         """
-        on_recovery = self.on_recovery
-        if on_recovery is None:
-            return first
-        shown = first._spec  # the spec as the report shows it, if the checker has chosen its bounds
-        if shown:
-            names = tuple(dict.fromkeys((*self.spec.invariants, on_recovery.name)))
-            shown = replace(shown, invariants=names, expect=self.spec.expect)
-        if shown and on_recovery.trace and not any(each.trace for each in first.invariants):
-            shown = shown._resized(dict(on_recovery.trace.bounds))
-        joined = replace(first, invariants=(*first.invariants, on_recovery), phases=self.clock.seconds, _spec=shown)
-        return with_thresholds(joined, self.thresholds)
+        recovery_verdict = self.on_recovery
+        if recovery_verdict is None:
+            return main_outcome
+        shown_spec = main_outcome._spec  # the spec as the report shows it, if the checker has chosen its bounds
+        if shown_spec:
+            names = tuple(dict.fromkeys((*self.spec.invariants, recovery_verdict.name)))
+            shown_spec = replace(shown_spec, invariants=names, expect=self.spec.expect)
+        if shown_spec and recovery_verdict.trace and not any(invariant.trace for invariant in main_outcome.invariants):
+            shown_spec = shown_spec._resized(dict(recovery_verdict.trace.bounds))
+        merged_outcome = replace(
+            main_outcome,
+            invariants=(*main_outcome.invariants, recovery_verdict),
+            phases=self.clock.seconds,
+            _spec=shown_spec,
+        )
+        return with_thresholds(merged_outcome, self.thresholds)

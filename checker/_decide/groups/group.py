@@ -1,4 +1,10 @@
-"""A group of goals, and the one loop that runs a plan on it."""
+"""The base class of every check, with the loop that runs a plan.
+
+A `Group` is a set of properties that are decided together, such as the invariants at fixed bounds. A plan is a list of
+rows, and each row names a method (a search or a proof) and the conditions under which it runs. A method yields
+evidence, such as a counterexample or an inductive proof. The group collects the evidence, so that later conditions can
+read it. For example, a row that learns lemmas is skipped if an earlier row has proved every invariant.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +27,7 @@ from tidegauge.checker.spec import Spec
 
 
 class RefutedElsewhere(Evidence):
-    """Evidence that another group has a counterexample, so that this one's goals may stay open."""
+    """A signal that another group has a counterexample, so that this group's properties may stay undecided."""
 
 
 class LaterGroup(Protocol):
@@ -43,14 +49,14 @@ class LaterGroup(Protocol):
 
 @dataclass
 class Group:
-    """Goals that share a scope and a plan. Methods yield evidence, and the conditions of later rows read it."""
+    """Properties that are decided at the same bounds and by the same plan, with the evidence about them."""
 
-    #: The group of `Recoverability`, in which this one's plan may look for a stall early.
+    #: The check of `Recoverability`, in which this group's plan may look for a stuck state early.
     recovery: LaterGroup | None = field(default=None, kw_only=True)
-    #: Whether its verdicts are the user's. Those of a side check, such as one in another cluster, are not.
+    #: Whether to show its verdicts to the user. False for a side check, such as one with other replicas.
     is_announced: bool = field(default=False, kw_only=True)
     evidence: list[Evidence] = field(default_factory=list, init=False)
-    #: What has ended its plan: a limit, or Ctrl-C.
+    #: The resource limit or Ctrl-C that has ended its plan, if any.
     limit: KeyboardInterrupt | None = field(default=None, init=False)
     stages: Checklist = field(default_factory=Checklist, init=False)
     #: The rows that have been started.
@@ -73,7 +79,7 @@ class Group:
 
     @property
     def is_refuted_elsewhere(self) -> bool:
-        return any(isinstance(each, RefutedElsewhere) for each in self.evidence)
+        return any(isinstance(evidence, RefutedElsewhere) for evidence in self.evidence)
 
     def has_run(self, method: object) -> bool:
         return any(row.method is method for row in self.started)
@@ -82,18 +88,20 @@ class Group:
         self.evidence.append(found)
 
     def so_far(self) -> Sequence[InvariantOutcome]:
-        """Give the verdicts that may be announced now."""
+        """Return the verdicts that may be announced now."""
         raise NotImplementedError
 
     def announce(self) -> None:
-        """Tell a waiting user what is new in those verdicts."""
+        """Tell a waiting user the verdicts that are new."""
         if self.is_announced and (announcer := known().announcer):
             announcer.tell(self.so_far())
 
     def run_plan(self, plan: Plan, to_the_end: bool = False) -> Self:
-        """Run the rows in turn, until the group is over, or with `to_the_end` even then.
+        """Run the rows in turn until the result is settled. With `to_the_end`, run the remaining rows even then.
 
-        A limit or Ctrl-C ends that, and leaves the evidence. `LimitReached` is a kind of `KeyboardInterrupt`."""
+        Ctrl-C or a resource limit (`LimitReached`, a kind of `KeyboardInterrupt`) is not raised. It ends the plan and
+        is saved in `limit`, so that the caller can still use the evidence.
+        """
         rows = self._due(plan)
         try:
             while not self.limit and (to_the_end or not (self.is_refuted_elsewhere or self.is_over)):
@@ -101,8 +109,8 @@ class Group:
                     break
                 if known().is_interrupted:
                     raise KeyboardInterrupt
-                for each in self._run(row):
-                    self.add(each)
+                for evidence in self._run(row):
+                    self.add(evidence)
                     self.announce()  # before the method goes on, perhaps to shorten a trace
                 self.announce()
         except KeyboardInterrupt as interruption:
@@ -111,7 +119,9 @@ class Group:
         return self
 
     def evidence_of(self, plan: Plan) -> Iterator[Evidence]:
-        """Run a whole plan as a part of one of this group's methods."""
+        """Run a nested plan from within one of this group's methods, and yield its evidence for the outer plan to
+        add.
+        """
         for row in self._due(plan):
             yield from self._run(row)
 
@@ -125,7 +135,7 @@ class Group:
             yield RefutedElsewhere(Scope(None, (), None), ())  # a mere signal, about no protocol and no goal
 
     def _due(self, plan: Plan) -> Iterator[Row]:
-        """Give the rows whose conditions hold. Each is tested only after the rows above it have run."""
+        """Yield the rows whose conditions hold. A row is tested only after the rows above it have run."""
         for entry in plan:
             if isinstance(entry, EndOfStage):
                 self.stages.next(entry.has_passed(self))
@@ -145,16 +155,17 @@ class Group:
             arguments.append(budget)
         if row.plan:
             arguments.append(row.plan)
-        found: list[Evidence] = []
-        with logged(row.name, self.bounds, budget, found):
-            for each in self._calls(row, arguments):
-                found.append(each)
-                yield each
+        row_evidence: list[Evidence] = []
+        with logged(row.name, self.bounds, budget, row_evidence):
+            for evidence in self._calls(row, arguments):
+                row_evidence.append(evidence)
+                yield evidence
 
     def _calls(self, row: Row, arguments: list[object]) -> Iterator[Evidence]:
-        """Call the row's method once, or once for each spec that `row.at` gives, until the group is over.
+        """Call the row's method once, or once for each spec of `row.for_specs` until the result is settled.
 
-        A method that has no evidence to give returns None."""
+        A method that has no evidence to give returns None.
+        """
         if row.at is None:
             yield from row.method(self, *arguments) or ()
             return

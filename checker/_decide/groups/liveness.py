@@ -1,4 +1,8 @@
-"""The group of temporal properties in a check of all sizes. They need every state, so they get small bounds."""
+"""The state of the check of temporal properties, for a spec that leaves its bounds to the checker.
+
+Invariants can be proved for all sizes, but liveness checking needs the graph of all states. So `AllSizesCheck` hands
+the temporal properties to a `LivenessCheck`, and `methods/sizes/liveness.py` searches them at a few small bounds.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +19,14 @@ from tidegauge.checker.spec import Spec
 
 @dataclass
 class LivenessCheck(Group):
-    """The check of the temporal properties in `names`. Its result is the `outcome` of its last search."""
+    """The check of some temporal properties. Its result is the `outcome` of its last search."""
 
     spec: Spec
     names: Sequence[str]
     options: Options
     clock: Clock
-    #: The largest constant in the actions. It is set before the plan runs, since it takes a staging to find.
+    #: The largest constant in the actions, such as the 5 in `offset > 5`, which guides the choice of bounds. It is
+    #: costly to find, so it is set only just before the searches run.
     largest_number: int = field(default=0, init=False)
     outcome: Outcome | None = field(default=None, init=False)
 
@@ -35,4 +40,5 @@ class LivenessCheck(Group):
 
     @property
     def is_over(self) -> bool:
+        """Whether to skip the remaining bounds, because a search has found a violation or was inconclusive."""
         return self.outcome is not None and not self.holds

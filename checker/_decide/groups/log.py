@@ -1,4 +1,9 @@
-"""The log of methods, on standard error. It shows where a check has spent its time."""
+"""The debug log that shows where a check has spent its time. `TIDEGAUGE_DEBUG=1` writes it to standard error.
+
+`Group` wraps each row of a plan, that is each search or proof, in `log_row`. A line has five fields: the row's name
+after those of the enclosing rows (as in "first bounds > induction"), its bounds, its budget, its CPU time and the
+evidence that it found.
+"""
 
 from __future__ import annotations
 
@@ -19,29 +24,30 @@ _PATH: Final = ContextVar[tuple[str, ...]]("rows", default=())
 
 
 @contextmanager
-def logged(name: str, bounds: Mapping[str, int], budget: int | None, found: Iterable[Evidence]) -> Iterator[None]:
-    """Write one line when a row ends, however it ends. The line names the rows whose plans it is part of.
+def logged(name: str, bounds: Mapping[str, int], budget: int | None, evidence: Iterable[Evidence]) -> Iterator[None]:
+    """Write one line when the row ends, even by an exception.
 
-    `found` is read only then. The CPU time is that of this process, and includes that of the rows inside. The
-    bounds are those of the row's group: for a row with `at`, the rows inside show the bounds that it has chosen."""
-    started = time.process_time()
-    with switched(_PATH, (*_PATH.get(), name)) as path:
+    `evidence` is read only then, so the caller may fill it meanwhile. The CPU time is that of this process, and
+    includes nested rows. If the row runs a nested plan at other bounds, only the nested rows show those bounds.
+    """
+    start_time = time.process_time()
+    with switched(_PATH, (*_PATH.get(), name)) as row_names:
         try:
             yield
         finally:
             if os.environ.get(VARIABLE):
                 fields = (
-                    " > ".join(path),
+                    " > ".join(row_names),
                     " ".join(f"{bound}={value}" for bound, value in bounds.items()),
                     "" if budget is None else f"budget {budget:,}",
-                    f"{time.process_time() - started:.2f} s",
-                    ", ".join(dict.fromkeys(map(_described, found))),
+                    f"{time.process_time() - start_time:.2f} s",
+                    ", ".join(dict.fromkeys(map(_described, evidence))),
                 )
-                sys.stderr.write(f"tidegauge: method: {' | '.join(each or '-' for each in fields)}\n")
+                sys.stderr.write(f"tidegauge: method: {' | '.join(field or '-' for field in fields)}\n")
 
 
-def _described(found: Evidence) -> str:
+def _described(evidence: Evidence) -> str:
     """Name the kind of evidence and its goals, such as `Reached Durability`."""
-    names = [goal.name for goal in found.goals]
-    about = f"{len(names)} claims" if len(names) > _MOST_NAMES else " ".join(names)
-    return f"{type(found).__name__} {about}".rstrip()
+    names = [goal.name for goal in evidence.goals]
+    subject = f"{len(names)} claims" if len(names) > _MOST_NAMES else " ".join(names)
+    return f"{type(evidence).__name__} {subject}".rstrip()

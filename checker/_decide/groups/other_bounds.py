@@ -1,4 +1,8 @@
-"""A spec at other bounds than its own, or with the aids of a proof."""
+"""Derives variants of the user's spec, for the searches and proofs that a check runs on the side.
+
+For example, a check may look for a bug with fewer replicas, where a search is cheaper, or retry a proof with added
+lemmas. Each function leaves the given spec unchanged. A machine is a user's edited copy of a shipped state machine.
+"""
 
 from __future__ import annotations
 
@@ -24,17 +28,21 @@ def table_of(spec: Spec) -> BoundsTable:
     return table
 
 
-def resized(spec: Spec, bounds: Mapping[str, int], names: Sequence[str]) -> Spec:
-    """Give the spec with these bounds and properties. It expects nothing, since that must not steer a check there."""
+def resized(spec: Spec, bounds: Mapping[str, int], property_names: Sequence[str]) -> Spec:
+    """Return the spec with these bounds and properties. Its expectations are dropped, so that they do not steer a
+    check.
+    """
     spec = spec._resized({name: value for name, value in bounds.items() if name in spec.used_bounds()})
-    return replace(spec, invariants=tuple(names), expect={}, counts=None, proof=None)
+    return replace(spec, invariants=tuple(property_names), expect={}, counts=None, proof=None)
 
 
-def with_aids(spec: Spec, aids: Aids) -> Spec:
-    """Give a machine's spec with these aids of a proof added: guessed lemmas, and the history of epochs."""
+def with_aids(spec: Spec, auxiliaries: Aids) -> Spec:
+    """Return a machine's spec with what a proof needs added: guessed lemmas, and history variables about past
+    epochs.
+    """
     edits = traits_of(spec.protocol_source).edits()
     assert edits is not None
-    return replace(spec, protocol_source=edits.with_aids(aids))
+    return replace(spec, protocol_source=edits.with_aids(auxiliaries))
 
 
 def with_fewest_replicas(spec: Spec) -> Spec:
@@ -42,7 +50,8 @@ def with_fewest_replicas(spec: Spec) -> Spec:
 
 
 def without_report(spec: Spec) -> Spec:
-    """Return the spec for a search whose trace is not shown.
+    """Return a cheaper spec, for a search whose trace is not shown.
 
-    It has no witnesses. A machine is staged without its original, which only a report needs."""
+    It has no reachability goals. A machine is built without its shipped original, which only a report needs.
+    """
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(None), reachable=())

@@ -1,7 +1,14 @@
-"""The group that decides `Recoverability`. It works in a *roomy* protocol: the spec's own, with spare epochs.
+"""The state of the check of `Recoverability`: from every reachable state, steps without faults can lead to recovery.
 
-Recovery may take further elections, so a state in the last epoch would look stuck without spare ones. A proof in the
-roomy protocol counts only if every run of the spec's own is one of its runs (`why_uncovered`).
+A counterexample is a run to a stuck state. `driver.py` creates a `RecoveryCheck`, and runs a plan on it: a list of the
+searches and proofs in `methods/recovery.py`.
+
+Recovery may take further elections, so a state in the last epoch that the bounds allow would look stuck. The check
+therefore works in an extended protocol, which has spare epochs. A proof about the extended protocol counts only if that
+protocol has every run of the spec's own (`why_uncovered`).
+
+A machine is a user's edited copy of a shipped state machine. Auxiliaries are the guessed lemmas and history variables
+that the checker adds to prove a machine's invariants.
 """
 
 from __future__ import annotations
@@ -41,7 +48,7 @@ if TYPE_CHECKING:
 
 #: The errors that may end a plan of recovery without a verdict. None of them shows a stuck state.
 FAILURES: Final = (Unproved, ModelFault, *TOO_LARGE)
-#: The module that makes the stored entries, with all that it imports.
+#: The module that writes the cache entries. Cache keys include the hash of its source, and of all that it imports.
 _MAKER: Final = "tidegauge.checker._decide.methods.recovery"
 
 
@@ -58,21 +65,20 @@ def with_chosen_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
 
 @dataclass
 class RecoveryCheck(Group):
-    """The check of `Recoverability`. It stages nothing until a method runs. Methods raise `Unproved` and `TooWide`."""
+    """The check of `Recoverability`. Protocols are built on first use. Its plan may raise any of `RECOVERY_ERRORS`."""
 
     spec: Spec
     options: Options
     clock: Clock
     command: Command = field(default_factory=Command)
-    #: Waits for a second worker's proof, and raises its `Unproved`.
+    #: Returns the proof that a background process has made, or raises its `Unproved`. None if there is no such process.
     workers_proof: Callable[[], InvariantOutcome | None] | None = field(default=None, init=False)
     #: The same check on a network that loses every kind of message that the spec does not list as reliable.
     with_losses: RecoveryCheck | None = field(default=None, init=False)
-    #: A proof by the second worker or by `with_losses`, which covers this check too.
+    #: A proof by the background process or by `lossy_check`, which covers this check too.
     borrowed: InvariantOutcome | None = field(default=None, init=False)
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     beyond: Reached | None = field(default=None, init=False)
-    #: What the proof of a machine's invariants needs beyond its file.
     aids: Aids = field(default=NO_AIDS, init=False)
     _settled: InvariantOutcome | Exception | None = field(default=None, init=False)
 
@@ -80,7 +86,7 @@ class RecoveryCheck(Group):
 
     @cached_property
     def own(self) -> BoundedCheck:
-        """The question at the spec's bounds. It has no plan of its own."""
+        """The same question at the spec's bounds, without spare epochs. No plan runs on this check."""
         spec = with_chosen_bounds(replace(self.spec, invariants=(), queries=()), self.options, self.clock)
         spec = replace(spec, invariants=(RECOVERABILITY,), reachable=())
         return BoundedCheck.of(spec, self.options, self.clock, self.command)
@@ -90,12 +96,12 @@ class RecoveryCheck(Group):
         """The spec with its bounds raised by the spare epochs."""
         spec = self.own.spec or self.spec
         bounds = spec.all_bounds()
-        spare = dict(recovery_of(self.own.protocol).spare)
-        for name in spare:
+        increments = dict(recovery_of(self.own.protocol).spare)
+        for name in increments:
             if name not in bounds:
-                what = f"{RECOVERABILITY} needs to raise the bound {name}, which this protocol lacks"
-                raise UsageError(what, instead="Use a spec of the Kafka model, with custom mechanisms")
-        return spec._resized({name: bounds[name] + more for name, more in spare.items()})
+                message = f"{RECOVERABILITY} needs to raise the bound {name}, which this protocol lacks"
+                raise UsageError(message, instead="Use a spec of the Kafka model, with custom mechanisms")
+        return spec._resized({name: bounds[name] + increment for name, increment in increments.items()})
 
     @cached_property
     def roomy(self) -> Protocol:
@@ -104,50 +110,52 @@ class RecoveryCheck(Group):
 
     @cached_property
     def engine(self) -> Engine:
-        """The search for stuck states and for sketches."""
+        """The heuristic search for stuck states and for candidate proofs."""
         from tidegauge.checker._heuristics.recovery.engine import Engine
 
         return Engine(self.roomy, self.options, self.clock, searches=not self.was_fruitless)
 
     @cached_property
     def lemmas(self) -> InductionCertificate:
-        """The written lemmas that are inductive. If one is not, its other readings are tried too."""
+        """The certificate of the handwritten lemmas that are inductive. If a lemma fails, the lemmas' variants are
+        tried too.
+        """
         from tidegauge.checker._core.prove.rounds import prove_as_asked
 
         with self.clock.phase("proving lemmas"), prints_aside():
-            roomy = self.roomy
-            prove = partial(prove_as_asked, roomy, options=self.options, observer=self.clock.observer)
-            by_aids = None if self.aids == NO_AIDS else self._by_aids()
-            unproved = list(roomy.lemmas)
-            if by_aids:
-                unproved = [each for each in unproved if each.name not in by_aids.names]
-            first = prove(unproved, given=by_aids)
-            lost = [each for each in roomy.lemmas if each.name not in first.names]
-            if lost and roomy._readings():
-                return prove([*lost, *roomy._readings()], given=first)
-            return first
+            protocol = self.roomy
+            prove = partial(prove_as_asked, protocol, options=self.options, observer=self.clock.observer)
+            auxiliary_proof = None if self.aids == NO_AIDS else self._by_aids()
+            unproved = list(protocol.lemmas)
+            if auxiliary_proof:
+                unproved = [lemma for lemma in unproved if lemma.name not in auxiliary_proof.names]
+            certificate = prove(unproved, given=auxiliary_proof)
+            dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+            if dropped_lemmas and protocol._readings():
+                return prove([*dropped_lemmas, *protocol._readings()], given=certificate)
+            return certificate
 
     def _by_aids(self) -> InductionCertificate | None:
-        """Prove the roomy protocol with the aids, and keep what that shows of the protocol without them."""
+        """Prove the extended protocol with the auxiliaries, and return what that shows of the protocol without them."""
         from tidegauge.checker._core.prove.induction import without_history
         from tidegauge.checker._core.prove.rounds import certificates
 
         with sized_for_proofs():
-            aided = with_aids(self.roomy_spec, self.aids).full_protocol()
-        *_, certificate = certificates(aided, aided.invariants, self.options, self.clock)
-        claims = {each.name: each for each in (*certificate.proved, *self.roomy.lemmas)}
-        return without_history(self.roomy, aided, certificate, claims.values())
+            augmented = with_aids(self.roomy_spec, self.aids).full_protocol()
+        *_, certificate = certificates(augmented, augmented.invariants, self.options, self.clock)
+        lemmas_by_name = {lemma.name: lemma for lemma in (*certificate.proved, *self.roomy.lemmas)}
+        return without_history(self.roomy, augmented, certificate, lemmas_by_name.values())
 
-    def use(self, aids: Aids) -> None:
-        """Prove the lemmas with these aids from now on."""
-        if aids != self.aids:
-            self.aids = aids
-            for stale in ("lemmas", "why_uncovered"):  # forget these cached properties
-                vars(self).pop(stale, None)
+    def use(self, auxiliaries: Aids) -> None:
+        """Prove the lemmas with these auxiliaries from now on."""
+        if auxiliaries != self.aids:
+            self.aids = auxiliaries
+            for property_name in ("lemmas", "why_uncovered"):  # forget these cached properties
+                vars(self).pop(property_name, None)
 
     @cached_property
     def why_uncovered(self) -> str:
-        """Why a proof about the roomy protocol would not cover the spec's own. Empty if it would."""
+        """Why a proof about the extended protocol would not cover the spec's own protocol. Empty if it would."""
         from tidegauge.checker._core.prove.recovery import uncovered
 
         with self.clock.phase("proving recovery"):
@@ -155,13 +163,13 @@ class RecoveryCheck(Group):
 
     @cached_property
     def exact_key(self) -> str:
-        """The cache key for this very protocol."""
+        """A cache key that changes with any change to the protocol."""
         return key_of(code_hash(_MAKER), self.roomy.content_hash)
 
     @property
     def lasting_key(self) -> str:
-        """A key that survives edits to the spec and its code."""
-        return key_of(code_hash(_MAKER), *(str(each.resolve()) for each in self.spec.files))
+        """A cache key that survives edits to the spec and its code."""
+        return key_of(code_hash(_MAKER), *(str(path.resolve()) for path in self.spec.files))
 
     @property
     def was_fruitless(self) -> bool:
@@ -172,7 +180,8 @@ class RecoveryCheck(Group):
 
     @property
     def is_over(self) -> bool:
-        if not (self.evidence or self.beyond or self.borrowed):  # then nothing need be staged
+        # return early, to avoid building a protocol
+        if not (self.evidence or self.beyond or self.borrowed):
             return False
         return self._verdict().verdict is not Verdict.INCONCLUSIVE
 
@@ -182,20 +191,22 @@ class RecoveryCheck(Group):
 
     def _verdict(self) -> InvariantOutcome:
         """Judge the evidence. The scope counts as chosen by the checker, so that the verdict names its bounds."""
-        if found := self.beyond:
-            return judged(replace(found.scope, is_chosen=True), found.goals[0], [found])
+        if stuck_run := self.beyond:
+            return judged(replace(stuck_run.scope, is_chosen=True), stuck_run.goals[0], [stuck_run])
         if self.borrowed:
             return self.borrowed
         return judged(replace(self.own.scope, is_chosen=True), recovery_of(self.own.protocol), self.evidence)
 
     def result(self) -> InvariantOutcome:
-        """Give the verdict with its bounds, or raise the limit that has left it open."""
+        """Return the verdict with its bounds, or raise the resource limit that has left it undecided."""
         if self.limit and not self.is_over:
             raise self.limit
         return self._verdict()
 
     def settled(self, plan: Plan) -> InvariantOutcome:
-        """Run the plan, and give the result or raise the failure. A later call repeats that, and runs nothing."""
+        """Run the plan, and return the verdict or raise the failure. A later call repeats that answer, and runs
+        nothing.
+        """
         try:
             self._settled = self._settled or self.run_plan(plan).result()
         except FAILURES as failure:
@@ -206,11 +217,12 @@ class RecoveryCheck(Group):
 
     @property
     def proof(self) -> InvariantOutcome | None:
-        """The verdict, if `settled` has shown that it holds.
+        """The verdict, if `decide_once` has shown that the property holds.
 
-        An early proof from the cache does not count, since no result may depend on the cache."""
-        found = self._settled
-        return found if isinstance(found, InvariantOutcome) and found.verdict is Verdict.HOLDS else None
+        A cached proof that `run_early` has found does not count, since no result may depend on the cache.
+        """
+        decision = self._settled
+        return decision if isinstance(decision, InvariantOutcome) and decision.verdict is Verdict.HOLDS else None
 
     def so_far(self) -> list[InvariantOutcome]:
         if self.proof or self.is_refuted:
@@ -218,7 +230,9 @@ class RecoveryCheck(Group):
         return []
 
     def early(self, plan: Plan) -> Iterator[Evidence]:
-        """Run a plan as a method of the invariants. Any failure is left for the group's own turn."""
+        """Run a plan while the invariants are still being checked. An error is ignored until this check has its
+        turn.
+        """
         try:
             yield from self.meanwhile(plan)
         except FAILURES:

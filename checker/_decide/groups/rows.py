@@ -1,4 +1,11 @@
-"""What a plan is made of. The plans themselves are in `plans/`."""
+"""The building blocks of a plan, which is a list that says which searches and proofs a check runs, and in which order.
+
+The plans are in `plans/`, and `Group.run_plan` runs them from the top. For example,
+
+    Row("learner", learn_lemmas, when=[needs_lemmas], budget=FixedBudget(6_000))
+
+calls `learn_lemmas(check, 6_000)` if `needs_lemmas(check)` is true at that point, and logs the call as "learner".
+"""
 
 from __future__ import annotations
 
@@ -9,32 +16,33 @@ from typing import Any, TypeAlias
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker.spec import Spec
 
-#: A test of the group, which sees the evidence so far.
+#: A test of the running check, which has the evidence of the rows so far.
 Condition: TypeAlias = Callable[[Any], object]
 
 
 @dataclass(frozen=True, eq=False)
 class Row:
-    """One line of a plan. It runs its method if all conditions under `when` hold.
+    """One entry of a plan. It calls its method if all conditions under `when` hold.
 
-    The method's arguments are the group, and then a spec from `at`, the `budget` and the `plan`, each if the row has
-    it. It may raise `LimitReached`, and returns nothing if it has no evidence to give."""
+    The method's arguments are the check, and then a spec from `for_specs`, the `budget` and the `plan`, each only if
+    the row has that field. The method yields evidence or returns None, and may raise `LimitReached`.
+    """
 
     name: str
     method: Callable[..., Iterable[Evidence] | None]
     _: KW_ONLY
     when: Sequence[Condition] = ()
-    #: Gives specs at other bounds. The method runs for each in turn, until there is a counterexample.
+    #: Returns specs at other bounds. The method runs for each spec in turn, until there is a counterexample.
     at: Callable[[Any], Iterable[Spec]] | None = None
-    #: In states or units of work, and never in seconds, so that no result depends on the computer.
+    #: Returns a limit in states or units of work. It is never in seconds, so that no result depends on the computer.
     budget: Callable[[Any], int | None] | None = None
-    #: What the method runs at those bounds, or in another group.
+    #: A nested plan for the method to run, usually at other bounds or on another check.
     plan: Plan = ()
 
 
 @dataclass(frozen=True)
 class Block:
-    """Rows that share conditions, which are tested once, before the first."""
+    """Rows that share conditions. The conditions are tested once, before the first row."""
 
     plan: Plan
     _: KW_ONLY
