@@ -48,8 +48,9 @@ def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | Non
         never_enabled=_never_enabled(search, check.allowed_idle),
         reservations=tuple(reservations),
         sought=check.sought,
-        reductions=search.reduced.certificate.results if isinstance(search, ReducedSearch) else (),
     )
+    if isinstance(search, ReducedSearch):
+        outcome = replace(outcome, reductions=search.reduced.certificate.results)
     if not options.coverage or search.exploration.fault is not None:
         return outcome
     covered, cut_short = _covered(search, group, options, check.clock)
