@@ -1,6 +1,6 @@
-"""What a row of a plan does. A method yields evidence, and may note what the report should say of its work.
+"""The searches, replays and proofs that a check can run. They are called methods, and `plans/` says which runs when.
 
-A method's first argument is its group, which documents what the methods here read. Mostly that is a `BoundedCheck`
-(`groups/bounded.py`), and in `findings/` it is the `Conclusion`. Any further arguments are the row's bounds, budget and
-plan.
+A method's first argument is the running check: usually a `BoundedCheck`, and in `findings/` the `Conclusion`. Any
+further arguments come from the plan: a spec at other bounds, a budget, and a nested plan. A method yields evidence,
+such as a counterexample or a proof, and may leave notes for the report.
 """

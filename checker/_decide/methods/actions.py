@@ -1,10 +1,11 @@
-"""Methods that find out whether actions can run.
+"""Finds out whether each action can ever run, to guard against a vacuous proof.
 
-A proof of the invariants does not show that, and a rule that disables an action even makes the proof easier. Searches
-see most actions run. Induction is asked to show that the others never do.
+A proof of the invariants does not show that anything happens. For example, an edit that disables every election makes
+the proof easier. So the plans call `cover_actions`, which looks for states that enable the actions.
 
-An action is *seen* once some state enables it, *idle* if it is shown to be never enabled, and *unseen* if neither is
-known.
+An action is covered once a reachable state is known to enable it, dead if it is shown to be never enabled, and
+uncovered while neither is known. Induction later tries to prove the uncovered actions dead, and the report names the
+dead and uncovered actions.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ from tidegauge.model.language.expr import disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Action, Predicate, Protocol
 
-#: The states of the breadth-first search for actions.
+#: The state limit of the breadth-first search for actions.
 MOST_STATES: Final = 500_000
 _STEPS_OF_ALL_WALKS: Final = 400
 _STEPS_OF_A_WALK: Final = 40
@@ -43,41 +44,38 @@ _STEPS_OF_A_WALK: Final = 40
 
 @dataclass
 class ActionCoverage:
-    """Sorts the actions in question into `seen`, `idle` and `unseen`, by the evidence so far."""
+    """Sorts the tracked actions into `covered`, `dead` and `uncovered`, by the check's evidence so far."""
 
     check: BoundedCheck
     names: Sequence[str] = ()
-    #: Those of them that may never run. The report names one that is not seen, but no proof is tried.
+    #: The tracked actions that need not run. The report names such an action if it is uncovered, but no proof is tried.
     optional: Sequence[str] = ()
 
     @property
     def seen(self) -> tuple[str, ...]:
-        """Those that can run."""
-        taken = self.check.taken
-        return tuple(name for name in self.names if name in taken)
+        actions_seen = self.check.taken
+        return tuple(name for name in self.names if name in actions_seen)
 
     @property
     def idle(self) -> tuple[str, ...]:
-        """Those that are shown to be never enabled."""
-        verdict = self.check.verdict
-        return tuple(name for name in self._missing if verdict(self.disabled(name)).verdict is Verdict.HOLDS)
+        judge = self.check.verdict
+        return tuple(name for name in self._missing if judge(self.disabled(name)).verdict is Verdict.HOLDS)
 
     @property
     def unseen(self) -> tuple[str, ...]:
-        """Those of which neither is known."""
-        known = {*self.idle, *self.seen}
-        return tuple(name for name in (*self._missing, *self.optional) if name not in known)
+        classified = {*self.idle, *self.seen}
+        return tuple(name for name in (*self._missing, *self.optional) if name not in classified)
 
     @property
     def goals(self) -> list[Predicate]:
-        """The invariants that would show the unseen actions to be idle."""
+        """The invariants that would show the uncovered actions to be dead."""
         return [self.disabled(name) for name in self.unseen if name not in self.optional]
 
     @property
     def _missing(self) -> list[str]:
-        """Those that must run, and were not seen to."""
-        excused = {*self.check.taken, *self.optional}
-        return [name for name in self.names if name not in excused]
+        """The actions that must run, and were not seen to."""
+        accounted_for = {*self.check.taken, *self.optional}
+        return [name for name in self.names if name not in accounted_for]
 
     def disabled(self, action: str) -> Predicate:
         """Return the invariant that no step of the action is enabled."""
@@ -85,124 +83,127 @@ class ActionCoverage:
         return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(guards))), None, "")
 
 
-def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Choose the actions in question, and try to see each run. The width search may take so many states.
+def actions(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Choose the actions to track, and try to see each of them run. `max_states` limits the sampling.
 
-    An action is in question if it runs custom code and an invariant may be proved, or if the user declares it never
-    enabled and the command verifies that. The cheapest means come first: shipped runs, walks, and then searches."""
+    An action is tracked if it runs the user's code and an invariant may be proved, or if the user declares it never
+    enabled and the command verifies that. The cheapest means come first: shipped runs, random walks, and then searches.
+    """
     spec = check.spec
     assert spec is not None
     protocol = check.whole
     coverage = check.shared(ActionCoverage)
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
-    declared_idle = spec.never_enabled
+    declared_dead = spec.never_enabled
     if check.allowed_idle or spec.document._is_shipped("never_enabled"):
-        declared_idle = ()
+        declared_dead = ()
     expected_to_hold = {*check.protocol.invariant_names} - check.expected_violated
     may_prove = check.needs_proof or expected_to_hold
-    may_prove_code = may_prove and spec.protocol_source.code
-    if may_prove_code:
+    may_prove_user_code = may_prove and spec.protocol_source.code
+    if may_prove_user_code:
         yield stored_actions(check)
-    names = list(declared_idle)
+    tracked_actions = list(declared_dead)
     if may_prove:
-        names += _unseen_custom_actions(check, spec)
+        tracked_actions += _unseen_custom_actions(check, spec)
 
-    with_steps = {step.action for step in protocol.steps}.intersection(names)
-    # An action without any step is never enabled, which needs no search.
-    yield Exhausted(check.scope, [coverage.disabled(name) for name in names if name not in with_steps])
-    if with_steps - check.taken and may_prove_code:
-        yield _walked(check, with_steps, min(states, _STEPS_OF_ALL_WALKS))
-    if with_steps - check.taken and check.is_searchable:
-        yield from _sought(check, with_steps, states)
+    actions_with_steps = {step.action for step in protocol.steps}.intersection(tracked_actions)
+    # A step is an action with values for its parameters. An action without any step is dead, which needs no search.
+    yield Exhausted(
+        check.scope, [coverage.disabled(name) for name in tracked_actions if name not in actions_with_steps]
+    )
+    if actions_with_steps - check.taken and may_prove_user_code:
+        yield _walked(check, actions_with_steps, min(max_states, _STEPS_OF_ALL_WALKS))
+    if actions_with_steps - check.taken and check.is_searchable:
+        yield from _sought(check, actions_with_steps, max_states)
 
-    # An action that these bounds make impossible, such as a crash with `crashes = 0`, is excused. The exception is one
-    # of the user's own that has no step at all.
-    shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
-    excusable = with_steps | shipped.intersection(names)
+    # An action that these bounds make impossible, such as a crash with `crashes = 0`, is excused. The exception is a
+    # user-defined action that has no step at all.
+    shipped_actions = {action.name for action in protocol.actions if action.place and action.place.is_ours}
+    excusable = actions_with_steps | shipped_actions.intersection(tracked_actions)
     excused = {name for name in excusable if not protocol.action_named[name].possible}
-    coverage.names = names
-    coverage.optional = sorted(excused - {*declared_idle, *traits_of(spec.protocol_source).restricted_actions()})
+    coverage.names = tracked_actions
+    coverage.optional = sorted(excused - {*declared_dead, *traits_of(spec.protocol_source).restricted_actions()})
 
 
 def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
-    """Return the actions that custom code may have disabled, unless they were seen or are declared never enabled."""
+    """Return the actions that the user's code may have disabled, unless they are covered or declared never enabled."""
     if traits_of(spec.protocol_source).is_shipped and not spec.protocol_source.code:
         return []
     protocol = check.whole
-    known = {*spec.never_enabled, *check.taken}
-    names = [each.name for each in protocol.actions if each.name not in known]
+    accounted_for = {*spec.never_enabled, *check.taken}
+    candidates = [action.name for action in protocol.actions if action.name not in accounted_for]
     with check.clock.phase("staging"), prints_aside():
-        # A changed variable of Kafka can disable an action that has no custom code.
-        watches_all = names and RESTRICTS in spec.document.data and changes_effects(spec)
-        exposed = {each.name for each in protocol.actions if each.possible and watches_all}
-        wanted = exposed.union(custom_actions(protocol, {*names} - exposed))
-    return [name for name in names if name in wanted]
+        # Code that changes one of Kafka's variables can disable an action that has none of the user's code.
+        may_affect_any = candidates and RESTRICTS in spec.document.data and changes_effects(spec)
+        indirectly_affected = {action.name for action in protocol.actions if action.possible and may_affect_any}
+        at_risk = indirectly_affected.union(custom_actions(protocol, {*candidates} - indirectly_affected))
+    return [name for name in candidates if name in at_risk]
 
 
-def is_users(defined: Action | Predicate) -> bool:
-    """Whether it is defined in a file of the user's."""
-    return bool(defined.place and not defined.place.is_ours)
+def is_users(definition: Action | Predicate) -> bool:
+    return bool(definition.place and not definition.place.is_ours)
 
 
 def custom_actions(protocol: Protocol, among: Container[str] | None = None) -> list[str]:
     """Return the actions that the user defines, and then those that run the user's code."""
     from tidegauge.checker.spec._show.calls import runs_custom_code
 
-    wanted = [each for each in protocol.actions if among is None or each.name in among]
-    own = [each.name for each in wanted if is_users(each)]
-    others = (each.name for each in wanted if each.name not in own)
-    return [*own, *(name for name in others if runs_custom_code(protocol._stagers.get(name)))]
+    candidates = [action for action in protocol.actions if among is None or action.name in among]
+    user_defined = [action.name for action in candidates if is_users(action)]
+    shipped_names = (action.name for action in candidates if action.name not in user_defined)
+    return [*user_defined, *(name for name in shipped_names if runs_custom_code(protocol._stagers.get(name)))]
 
 
 def _walked(check: BoundedCheck, wanted: set[str], steps: int) -> Evidence:
-    """Take random walks that prefer rarely used actions. That usually sees all, and needs no compiler."""
+    """Take random walks that prefer rarely used actions. That usually covers every action, and needs no compiler."""
     protocol = check.protocol
-    dice = Random(0)
-    uses: Counter[str] = Counter()
-    seen = check.taken
+    rng = Random(0)
+    times_taken: Counter[str] = Counter()
+    covered = check.taken
     with check.clock.phase("looking for actions"), suppress(ModelFault):
         for _ in range(steps // _STEPS_OF_A_WALK):
             state = protocol.initial[0]
             for _ in range(_STEPS_OF_A_WALK):
-                if wanted <= seen:
+                if wanted <= covered:
                     break
                 moves = list(successors(protocol, state))
                 if not moves:  # a deadlock
                     break
-                seen |= {step.action for step, _ in moves}
+                covered |= {step.action for step, _ in moves}
                 # The lowest random number wins, and it is scaled up by how often the action was taken.
-                step, state = min(moves, key=lambda move: dice.random() * (1 + uses[move[0].action]))
-                uses[step.action] += 1
-    return check.ran(seen)
+                step, state = min(moves, key=lambda move: rng.random() * (1 + times_taken[move[0].action]))
+                times_taken[step.action] += 1
+    return check.ran(covered)
 
 
-def _sought(check: BoundedCheck, wanted: set[str], states: int) -> Iterator[Evidence]:
-    """Search for the wanted actions. The result is stored, since one that never runs costs the whole budget."""
+def _sought(check: BoundedCheck, wanted: set[str], max_states: int) -> Iterator[Evidence]:
+    """Search for the target actions. The result is cached, since an action that never runs costs the whole budget."""
     missing = wanted - check.taken
-    key = check.key(__name__, states, MOST_STATES, *sorted(missing))
-    taken, is_complete = recall(check.cache, key, tuple) or _taken(check, missing, states)
-    remember(check.cache, key, (taken, is_complete))
-    yield check.ran(taken)
+    key = check.key(__name__, max_states, MOST_STATES, *sorted(missing))
+    covered, is_complete = recall(check.cache, key, tuple) or _taken(check, missing, max_states)
+    remember(check.cache, key, (covered, is_complete))
+    yield check.ran(covered)
     if is_complete:
-        yield Exhausted(check.scope, [check.shared(ActionCoverage).disabled(name) for name in missing - taken])
+        yield Exhausted(check.scope, [check.shared(ActionCoverage).disabled(name) for name in missing - covered])
 
 
-def _taken(check: BoundedCheck, wanted: set[str], states: int) -> tuple[set[str], bool]:
-    """Return actions that can run, and whether no others can.
+def _taken(check: BoundedCheck, wanted: set[str], max_states: int) -> tuple[set[str], bool]:
+    """Return actions that can run, and whether it is certain that no others can.
 
-    It samples, and then searches breadth first. Both start anew, so that the result does not depend on earlier work."""
+    First sample, and then search breadth first. Both start anew, so that the result does not depend on earlier work.
+    """
     from tidegauge.checker._heuristics.width.search import Width
 
     options = replace(check.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
-    width = Width(check.prepared, options, check.clock)
+    sampler = Width(check.prepared, options, check.clock)
     is_small = check.short_search and check.short_search.counts.explored.complete
     if not is_small:
-        width.advance(states, actions=wanted)
-    if wanted <= width.taken:
-        return width.taken, False
+        sampler.advance(max_states, actions=wanted)
+    if wanted <= sampler.taken:
+        return sampler.taken, False
     with check.clock.phase("looking for actions", minds_memory=True):
-        found = check.prepared.search(options, check.clock.observer).exploration
-    if found.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
-        raise LimitReached(found.stopped, "looking for actions")
-    taken = taken_at_all(by_action(check.protocol, found.steps_taken))
-    return width.taken | taken, found.complete
+        exploration = check.prepared.search(options, check.clock.observer).exploration
+    if exploration.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
+        raise LimitReached(exploration.stopped, "looking for actions")
+    covered_by_bfs = taken_at_all(by_action(check.protocol, exploration.steps_taken))
+    return sampler.taken | covered_by_bfs, exploration.complete

@@ -1,11 +1,13 @@
-"""Methods that explain a failed induction. They yield no evidence.
+"""Explains to the user why an inductive proof has failed. Nothing here affects a verdict.
 
-They note on the check's account which step breaks which claim, with a *counterexample to induction*: a state that
-satisfies the hypothesis but may be unreachable, and a step from it that breaks the claim. A lemma is *lost* if the
-induction has dropped it. A machine gets the fuller account of `review.py`.
+The explanation is a counterexample to induction (CTI): a state that satisfies the induction hypothesis but may be
+unreachable, and a step from there that breaks a lemma or an invariant. The failed proof's certificate says which of
+those predicates were proved, and at which step each of the others was dropped.
 
-The failed induction's `certificate` says which claims it has proved, and where it dropped the others. In the account,
-`failure` is one sentence on the step, and `to_write` has lines that tell the user which lemmas to fix or to write.
+The plans call `explain_failed_step` soon after the failure, and `record_final_cti` once the search for lemmas has
+failed too. Both write to `check.account`, the notes for the report: a sentence on the step, and lines of advice on
+which lemmas to fix or write. A machine, which is a user's edited copy of a shipped state machine, gets the fuller
+analysis of `review.py`.
 """
 
 from __future__ import annotations
@@ -32,12 +34,12 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
     from tidegauge.checker._core.results.certify.result import InductionCounterexample
 
-#: At most so many broken claims are described.
+#: At most this many broken predicates are described in full.
 _MOST_CAUSES = 5
 
 
 def failed_step(check: BoundedCheck) -> None:
-    """Note where induction failed. If what follows may take minutes, also explain that at once."""
+    """Record where induction failed. If the rest of the check may take minutes, also show the user a CTI at once."""
     cause = _cause(check)
     certificate = check.shared(Proof).certificate
     if cause is None or certificate is None:
@@ -51,13 +53,13 @@ def failed_step(check: BoundedCheck) -> None:
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
-    shown = None
+    cti = None
     with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
-        if lost := lost_lemmas(check, certificate):
-            cause = _first_cause(check, certificate, lost) or cause
-        shown = counterexample(check.whole, cause)
-    check.note(failure=_failure(check, cause), counterexample=shown)
-    _report(check, shown)
+        if dropped_lemmas := lost_lemmas(check, certificate):
+            cause = _first_cause(check, certificate, dropped_lemmas) or cause
+        cti = counterexample(check.whole, cause)
+    check.note(failure=_failure(check, cause), counterexample=cti)
+    _report(check, cti)
 
 
 def is_machine(check: BoundedCheck) -> bool:
@@ -65,119 +67,134 @@ def is_machine(check: BoundedCheck) -> bool:
 
 
 def note_review(check: BoundedCheck, certificate: InductionCertificate) -> None:
-    """Note and report the start of what `tidegauge lemmas` prints, and that command.
+    """Record and show the start of what `tidegauge lemmas` would print, and the command that prints the rest.
 
-    The review has a *setback* for each needed claim that is not proved: a run refutes it, or a step breaks it."""
+    The review lists a problem for each needed predicate that is not proved, as when a run refutes it or a step breaks
+    it.
+    """
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._core.results.certify.review import Fate
     from tidegauge.checker._decide.methods.review import review
 
     assert check.spec is not None
     with suppress(TooWide), prints_aside():
-        reviewed = review(*as_written(check, certificate))
-        false_shipped = (each.name for each in reviewed.setbacks if each.fate is Fate.FALSE and not each.is_own)
-        check.note(false_lemmas=tuple(false_shipped))
-        for setback in reviewed.setbacks:
-            if shown := setback.counterexample():  # the first that a step breaks
-                claim = shown.predicate.name if shown.predicate else "that every value is in its domain"
-                check.note(failure=_sentence(check, shown.step, claim), counterexample=shown)
+        proof_review = review(*as_written(check, certificate))
+        false_shipped_lemmas = (
+            problem.name for problem in proof_review.setbacks if problem.fate is Fate.FALSE and not problem.is_own
+        )
+        check.note(false_lemmas=tuple(false_shipped_lemmas))
+        for problem in proof_review.setbacks:
+            if cti := problem.counterexample():  # use the first problem that has a CTI
+                predicate_name = cti.predicate.name if cti.predicate else "that every value is in its domain"
+                check.note(failure=_sentence(check, cti.step, predicate_name), counterexample=cti)
                 break
         command = checking(check.spec).replace(" check ", " lemmas ", 1)
-        first_setback = reviewed.lines(most=1)  # and only the names of the others
-        check.note(to_write=(*first_setback, f"For the rest, and for each further round: {command}"), is_reviewed=True)
+        first_problem_lines = proof_review.lines(most=1)  # the other problems are only named
+        check.note(
+            to_write=(*first_problem_lines, f"For the rest, and for each further round: {command}"), is_reviewed=True
+        )
     _report(check)
 
 
-def _report(check: BoundedCheck, shown: InductionCounterexample | None = None) -> None:
-    """Report the noted failure and advice while the check goes on."""
+def _report(check: BoundedCheck, cti: InductionCounterexample | None = None) -> None:
+    """Show the recorded failure and advice while the check goes on."""
     lines = [check.account.failure]
-    if shown:
-        lines += _state_lines(shown)
+    if cti:
+        lines += _state_lines(cti)
     for line in (*lines, *check.account.to_write, "Looking for a bug and for lemmas."):
         tell_so_far(check.clock.observer, line)
 
 
-def _first_cause(check: BoundedCheck, certificate: InductionCertificate, lost: Sequence[Predicate]) -> Dropped | None:
-    """Note the lost lemmas that are false, and the claims that a step breaks although all others hold before it.
+def _first_cause(
+    check: BoundedCheck, certificate: InductionCertificate, dropped_lemmas: Sequence[Predicate]
+) -> Dropped | None:
+    """Record which dropped lemmas are false, and which predicates a step breaks even if all others hold before it.
 
-    Return the first such failure. The steps with custom code are tried first; without any, the order says nothing."""
+    Return the first such failure, trying the steps with the user's code first. Without such steps the order means
+    nothing, so return None.
+    """
     from tidegauge.checker._core.prove.first_failure import failures
     from tidegauge.checker._core.prove.support import unlike_steps
     from tidegauge.checker._heuristics.learn.refutation import refuted
 
     protocol = check.whole
-    refutations = [*map(without_needless_steps, refuted(protocol, lost, certificate, check.cache))]
-    false = [each.predicate for each in refutations]
-    decided = {*names_of(false), *certificate.names}
-    claims = {each.name: each for each in (*lost, *check.provable) if each.name not in decided}
+    refutations = [*map(without_needless_steps, refuted(protocol, dropped_lemmas, certificate, check.cache))]
+    false_lemmas = [trace.predicate for trace in refutations]
+    decided_names = {*names_of(false_lemmas), *certificate.names}
+    candidates = {
+        predicate.name: predicate
+        for predicate in (*dropped_lemmas, *check.provable)
+        if predicate.name not in decided_names
+    }
 
-    custom = custom_actions(protocol)
-    up_to_symmetry = unlike_steps(protocol, certificate)
-    custom_first = sorted(up_to_symmetry, key=lambda step: step.action not in custom)
-    broken = [*failures(protocol, [*claims.values()], custom_first, certificate.proved)]
+    user_actions = custom_actions(protocol)
+    distinct_steps = unlike_steps(protocol, certificate)
+    ordered_steps = sorted(distinct_steps, key=lambda step: step.action not in user_actions)
+    step_failures = [*failures(protocol, [*candidates.values()], ordered_steps, certificate.proved)]
 
-    false_shipped = (each.name for each in false if each.place and each.place.is_ours)
-    lines = (*_false_lines(protocol, refutations), *_broken_lines(protocol, claims, broken))
-    check.note(false_lemmas=tuple(false_shipped), to_write=lines)
-    return broken[0] if broken and custom else None
+    false_shipped_lemmas = (predicate.name for predicate in false_lemmas if predicate.place and predicate.place.is_ours)
+    lines = (*_false_lines(protocol, refutations), *_broken_lines(protocol, candidates, step_failures))
+    check.note(false_lemmas=tuple(false_shipped_lemmas), to_write=lines)
+    return step_failures[0] if step_failures and user_actions else None
 
 
 def _false_lines(protocol: Protocol, refutations: Sequence[Trace]) -> Iterator[str]:
     """Describe each false lemma, and the steps that refute it."""
     for trace in refutations:
-        steps = "; ".join(step_text(protocol, each) for each in trace.steps) or "the initial state"
+        steps = "; ".join(step_text(protocol, step) for step in trace.steps) or "the initial state"
         yield f"False: {_described(trace.predicate)}"
         yield f"  Refuted by {steps}."
 
 
-def _broken_lines(protocol: Protocol, claims: Mapping[str, Predicate], broken: Sequence[Dropped]) -> Iterator[str]:
-    """Describe the first few broken claims with the actions that break them, and name the others."""
-    names = [name for name in dict.fromkeys(each.name for each in broken) if name in claims]
+def _broken_lines(protocol: Protocol, predicates: Mapping[str, Predicate], broken: Sequence[Dropped]) -> Iterator[str]:
+    """Describe the first few broken predicates with the actions that break them, and only name the other predicates."""
+    names = [name for name in dict.fromkeys(failure.name for failure in broken) if name in predicates]
     for name in names[:_MOST_CAUSES]:
         # Each of these failures has a step, so `or 0` is only for the type checker.
-        actions = dict.fromkeys(protocol.steps[each.step or 0].action for each in broken if each.name == name)
-        yield f"Needs a lemma: {_described(claims[name])}"
+        actions = dict.fromkeys(protocol.steps[failure.step or 0].action for failure in broken if failure.name == name)
+        yield f"Needs a lemma: {_described(predicates[name])}"
         yield f"  Broken by {listed([*actions])}."
-    if further := names[_MOST_CAUSES:]:
-        yield f"These need one too: {listed(further)}."
+    if remaining_names := names[_MOST_CAUSES:]:
+        yield f"These need one too: {listed(remaining_names)}."
 
 
 def _described(claim: Predicate) -> str:
     return " ".join((f"{claim.name}.", *claim.summary.split()))
 
 
-def _state_lines(shown: InductionCounterexample) -> Iterator[str]:
+def _state_lines(cti: InductionCounterexample) -> Iterator[str]:
     """Describe the state before the step, and what the step changes."""
     from tidegauge.checker._core.prove.places import custom_place
     from tidegauge.checker._core.results.certify.review import by_owner
 
-    protocol = shown.protocol
-    place = custom_place(protocol, shown.step.action)
+    protocol = cti.protocol
+    location = custom_place(protocol, cti.step.action)
     yield "Before the step (possibly unreachable; other values are as initially):"
-    yield from by_owner(protocol, protocol.initial[0], shown.before)
-    if shown.after:
-        yield f"The step ({place}) sets:" if place else "The step sets:"
-        yield from by_owner(protocol, shown.before, shown.after)
+    yield from by_owner(protocol, protocol.initial[0], cti.before)
+    if cti.after:
+        yield f"The step ({location}) sets:" if location else "The step sets:"
+        yield from by_owner(protocol, cti.before, cti.after)
 
 
 def diagnosis(check: BoundedCheck) -> None:
-    """Note a counterexample to induction.
+    """Record the CTI that the final report shows.
 
-    If the learner knows which one is nearest to a reachable state, it is that one. Otherwise it is a small one."""
+    Prefer the CTI that the lemma learner has found nearest to a reachable state. Without that, record a minimised CTI.
+    """
     if cause := _cause(check):
         from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
         learning = check.shared(LemmaLearning)
-        nearest = learning.learner and learning.learner.nearest()
+        nearest_failure = learning.learner and learning.learner.nearest()
         learning.learner = None  # a search may need its memory
-        cause = nearest or cause
+        cause = nearest_failure or cause
         with check.clock.phase("minimising"):
-            shown = counterexample(check.whole, cause, _as_it_is=nearest is not None)
-        check.note(failure=_failure(check, cause), counterexample=shown)
+            cti = counterexample(check.whole, cause, _as_it_is=nearest_failure is not None)
+        check.note(failure=_failure(check, cause), counterexample=cti)
 
 
 def _cause(check: BoundedCheck) -> Dropped | None:
-    """Return the claim at which the failure of the proof began."""
+    """Return the dropped predicate with which the failure of the proof began."""
     if (certificate := failed_proof(check)) is None:
         return None
     from tidegauge.checker._core.results.certify.diagnosis import root_cause
@@ -186,19 +203,19 @@ def _cause(check: BoundedCheck) -> Dropped | None:
 
 
 def _failure(check: BoundedCheck, cause: Dropped) -> str:
-    """Say why there is no proof. The sentence about a model error, if there is one, stays."""
+    """Say why there is no proof. If sampling has met a model error, keep the sentence about that error."""
     if check.has_fault:
         return check.account.failure
     if cause.step is None:
         return f"Induction fails: {cause.name} is false initially."
-    # Some claims are named by a clause, such as "elect is never enabled".
+    # Some predicates are named by a clause, such as "elect is never enabled".
     is_a_clause = cause.name[0].islower() and " " in cause.name
-    claim = f"that {cause.name}" if is_a_clause else cause.name
-    return _sentence(check, check.whole.steps[cause.step], claim)
+    subject = f"that {cause.name}" if is_a_clause else cause.name
+    return _sentence(check, check.whole.steps[cause.step], subject)
 
 
 def _sentence(check: BoundedCheck, step: Step, claim: str) -> str:
     text = f"Induction fails: {step_text(check.whole, step)} is not shown to preserve {claim}."
-    if false := check.account.false_lemmas:
-        text += f" A run refutes {listed(false)}."
+    if false_lemmas := check.account.false_lemmas:
+        text += f" A run refutes {listed(false_lemmas)}."
     return text

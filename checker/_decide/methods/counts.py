@@ -1,4 +1,10 @@
-"""What a breadth-first search has to report besides verdicts: counts, symmetry, idle actions and coverage."""
+"""Summarises a finished breadth-first search for the report, apart from its verdicts.
+
+`searches.py` calls `summarise_search`. The summary has the numbers of states, the symmetry reduction that was used, and
+the actions that were never enabled. Two options add work: `--symmetry=audit` repeats the search without symmetry to
+compare the results, and `--coverage` counts how often each guard is true. `Group` is a group of permutations of the
+replicas.
+"""
 
 from __future__ import annotations
 
@@ -27,43 +33,40 @@ if TYPE_CHECKING:
 
 
 def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | None) -> Outcome:
-    """Return the outcome of a search, without verdicts and witnesses.
-
-    It audits the symmetry and counts coverage, if the options ask for that."""
+    """Return the outcome of a search without verdicts. Audit the symmetry and count coverage, if the options say so."""
     options = check.options
-    group = report.certificate.group if report else Group()  # of permutations; the default is no symmetry
+    group = report.certificate.group if report else Group()  # `Group()` means no symmetry
     notes = _symmetry_notes(search.protocol, report, options)
-    reservations = []
+    inconclusive_reasons = []
     if options.symmetry == "audit" and report:
-        audited = audit(search, group, options, check.clock)
-        if isinstance(audited, InconclusiveReason):
-            reservations.append(audited)
-        elif audited:
-            notes.append(audited)
+        audit_result = audit(search, group, options, check.clock)
+        if isinstance(audit_result, InconclusiveReason):
+            inconclusive_reasons.append(audit_result)
+        elif audit_result:
+            notes.append(audit_result)
     outcome = Outcome(
         explored=explored_by(search),
         symmetry=symmetry_used(group, notes),
         invariants=(),
         witnesses={},
         never_enabled=_never_enabled(search, check.allowed_idle),
-        reservations=tuple(reservations),
+        reservations=tuple(inconclusive_reasons),
         sought=check.sought,
     )
     if isinstance(search, ReducedSearch):
         outcome = replace(outcome, reductions=search.reduced.certificate.results)
     if not options.coverage or search.exploration.fault is not None:
         return outcome
-    covered, cut_short = _covered(search, group, options, check.clock)
-    if covered is not None:
-        outcome = _with_coverage(outcome, covered)
-    if cut_short is None or not outcome.explored.complete:
+    coverage, stop_reason = _covered(search, group, options, check.clock)
+    if coverage is not None:
+        outcome = _with_coverage(outcome, coverage)
+    if stop_reason is None or not outcome.explored.complete:
         return outcome
-    why = f"Coverage was not counted to the end: {cut_short.text}."
-    return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, why, cut_short))
+    message = f"Coverage was not counted to the end: {stop_reason.text}."
+    return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, message, stop_reason))
 
 
 def explored_by(search: Search) -> Explored:
-    """Return the counts of a search."""
     protocol = search.protocol
     exploration = search.exploration
     has_one_state = exploration.distinct == 1 and len(set(protocol.initial)) == 1
@@ -80,17 +83,18 @@ def explored_by(search: Search) -> Explored:
 
 
 def taken_at_all(steps_taken: Mapping[str, int]) -> set[str]:
-    """Return the actions whose count is not zero."""
     return {name for name, count in steps_taken.items() if count}
 
 
-def _never_enabled(search: Search, allowed: Sequence[str]) -> tuple[str, ...]:
+def _never_enabled(search: Search, excused_actions: Sequence[str]) -> tuple[str, ...]:
     """Return the actions that a complete search never took, except those that these bounds make impossible."""
     if not search.exploration.complete:
         return ()
-    taken = by_action(search.protocol, search.exploration.steps_taken)
-    idle = (action.name for action in search.protocol.actions if action.possible and not taken[action.name])
-    return tuple(name for name in idle if name not in allowed)
+    times_taken = by_action(search.protocol, search.exploration.steps_taken)
+    dead_actions = (
+        action.name for action in search.protocol.actions if action.possible and not times_taken[action.name]
+    )
+    return tuple(name for name in dead_actions if name not in excused_actions)
 
 
 def symmetry_used(group: Group, notes: Sequence[str] = ()) -> SymmetryUsed:
@@ -115,39 +119,42 @@ def _symmetry_notes(protocol: Protocol, report: SymmetryReport | None, options: 
 def _covered(search: Search, group: Group, options: Options, clock: Clock) -> tuple[Coverage | None, Stopped | None]:
     """Count how often each action is enabled, and how often each conjunct of its guard decides that.
 
-    The counts are over all states that the search stands for. Also return what ended the counting early, if any."""
+    The counts include the permutations of each stored state. Also return what ended the counting early, if anything.
+    """
     from tidegauge.checker._core.compile.coverage import compile_coverage
     from tidegauge.checker._core.explore.core.coverage_counts import Cover
     from tidegauge.checker._core.results.coverage import counters_of, coverage_of, guards_of
 
     guards = guards_of(search.protocol)
-    cover = None
+    counter = None
     try:
         with clock.phase("compiling"):
-            native = compile_coverage(search.packing, guards, group, options.kept(), search.exploration.distinct)
-            cover = Cover(native, counters_of(guards))
+            compiled_guards = compile_coverage(
+                search.packing, guards, group, options.kept(), search.exploration.distinct
+            )
+            counter = Cover(compiled_guards, counters_of(guards))
         with clock.phase("counting coverage"):
-            cut_short = _count(cover, search, clock)
+            stop_reason = _count(counter, search, clock)
     except KeyboardInterrupt as interruption:
-        cut_short = reason_of(interruption)
-    if cover is None:
-        return None, cut_short
-    complete = cut_short is None and search.exploration.complete
-    return coverage_of(guards, cover.counters, cover.states, complete), cut_short
+        stop_reason = reason_of(interruption)
+    if counter is None:
+        return None, stop_reason
+    is_complete = stop_reason is None and search.exploration.complete
+    return coverage_of(guards, counter.counters, counter.states, is_complete), stop_reason
 
 
-def _count(cover: Cover, search: Search, clock: Clock) -> Stopped | None:
+def _count(counter: Cover, search: Search, clock: Clock) -> Stopped | None:
     """Add the stored states block by block, so that Ctrl-C is noticed."""
-    for _ in cover.add(search.exploration.store.blocks()):
+    for _ in counter.add(search.exploration.store.blocks()):
         if clock.observer.interrupted():
             return Stopped.INTERRUPTED
     return None
 
 
-def _with_coverage(outcome: Outcome, covered: Coverage) -> Outcome:
+def _with_coverage(outcome: Outcome, coverage: Coverage) -> Outcome:
     """Add the coverage to an outcome. Raises `InternalError` if its counts contradict those of the search."""
-    if covered.complete and outcome.symmetry.order == 1:
-        taken = {each.action: each.taken for each in covered.actions}
-        if (covered.states, taken) != (outcome.explored.distinct, outcome.explored.steps_taken):
+    if coverage.complete and outcome.symmetry.order == 1:
+        times_taken = {action_counts.action: action_counts.taken for action_counts in coverage.actions}
+        if (coverage.states, times_taken) != (outcome.explored.distinct, outcome.explored.steps_taken):
             raise InternalError("coverage was counted over other states or steps than were found")
-    return replace(outcome, coverage=covered)
+    return replace(outcome, coverage=coverage)

@@ -1,8 +1,11 @@
-"""Methods for what lies too deep for a breadth-first search. They sample, so they never support `holds`.
+"""Samples states to find counterexamples that lie too deep for a breadth-first search. It can never show `holds`.
 
-The *width search* (`_heuristics/width/`) keeps only a sample of the states, and so gets much deeper. It also runs at
-smaller bounds, where states are cheaper. A trace from there counts only if it *carries over*, that is, if it can be
-replayed at the spec's own bounds.
+The sampler is the width search of `_heuristics/width/`, which keeps only states that show something new, and so gets
+much deeper. The plans call `sample_states` several times with growing limits, and each call resumes the same sampler. A
+sampled trace is marked `QUICK`, which says that a shorter trace may exist.
+
+Sampling also runs at smaller bounds, such as two replicas in place of three, where states are cheaper. A trace from
+there counts only if it can be replayed at the spec's own bounds.
 """
 
 from __future__ import annotations
@@ -30,58 +33,61 @@ from tidegauge.model.errors import ModelError, ModelFault, UsageError
 if TYPE_CHECKING:
     from tidegauge.checker._heuristics.width.search import Width
 
-#: From this size on, proving symmetry and compiling a breadth-first search take longer than most bugs do to find.
+#: From this size (steps times state cells) on, proving symmetry and compiling a breadth-first search take longer than
+#: finding most bugs.
 HUGE: Final = 80_000
 _FAULT: Final = "A reachable step leaves its domain, so nothing can be proved; `tidegauge simulate` may show it."
 
 
 def width_of(check: BoundedCheck) -> Width:
-    """Make the width search that a check's methods share.
+    """Make the sampler. Callers get it through `check.shared`, so that a check has only one.
 
-    It has no use for symmetry. But unless the model is huge, it shares the code of the breadth-first search."""
+    Sampling has no use for symmetry. But unless the model is huge, it reuses the breadth-first search's compiled code.
+    """
     from tidegauge.checker._heuristics.width.search import Width
 
     if check.short_search or check.size < HUGE:
-        prepared = check.prepared
+        compiled_protocol = check.prepared
     else:
-        prepared = compiled(check.without_liveness, None, check.options, check.clock)
-    return Width(prepared, check.options, check.clock)
+        compiled_protocol = compiled(check.without_liveness, None, check.options, check.clock)
+    return Width(compiled_protocol, check.options, check.clock)
 
 
-def unless_in_vain(check: BoundedCheck, states: int, plan: Plan) -> Iterator[Evidence]:
-    """Run a plan that samples up to so many states, unless the cache says that this has found nothing before."""
-    return _with_negative_cache(check, states, check.evidence_of(plan))
+def unless_in_vain(check: BoundedCheck, max_states: int, plan: Plan) -> Iterator[Evidence]:
+    """Run a plan that samples up to `max_states` states, unless the cache says that this has found nothing before."""
+    return _with_negative_cache(check, max_states, check.evidence_of(plan))
 
 
-def width_unless_in_vain(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Sample up to so many states, unless the cache says that this has found nothing before."""
-    return _with_negative_cache(check, states, width(check, states))
+def width_unless_in_vain(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Sample up to `max_states` states, unless the cache says that this has found nothing before."""
+    return _with_negative_cache(check, max_states, width(check, max_states))
 
 
-def _with_negative_cache(check: BoundedCheck, states: int, sampling: Iterator[Evidence]) -> Iterator[Evidence]:
-    """Run the sampling, and store the actions that it saw if it finds nothing. So a stored proof needs no search."""
-    _count(check, 0)  # the account says that samples were taken, also if the store has them
-    key = check.key(__name__, states)
-    if (taken := recall(check.cache, key, set)) is not None:
-        yield check.ran(taken)
+def _with_negative_cache(check: BoundedCheck, max_states: int, lazy_sampling: Iterator[Evidence]) -> Iterator[Evidence]:
+    """Run the sampling. If it finds nothing, cache the actions that it saw, so that the next check can skip it."""
+    _count(check, 0)  # the report mentions the sampling even on a cache hit
+    key = check.key(__name__, max_states)
+    if (actions_seen := recall(check.cache, key, set)) is not None:
+        yield check.ran(actions_seen)
         return
-    yield from sampling
-    has_found = check.refuted or check.has_fault or _so_far(check).only_smaller
-    if not has_found:
+    yield from lazy_sampling
+    has_found_problem = check.refuted or check.has_fault or _so_far(check).only_smaller
+    if not has_found_problem:
         yield check.ran(check.shared(width_of).taken)
         remember(check.cache, key, check.taken)
 
 
-def width(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Continue the width search for counterexamples, up to this many states in all."""
+def width(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Continue to sample for counterexamples, until the check has sampled `max_states` states in all."""
     while not check.has_fault and (goals := check.refutable):
-        search = check.shared(width_of)
-        check.make_room(keep=search)
-        before = search.states
-        trace = search.advance(states, names_of(goals))
-        _count(check, search.states - before)
+        sampler = check.shared(width_of)
+        check.make_room(keep=sampler)
+        states_before = sampler.states
+        trace = sampler.advance(max_states, names_of(goals))
+        _count(check, sampler.states - states_before)
         if trace is None:
-            if search.met_fault:  # no error yet: a complete search might meet a counterexample first
+            # A model error is not raised yet, since a complete search might meet a counterexample first.
+            if sampler.met_fault:
                 yield Faulty(check.scope, ())
                 check.note(failure=_FAULT)
                 warn_cannot_hold(check.clock.observer, _FAULT)
@@ -90,73 +96,71 @@ def width(check: BoundedCheck, states: int) -> Iterator[Evidence]:
 
 
 def sampled(check: BoundedCheck, trace: Trace) -> Iterator[Evidence]:
-    """Yield a sampled counterexample as it was found, in case a limit comes, and then shortened."""
+    """Yield a counterexample at once, in case a limit interrupts the check, and then yield a shortened version."""
     yield check.reached(trace, QUICK)
     if check.is_searchable:
         trace = check.shared(width_of).shrunk(trace)
         yield check.reached(trace, QUICK)
-    short = check.short_search
+    short_search = check.short_search
     if not check.is_quick:
-        found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
-        tell_so_far(check.clock.observer, f"{found} A shortest trace may take long; --method quick shows this one.")
-    elif short and len(trace.steps) <= short.counts.explored.depth + 1:
+        message = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
+        tell_so_far(check.clock.observer, f"{message} A shortest trace may take long; --method quick shows this one.")
+    elif short_search and len(trace.steps) <= short_search.counts.explored.depth + 1:
         # The trace is at most one level deeper than the short search got, so a longer search may find a shortest one.
-        yield from first_states(check, 10 * short.budget)
+        yield from first_states(check, 10 * short_search.budget)
 
 
 def _untried(check: BoundedCheck) -> Iterator[Mapping[str, int]]:
-    """Return the smaller bounds to try. The methods share this iterator, so each is tried once."""
+    """Return the smaller bounds to try. A check shares one such iterator, so that no bounds are tried twice."""
     if check.spec is None:
         return iter(())
     return iter(traits_of(check.spec.protocol_source).smaller_bounds())
 
 
-def smaller_bounds(check: BoundedCheck, states: int, most: int | None = None) -> Iterator[Evidence]:
-    """Sample at the smaller bounds that are left, or at `most` of them.
-
-    A counterexample counts only if it carries over to the spec's own bounds."""
+def smaller_bounds(check: BoundedCheck, max_states: int, most: int | None = None) -> Iterator[Evidence]:
+    """Sample at each of the untried smaller bounds, or at the next `max_tries` of them."""
     for bounds in islice(check.shared(_untried), most):
         if check.refutable:
-            yield from _sampled_at(check, bounds, states)
+            yield from _sampled_at(check, bounds, max_states)
 
 
-def next_smaller_bounds(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    return smaller_bounds(check, states, most=1)
+def next_smaller_bounds(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    return smaller_bounds(check, max_states, most=1)
 
 
 def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:
     """Replay a counterexample from these smaller bounds. If that fails, warn of it, once for each invariant."""
     with check.clock.phase("replaying"):
-        replayed = Replayer(check.protocol).carry_over(trace)
+        replayed_trace = Replayer(check.protocol).carry_over(trace)
     name = trace.predicate.name
-    warned = _so_far(check).only_smaller
-    if replayed is None and name not in warned:
-        _count(check, 0, only_smaller={**warned, name: dict(bounds)})
+    already_warned = _so_far(check).only_smaller
+    if replayed_trace is None and name not in already_warned:
+        _count(check, 0, only_smaller={**already_warned, name: dict(bounds)})
         warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
-    elif replayed and check.is_within_depth(replayed):
+    elif replayed_trace and check.is_within_depth(replayed_trace):
         _count(check, 0, found_at=dict(bounds))
-        yield from sampled(check, replayed)
+        yield from sampled(check, replayed_trace)
 
 
-def _sampled_at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Iterator[Evidence]:
-    """Stage the spec at these bounds, and make a width search of its own there."""
+def _sampled_at(check: BoundedCheck, bounds: Mapping[str, int], max_states: int) -> Iterator[Evidence]:
+    """Build the spec's protocol at these bounds, and run a separate sampler on it."""
     from tidegauge.checker._heuristics.width.search import Width
 
     clock = check.clock
-    names = names_of(check.refutable)
+    invariant_names = names_of(check.refutable)
     assert check.spec is not None
     try:
         with clock.phase("staging"):
-            protocol = check.spec._resized(bounds).full_protocol().selecting(names, ())
+            protocol = check.spec._resized(bounds).full_protocol().selecting(invariant_names, ())
     except (UsageError, ModelError, ModelFault):  # the spec needs larger bounds: a query may name the third replica
         return
-    search = Width(compiled(protocol, None, check.options, clock), check.options, clock)
-    trace = search.advance(states, names)
-    _count(check, search.states)
+    sampler = Width(compiled(protocol, None, check.options, clock), check.options, clock)
+    trace = sampler.advance(max_states, invariant_names)
+    _count(check, sampler.states)
     if trace is None:
         return
     try:
-        trace = search.shrunk(trace)
+        trace = sampler.shrunk(trace)
     except KeyboardInterrupt:  # a long counterexample is better than none
         if unshortened := Replayer(check.protocol).carry_over(trace):
             yield check.reached(unshortened, QUICK)
@@ -165,24 +169,28 @@ def _sampled_at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> 
 
 
 def _so_far(check: BoundedCheck) -> Sliced:
-    """Return the account of the sampling so far.
+    """Return the report's notes on the sampling so far.
 
-    It counts the states, and in `slices` the turns. `only_smaller` has the violations that did not carry over."""
+    They count the states, and in `slices` the sampler's runs. `only_smaller` has the violations that did not replay.
+    """
     return check.account.sliced or Sliced()
 
 
-def _count(check: BoundedCheck, states: int, **more: Any) -> None:
-    """Add so many sampled states to that account, and set `more` of its fields."""
-    old = _so_far(check)
-    check.note(sliced=replace(old, slices=old.slices + bool(states), states=old.states + states, **more))
+def _count(check: BoundedCheck, new_states: int, **changes: Any) -> None:
+    statistics = _so_far(check)
+    check.note(
+        sliced=replace(
+            statistics, slices=statistics.slices + bool(new_states), states=statistics.states + new_states, **changes
+        )
+    )
 
 
-def sampled_witnesses(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Continue the width search for the unreached witnesses, up to this many states in all."""
+def sampled_witnesses(check: BoundedCheck, max_states: int) -> Iterator[Evidence]:
+    """Continue to sample for the witnesses (conditions that some run must reach) that have no trace yet."""
     while names := names_of(check.unreached):
-        search = check.shared(width_of)
-        trace = search.advance(states, names)
+        sampler = check.shared(width_of)
+        trace = sampler.advance(max_states, names)
         if trace is None:
             return
         yield check.reached(trace, QUICK)  # in case Ctrl-C comes
-        yield check.reached(search.shrunk(trace), QUICK)
+        yield check.reached(sampler.shrunk(trace), QUICK)

@@ -1,7 +1,12 @@
-"""Methods that prove invariants by induction, with the protocol's own lemmas.
+"""Proves invariants at fixed bounds by induction, using the protocol's handwritten lemmas.
 
-An attempt has *rounds*, each of which drops the claims that some step breaks until the rest are inductive. The first
-has only the lemmas, and the next also the invariants. The *store* is the cache, which only names the proved goals.
+The prover uses the Houdini algorithm (Flanagan and Leino, 2001): it drops the candidates that some step breaks, until
+the rest are inductive. It works in rounds. The first round has only the lemmas as candidates, and the next adds the
+invariants. Its certificate says which candidates were proved, and where the others were dropped.
+
+The plans call the `prove_…` functions, which yield each proof as `Inductive` evidence. A failure is no counterexample,
+since a lemma may just be missing. `check.whole` is the protocol with all its properties, and `check.provable` has the
+invariants that are left to prove. `TooWide` means that a number has too many values for the SAT encoding.
 """
 
 from __future__ import annotations
@@ -28,20 +33,20 @@ if TYPE_CHECKING:
 
 @dataclass
 class Proof:
-    """An attempt to prove goals by induction. The methods of a check share the latest one."""
+    """An attempt to prove goals by induction. `check.shared(InductionAttempt)` is the check's latest attempt."""
 
     check: BoundedCheck
     goals: Sequence[Predicate] = ()
-    #: What became of each claim. None if the attempt was not made, because the store had its result.
+    #: What became of each candidate. None after a cache hit, since the cache only names the proved goals.
     certificate: InductionCertificate | None = None
 
     def rounds(self, protocol: Protocol) -> Iterator[Inductive]:
         """Yield what each round proves. The protocol's other invariants may serve as lemmas. Raises `TooWide`."""
         from tidegauge.checker._core.prove.rounds import certificates
 
-        for each in certificates(protocol, self.goals, self.check.options, self.check.clock):
-            self.certificate = each
-            yield Inductive.of(each, protocol, self.check.spec)
+        for certificate in certificates(protocol, self.goals, self.check.options, self.check.clock):
+            self.certificate = certificate
+            yield Inductive.of(certificate, protocol, self.check.spec)
 
     def at_once(self) -> Iterator[Inductive]:
         """Prove all goals, or give up at the first step that breaks a goal or a lemma."""
@@ -49,29 +54,29 @@ class Proof:
         from tidegauge.checker._core.prove.rounds import Setback, certificates
 
         check = self.check
-        with suppress(Setback, TooWide):  # a step breaks a claim, or a number has too many values for SAT
-            *_, last = certificates(check.whole, self.goals, check.options, check.clock, is_hasty=True)
-            if last.in_domains and not last.dropped:
-                self.certificate = last
-                yield Inductive.of(last, check.whole, check.spec)
+        with suppress(Setback, TooWide):  # the prover raises at the first failure
+            *_, certificate = certificates(check.whole, self.goals, check.options, check.clock, is_hasty=True)
+            if certificate.in_domains and not certificate.dropped:
+                self.certificate = certificate
+                yield Inductive.of(certificate, check.whole, check.spec)
 
-    def stored_or(self, attempt: Iterator[Inductive], protocol: Protocol, label: str) -> Iterator[Inductive]:
-        """Make the attempt and store its result, unless an earlier run has done so under this label."""
+    def stored_or(self, lazy_proofs: Iterator[Inductive], protocol: Protocol, label: str) -> Iterator[Inductive]:
+        """Run the proofs and cache the result, unless an earlier check has cached a result under this label."""
         from tidegauge.checker._core.prove.circuit import TooWide
 
         key = key_of(self.key(protocol), label)
-        if stored := recall(self.check.cache, key, Receipt):
-            yield stored.proof(self.check.scope_of(protocol), self.goals)
+        if receipt := recall(self.check.cache, key, Receipt):
+            yield receipt.proof(self.check.scope_of(protocol), self.goals)
             return
         with suppress(TooWide):
-            yield from attempt
+            yield from lazy_proofs
         if self.certificate:
             remember(self.check.cache, key, Receipt(self.certificate, self.goals))
 
     def failed(self) -> InductionCertificate | None:
-        """Return the certificate of an attempt that has left goals open. None where induction does not apply.
-
-        If the store had only the result, the attempt is made again."""
+        """Return the attempt's certificate, and run the proof if there is none yet. None if induction does not
+        apply.
+        """
         from tidegauge.checker._core.prove.circuit import TooWide
 
         if self.certificate is None and self.goals:
@@ -82,9 +87,11 @@ class Proof:
     def key(self, protocol: Protocol) -> str:
         """Return a cache key that covers the protocol, the goals, the lemmas and the prover."""
         with self.check.clock.phase("staging"), prints_aside():
-            # A content hash omits the lemmas, so they take the place of the witnesses, which no proof reads.
-            everything = replace(protocol, invariants=(*self.goals, *protocol.invariants), witnesses=protocol.lemmas)
-            question = everything.content_hash, str(len(self.goals)), self.check.options.symmetry
+            # A content hash omits the lemmas. So hash them in place of the reachability goals, which no proof reads.
+            hashed_protocol = replace(
+                protocol, invariants=(*self.goals, *protocol.invariants), witnesses=protocol.lemmas
+            )
+            question = hashed_protocol.content_hash, str(len(self.goals)), self.check.options.symmetry
         return key_of(code_hash(__name__), version_of("python-sat"), *question)
 
 
@@ -94,62 +101,60 @@ def failed_proof(check: BoundedCheck) -> InductionCertificate | None:
 
 
 def lost_lemmas(check: BoundedCheck, certificate: InductionCertificate) -> list[Predicate]:
-    """Return the written lemmas that the certificate does not prove."""
-    return [each for each in check.whole.lemmas if each.name not in certificate.names]
+    """Return the handwritten lemmas that the certificate does not prove."""
+    return [lemma for lemma in check.whole.lemmas if lemma.name not in certificate.names]
 
 
 def induction(check: BoundedCheck, rounds: int | None = None) -> Iterator[Inductive]:
-    """Prove the invariants, and that the actions which were not seen never run. The first round uses only lemmas."""
-    whole = check.whole
+    """Try to prove the invariants, and that each action that no search has seen to run is never enabled."""
+    full_protocol = check.whole
     goals = [*check.provable, *check.shared(ActionCoverage).goals]
-    if not _can_move(whole):
+    if not _can_move(full_protocol):
         return
     # For some invariants, the protocol names a few lemmas that usually suffice.
-    if len(goals) == 1 and (few := whole._shortcuts.get(goals[0].name)):
-        yield from _stored_or_proved(check, replace(whole, lemma_sources=few), goals, rounds=1)
+    if len(goals) == 1 and (usual_lemmas := full_protocol._shortcuts.get(goals[0].name)):
+        yield from _stored_or_proved(check, replace(full_protocol, lemma_sources=usual_lemmas), goals, rounds=1)
         if not check.provable:
             return
-    yield from _stored_or_proved(check, whole, goals, rounds)
+    yield from _stored_or_proved(check, full_protocol, goals, rounds)
 
 
 def expected_proof(check: BoundedCheck) -> Iterator[Inductive]:
     """Prove the invariants with all written lemmas, or give up at the first failure.
 
     The attempt is not shared, so later methods do not see that failure."""
-    proof = Proof(check, check.provable)
+    attempt = Proof(check, check.provable)
     if _can_move(check.whole):
-        yield from proof.stored_or(proof.at_once(), check.whole, "at once")
+        yield from attempt.stored_or(attempt.at_once(), check.whole, "at once")
 
 
 def certified(check: BoundedCheck) -> Iterator[Inductive]:
-    """Prove the invariants without the store, so that a certificate says what became of each lemma.
-
-    Raises `TooWide`."""
-    proof = check.shared(Proof)
-    proof.goals = check.protocol.invariants
-    yield from proof.rounds(check.whole)
+    """Prove the invariants without the cached result, to learn what becomes of each lemma. Raises `TooWide`."""
+    attempt = check.shared(Proof)
+    attempt.goals = check.protocol.invariants
+    yield from attempt.rounds(check.whole)
 
 
 def hasty_proof(check: BoundedCheck) -> Iterator[Inductive]:
-    """Prove the invariants without the store, but give up at the first failure."""
-    proof = check.shared(Proof)
-    proof.goals = check.protocol.invariants
-    yield from proof.at_once()
+    """Prove the invariants without the cached result, but give up at the first failure."""
+    attempt = check.shared(Proof)
+    attempt.goals = check.protocol.invariants
+    yield from attempt.at_once()
 
 
 def idle_induction(check: BoundedCheck) -> Iterator[Inductive]:
-    """Prove that the actions which were not seen never run."""
+    """Try to prove that each action that no search has seen to run is never enabled."""
     return _stored_or_proved(check, check.whole, check.shared(ActionCoverage).goals, rounds=None)
 
 
 def _stored_or_proved(
     check: BoundedCheck, protocol: Protocol, goals: Sequence[Predicate], rounds: int | None
 ) -> Iterator[Inductive]:
-    """Begin a new shared attempt, of at most so many rounds."""
-    proof = check.shared(Proof)
-    proof.goals = goals
-    proof.certificate = None
-    yield from proof.stored_or(islice(proof.rounds(protocol), rounds), protocol, str(rounds))
+    """Replace the check's latest attempt with a new attempt at these goals, and run it."""
+    attempt = check.shared(Proof)
+    attempt.goals = goals
+    attempt.certificate = None
+    yield from attempt.stored_or(islice(attempt.rounds(protocol), rounds), protocol, str(rounds))
 
 
 def _can_move(protocol: Protocol) -> bool:
@@ -157,6 +162,6 @@ def _can_move(protocol: Protocol) -> bool:
 
     Where nothing can happen, everything is inductive. Such a model is left to the search, which reports that."""
     try:
-        return any(after != state for state in protocol.initial for _, after in successors(protocol, state))
+        return any(successor != state for state in protocol.initial for _, successor in successors(protocol, state))
     except ModelFault:
         return False

@@ -1,7 +1,15 @@
-"""Methods that replay: the runs that a spec lists under `violated_by`, and those that are shipped.
+"""Looks for counterexamples by replaying runs that have shown a bug before, which is far cheaper than a search.
 
-*Mined* runs are shipped too. They were found by checking mutants of a machine, so a user's wrong edit often fails along
-one of them. Every run is only a hint: evidence is a trace that has been replayed on the check's own protocol.
+A run is a list of steps as text, such as "write(leader=A)". The plans try runs from three sources:
+
+- Listed runs are in the user's spec, under `violated_by`.
+- Shipped runs are the counterexamples that come with tidegauge.
+- Mutant runs were found by checking mutants of a shipped state machine. A user's wrong edit of that machine often fails
+  along one of them.
+
+The runs also show that actions can run, and that witnesses (conditions that some run must reach) are reachable. A run
+is only a hint. It becomes evidence once it has been replayed on the check's own protocol, and its trace is marked
+`QUICK`, since a shorter trace may exist.
 """
 
 from __future__ import annotations
@@ -37,22 +45,22 @@ def listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
     spec = check.spec
     assert spec is not None
     traces = []
-    for each in check.properties:
+    for prop in check.properties:
         try:
-            traces.append(compact.replayed({"steps": list(spec.expect[each.name]._run)}, check.protocol, each))
+            traces.append(compact.replayed({"steps": list(spec.expect[prop.name]._run)}, check.protocol, prop))
         except TraceError as error:
-            what = f"the listed steps are no counterexample to {each.name}: {str(error).rstrip('.')}"
-            instead = "To search for another, run `tidegauge check --method quick`"
-            raise SpecError(what, where=spec.place_of(each.name), instead=instead) from error
+            message = f"the listed steps are no counterexample to {prop.name}: {str(error).rstrip('.')}"
+            advice = "To search for another, run `tidegauge check --method quick`"
+            raise SpecError(message, where=spec.place_of(prop.name), instead=advice) from error
     check.note(replayed=LISTED)
     yield from along(check, traces, QUICK)
 
 
 def along(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
     """Yield these counterexamples, and the witnesses and actions that they pass through."""
-    witnesses = Replayer(check.protocol).traces(map(run_of, traces), check.protocol.witnesses)
-    for each in (*traces, *witnesses):
-        yield check.reached(each, method)
+    witness_traces = Replayer(check.protocol).traces(map(run_of, traces), check.protocol.witnesses)
+    for goal_trace in (*traces, *witness_traces):
+        yield check.reached(goal_trace, method)
     yield check.ran({step.action for trace in traces for step in trace.steps})
 
 
@@ -61,21 +69,21 @@ def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
 
     The listed runs may be from other rules or bounds. So the last try adapts them, and skips disabled steps."""
     goals = check.refutable
-    listed: list[Run] = []
-    adapted: list[Run] = []
+    listed_runs: list[Run] = []
+    adapted_runs: list[Run] = []
     if spec := check.spec:
         replicas = spec.all_bounds().get(CROWD, 0)
-        for expected in spec.document.data.get(EXPECT, {}).values():
-            if isinstance(expected, dict) and VIOLATED_BY in expected:
-                run = tuple(in_order(check.protocol, text) for text in expected[VIOLATED_BY])
-                listed.append(run)
-                adapted += islice(recast(run, replicas), _MOST_CASTS)
+        for expectation in spec.document.data.get(EXPECT, {}).values():
+            if isinstance(expectation, dict) and VIOLATED_BY in expectation:
+                run = tuple(in_order(check.protocol, text) for text in expectation[VIOLATED_BY])
+                listed_runs.append(run)
+                adapted_runs += islice(recast(run, replicas), _MOST_CASTS)
     with check.clock.phase("replaying"):
         replayer = Replayer(check.protocol)
         traces = chain(
-            replayer.traces(listed, goals),
+            replayer.traces(listed_runs, goals),
             replayer.traces(stored_runs(), goals),
-            replayer.traces(listed + adapted, goals, skips=True),
+            replayer.traces(listed_runs + adapted_runs, goals, skips=True),
         )
         trace = next(traces, None)
     if trace:
@@ -106,13 +114,15 @@ def mined_losses(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
 
 
 def mined(check: BoundedCheck, kind: str) -> list[Run]:
-    """Read a machine's mined "losses" or "stalls", the shortest first.
+    """Read a machine's mutant runs, the shortest first. `kind` is "losses" for violations, or "stalls" for stuck
+    states.
 
-    A spec that expects a violation gets none, since they might end its check at another violation than that one."""
+    A spec that expects a violation gets no runs, since they might end its check at a different violation.
+    """
     if check.spec and check.spec._is_hopeful and check.edits:
-        runs = read_object(check.edits.mined)
-        if has_shape(runs, dict[str, list[list[str]]]):  # a damaged file costs only time
-            return [tuple(each) for each in runs.get(kind, ())]
+        runs_by_kind = read_object(check.edits.mined)
+        if has_shape(runs_by_kind, dict[str, list[list[str]]]):  # a damaged file costs only time
+            return [tuple(run) for run in runs_by_kind.get(kind, ())]
     return []
 
 
@@ -120,7 +130,7 @@ def with_stragglers(check: BoundedCheck) -> Iterator[Evidence]:
     """Replay a machine's runs in which any number of followers lag. In a large cluster, sampling seldom finds those."""
     if check.spec and check.edits:
         replicas = check.spec.all_bounds()[CROWD]
-        runs = [each for run in check.edits.lagging for each in recast(run, replicas)]
+        runs = [adapted_run for run in check.edits.lagging for adapted_run in recast(run, replicas)]
         with check.clock.phase("replaying"):
             trace = next(Replayer(check.protocol).traces(runs, check.refutable, skips=True), None)
         if trace:
@@ -138,18 +148,21 @@ def reach_witnesses(check: BoundedCheck) -> bool:
 def stored_witnesses(check: BoundedCheck) -> list[Evidence]:
     """Look for the unreached witnesses along the shipped runs.
 
-    Those pass through acknowledgements, failovers and conflicting logs before they go wrong. So a safe protocol usually
-    reaches its witnesses along them."""
+    Those runs pass through acknowledgements, failovers and conflicting logs before they go wrong. So even a safe
+    protocol usually reaches its witnesses along them.
+    """
     with check.clock.phase("replaying"):
         goals = check.unreached
         if not goals:
             return []
         traces = Replayer(check.with_coverage_goals).traces(stored_runs(), goals)
-        return [check.reached(each, QUICK) for each in traces]
+        return [check.reached(trace, QUICK) for trace in traces]
 
 
 def replayed_witnesses(check: BoundedCheck) -> list[Evidence]:
-    """Return `stored_witnesses`. The runs are replayed only once, although a condition asks for them too."""
+    """Return the result of `find_witness_traces`. It is computed only once, although a plan's condition needs it
+    too.
+    """
     return check.shared(stored_witnesses)
 
 
@@ -157,17 +170,17 @@ def stored_actions(check: BoundedCheck) -> Evidence:
     """Find the actions that are enabled along the shipped runs, and so need no search."""
     with check.clock.phase("replaying"):
         points = [*chain.from_iterable(map(Replayer(check.protocol).follow, stored_runs()))]
-        seen = check.taken.union(each.steps[-1].action for each in points if each.steps)
-        for state in {each.state for each in points}:  # an action also counts if it is enabled but not taken
+        covered = check.taken.union(point.steps[-1].action for point in points if point.steps)
+        for state in {point.state for point in points}:  # an action also counts if it is enabled but not taken
             memo: Memo = {}
-            left = [step for step in check.protocol.steps if step.action not in seen]
-            seen |= {step.action for step in left if enabled(step, state, memo)}
-    return check.ran(seen)
+            uncovered_steps = [step for step in check.protocol.steps if step.action not in covered]
+            covered |= {step.action for step in uncovered_steps if enabled(step, state, memo)}
+    return check.ran(covered)
 
 
 @cache
 def stored_runs() -> tuple[Run, ...]:
     """Read the distinct runs of the shipped counterexamples."""
     documents = (json.loads(path.read_bytes()) for path in sorted(counterexamples_folder().glob("*.json")))
-    runs = (tuple(map(str, each.get("steps", ()))) for each in documents)
+    runs = (tuple(map(str, document.get("steps", ()))) for document in documents)
     return tuple(dict.fromkeys(runs))

@@ -1,4 +1,9 @@
-"""The project's last counterexample, which `check` replays first after an edit. The store is not trusted."""
+"""Saves a project's latest counterexample, so that the next `tidegauge check` can replay it before any search.
+
+A user who edits a design to fix a bug then learns at once if the same run still fails. `check.py` saves the
+counterexample, and the plans call `replay_last_counterexample`. The cache is not trusted: the saved run counts only if
+it still violates its property when it is replayed on the edited protocol.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +27,7 @@ from tidegauge.model.errors import ModelFault, TraceError
 
 
 class LastRun(NamedTuple):
-    """A stored counterexample to the property `name`."""
+    """A run that has violated an invariant, or that has ended in a state from which there is no recovery."""
 
     name: str
     is_stall: bool
@@ -35,21 +40,22 @@ class LastRun(NamedTuple):
 
 
 def _key(spec: Spec) -> str:
-    return key_of(source_hash(), *(str(each.resolve()) for each in spec.files))
+    return key_of(source_hash(), *(str(path.resolve()) for path in spec.files))
 
 
 def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
-    """Store the outcome's first counterexample.
+    """Save the outcome's first counterexample.
 
-    One that was itself replayed from the store stays as it is, so that a second check gives the report of the first."""
+    If that was itself replayed from the cache, the entry stays as it is, so that a second check gives the same report.
+    """
     if outcome._account.replayed == LAST:
         return
     for verdict in outcome.invariants:
         trace = verdict.trace
         if trace and verdict.name in spec.invariants:
             run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
-            last = LastRun(verdict.name, verdict._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
-            remember(options.kept(), _key(spec), last)
+            saved = LastRun(verdict.name, verdict._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
+            remember(options.kept(), _key(spec), saved)
             return
 
 
@@ -59,19 +65,19 @@ def last_run(spec: Spec, options: Options, command: Command) -> LastRun | None:
     It is of no use if the spec expects a violation, or if `--depth` asks for a short trace."""
     if not (command.replays_last and spec._is_hopeful and options.depth is None):
         return None
-    last = recall(options.kept(), _key(spec), LastRun)
-    return last if last and last.texts != [*map(source_text, spec.files)] else None
+    saved = recall(options.kept(), _key(spec), LastRun)
+    return saved if saved and saved.texts != [*map(source_text, spec.files)] else None
 
 
 def last_counterexample(check: BoundedCheck) -> Iterator[Evidence]:
     """Replay the stored counterexample at this check's bounds. It need not be a shortest one."""
     if check.spec is None:
         return
-    last = last_run(check.spec, check.options, check.command)
-    if last is None or last.name not in check.spec.invariants:
+    saved = last_run(check.spec, check.options, check.command)
+    if saved is None or saved.name not in check.spec.invariants:
         return
     for goal in check.protocol.properties:
-        if goal.name == last.name:
+        if goal.name == saved.name:
             with suppress(TraceError, ModelFault), check.clock.phase("replaying"):
-                yield check.reached(compact.replayed(last.run, check.protocol, goal), QUICK)
+                yield check.reached(compact.replayed(saved.run, check.protocol, goal), QUICK)
                 check.note(replayed=LAST)

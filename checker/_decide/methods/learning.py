@@ -1,9 +1,13 @@
-"""Learns the missing lemmas after a failed induction.
+"""Infers the lemmas that a failed inductive proof was missing.
 
-The learner is not trusted, and neither are stored lemmas. Only the induction checker's certificate is evidence.
+The learner (`_heuristics/learn/`) proposes clauses that are true in sampled reachable states, and that exclude the
+states from which induction fails. It builds on `base_proof`, the certificate of the handwritten lemmas that were
+proved. The plans call `learn_lemmas` several times with growing limits on SAT queries, and each call resumes the same
+learner.
 
-`written` is the certificate of the failed induction, and the learner builds on the written lemmas that it has proved.
-`work` counts questions to the solver. `TooWide` says that a number has too many values for SAT, so nothing is learned.
+Neither the learner nor the cache is trusted. Lemmas become evidence only when the induction checker has proved them.
+`check.whole` is the protocol with all its properties. `TooWide` means that a number has too many values for the SAT
+encoding, so that nothing can be learned.
 """
 
 from __future__ import annotations
@@ -34,7 +38,7 @@ if TYPE_CHECKING:
 
 @dataclass
 class LemmaLearning:
-    """What the methods that look for lemmas share."""
+    """The state of one check's search for lemmas, which is kept between calls."""
 
     check: BoundedCheck
     #: The goals that the paused `learner` works on.
@@ -62,8 +66,8 @@ class LemmaLearning:
         It has the options that decide whether learning is reached, so that a second run gives the same result."""
         check = self.check
         options = check.options
-        steering = check.needs_proof, options.method, options.max_states, options.depth, options.reductions
-        return key_of(code_hash(__name__), check.shared(Proof).key(check.whole), str(steering))
+        relevant_options = check.needs_proof, options.method, options.max_states, options.depth, options.reductions
+        return key_of(code_hash(__name__), check.shared(Proof).key(check.whole), str(relevant_options))
 
     @property
     def lasting_key(self) -> str:
@@ -81,27 +85,27 @@ class LemmaLearning:
         return True
 
     def strongest(self) -> InductionCertificate | None:
-        """Return the certificate with the learned lemmas, or else that of the written ones."""
+        """Return the certificate with the learned lemmas, or else the certificate of the handwritten lemmas."""
         return self.certificate or failed_proof(self.check)
 
     def confirm(
-        self, written: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
+        self, base_proof: InductionCertificate, learned: Learned, any_or_all: Callable[[Iterable[bool]], bool]
     ) -> Iterator[Evidence]:
-        """Have the induction checker prove the lemmas, and store them.
-
-        They count only if they prove `enough` of the goals: `any` or `all`."""
+        """Have the induction checker prove the lemmas. If they prove `any_or_all` of the goals, cache and yield the
+        result.
+        """
         from tidegauge.checker._core.prove.circuit import TooWide
         from tidegauge.checker._core.prove.rounds import confirmed
 
         check = self.check
         goals = self.goals
-        claims = [*goals, *check.shared(ActionCoverage).goals]
+        predicates = [*goals, *check.shared(ActionCoverage).goals]
         try:
-            certificate = confirmed(check.whole, claims, written, learned.lemmas, check.options, check.clock)
+            certificate = confirmed(check.whole, predicates, base_proof, learned.lemmas, check.options, check.clock)
         except TooWide:
             return
         proof = Inductive.of(certificate, check.whole, check.spec)
-        if proof.in_domains and enough(map(proof.covers, goals)):
+        if proof.in_domains and any_or_all(map(proof.covers, goals)):
             self.learned = learned
             self.certificate = certificate
             self.learner = None
@@ -113,91 +117,96 @@ class LemmaLearning:
 
 def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     """Prove again the lemmas that an earlier run has learned for this very question."""
-    shared = check.shared(LemmaLearning)
-    stored = recall(check.cache, shared.exact_key, dict)
-    if stored and (written := failed_proof(check)):
+    state = check.shared(LemmaLearning)
+    cached_lemmas = recall(check.cache, state.exact_key, dict)
+    if cached_lemmas and (base_proof := failed_proof(check)):
         from tidegauge.checker._heuristics.learn.lemmas import restored
 
-        yield from shared.confirm(written, restored(check.whole, stored), any)
+        yield from state.confirm(base_proof, restored(check.whole, cached_lemmas), any)
 
 
-def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
-    """Let the learner continue, up to this much work in all. It may find lemmas or a counterexample."""
-    shared = check.shared(LemmaLearning)
-    goals = shared.goals
-    if (written := failed_proof(check)) is None:
+def learning(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
+    """Let the learner continue, up to `max_queries` in all. It may find lemmas or a counterexample."""
+    state = check.shared(LemmaLearning)
+    goals = state.goals
+    if (base_proof := failed_proof(check)) is None:
         return
     from tidegauge.checker._core.prove.circuit import TooWide
     from tidegauge.checker._heuristics.learn.learner import Learner
 
-    check.make_room(keep=shared)
-    if shared.names != names_of(goals):  # it has not begun, or a goal has turned out to be false
-        guesses = recall(check.cache, shared.lasting_key, dict)
-        unproved = [each for each in goals if each.name not in written.names]
-        shared.learner = Learner(check.whole, unproved, written, check.options, check.clock, guesses)
-        shared.names = names_of(goals)
+    check.make_room(keep=state)
+    if state.names != names_of(goals):  # the first call, or a goal has turned out to be false
+        guesses = recall(check.cache, state.lasting_key, dict)
+        unproved = [goal for goal in goals if goal.name not in base_proof.names]
+        state.learner = Learner(check.whole, unproved, base_proof, check.options, check.clock, guesses)
+        state.names = names_of(goals)
     with suppress(TooWide):
         # The learner first offers a repair of the written lemmas. If that is not confirmed, it offers a whole proof.
         for _ in range(2):
-            if shared.learner is None:  # it has finished
+            if state.learner is None:  # it has finished
                 return
-            found = shared.learner.advance(work)
-            if found is None:  # the work is spent
+            answer = state.learner.advance(max_queries)
+            if answer is None:  # the budget is spent
                 return
-            if isinstance(found, Trace):
-                shared.learner = None
-                if check.is_within_depth(found):
-                    yield from sampled(check, found)
+            if isinstance(answer, Trace):
+                state.learner = None
+                if check.is_within_depth(answer):
+                    yield from sampled(check, answer)
                 return
-            yield from shared.confirm(written, found, all)
+            yield from state.confirm(base_proof, answer, all)
 
 
 def written_down(check: BoundedCheck) -> Suggestion | None:
-    """Give the learned lemmas as Python, if they are few and short."""
+    """Return the learned lemmas as Python source, if they are few and short."""
     from tidegauge.checker._heuristics.learn.source import suggestion
 
-    shared = check.shared(LemmaLearning)
-    if not (check.spec and shared.learned):
+    state = check.shared(LemmaLearning)
+    if not (check.spec and state.learned):
         return None
-    written = failed_proof(check)
-    if not written:
+    base_proof = failed_proof(check)
+    if not base_proof:
         return None
     with check.clock.phase("writing lemmas"):
         return suggestion(
-            check.spec, check.whole, shared.learned, written, check.options, check.clock, shared.certificate
+            check.spec, check.whole, state.learned, base_proof, check.options, check.clock, state.certificate
         )
 
 
-def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
-    """After a proof, try to learn why each action that was not seen never runs."""
+def idle_learning(check: BoundedCheck, max_queries: int) -> Iterator[Evidence]:
+    """For each action that no search has seen to run, try to learn lemmas that prove it is never enabled."""
     from tidegauge.checker._core.prove.circuit import TooWide
 
     coverage = check.shared(ActionCoverage)
     for name in coverage.unseen:
         if name not in coverage.optional:
             with suppress(TooWide):
-                yield from _whether_idle(check, name, work)
+                yield from _whether_idle(check, name, max_queries)
 
 
-def _whether_idle(check: BoundedCheck, action: str, work: int) -> Iterator[Evidence]:
+def _whether_idle(check: BoundedCheck, action: str, max_queries: int) -> Iterator[Evidence]:
     """Show that the action runs in one of the learner's samples, or prove that it never does. The answer is stored."""
     from tidegauge.checker._core.prove.rounds import confirmed
     from tidegauge.checker._heuristics.learn.learner import Learner
     from tidegauge.checker._heuristics.learn.lemmas import Learned, restored
 
-    shared = check.shared(LemmaLearning)
-    whole = check.whole
+    state = check.shared(LemmaLearning)
+    protocol = check.whole
     goal = check.shared(ActionCoverage).disabled(action)
-    key = key_of(shared.exact_key, action, str(work))
-    answer = recall(check.cache, key, tuple)  # whether it can run, and else the lemmas that show that it cannot
-    can_run, lemmas = answer or (False, None)
-    if answer is None and (known := shared.strongest()):
-        found = Learner(replace(whole, lemma_sources=()), [goal], known, check.options, check.clock).advance(work)
-        can_run = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
-        lemmas = found.stored if isinstance(found, Learned) else None
+    key = key_of(state.exact_key, action, str(max_queries))
+    # The cache has whether the action can run, and otherwise any lemmas that show that it cannot.
+    cached_answer = recall(check.cache, key, tuple)
+    can_run, lemmas = cached_answer or (False, None)
+    if cached_answer is None and (base_proof := state.strongest()):
+        answer = Learner(replace(protocol, lemma_sources=()), [goal], base_proof, check.options, check.clock).advance(
+            max_queries
+        )
+        can_run = isinstance(answer, Trace) and not evaluate(goal.expr, answer.states[-1])
+        lemmas = answer.stored if isinstance(answer, Learned) else None
         remember(check.cache, key, (can_run, lemmas))
     if can_run:
         yield check.ran([action])
-    elif lemmas and (known := shared.strongest()):
-        certificate = confirmed(whole, [goal], known, restored(whole, lemmas).lemmas, check.options, check.clock)
-        yield Inductive.of(certificate, whole, check.spec)
+    elif lemmas and (base_proof := state.strongest()):
+        certificate = confirmed(
+            protocol, [goal], base_proof, restored(protocol, lemmas).lemmas, check.options, check.clock
+        )
+        yield Inductive.of(certificate, protocol, check.spec)

@@ -1,6 +1,10 @@
-"""Follows runs, given as the texts of their steps, on a protocol that may have other rules or bounds than theirs.
+"""Replays a run that was found in one protocol on another protocol, which may have other rules or bounds.
 
-Runs are hints only. What comes of one is a trace that the evaluator has replayed on the protocol itself.
+A run is a tuple of steps as text, such as "write(leader=A)". `known_runs.py` replays old counterexamples on a user's
+edited design, and `sampling.py` replays a counterexample with two replicas on the model with three.
+
+A run is only a hint. Every `Trace` that this module returns has been confirmed by the evaluator on the target protocol.
+A goal is either an invariant to violate, or a witness: a condition to reach.
 """
 
 from __future__ import annotations
@@ -26,9 +30,9 @@ Run: TypeAlias = tuple[str, ...]
 
 #: `Replayer.carry_over` tries a run after each of at most so many prefixes.
 MOST_PREFIXES: Final = 300
-#: `StallProbe` gives up on a state from which benign steps reach more than so many.
+#: `StuckRunFinder` gives up on a state from which fault-free steps reach more states than this.
 _MOST_PROBED: Final = 300
-#: The runs in `assess/losses.txt` put this before a step that `recast` must repeat once for each replica.
+#: The runs in `assess/losses.txt` put this before a step that `adapt_to_replicas` must repeat once for each replica.
 _REPEATED: Final = "*"
 #: A replica's name in the text of a step: one capital after `=` or `{`, as in `write(leader=A)`.
 _REPLICA: Final = re.compile(r"(?<=[={])([A-Z])\b")
@@ -50,14 +54,16 @@ class Replayer:
         self._steps = {step_text(protocol, step): step for step in protocol.steps}
         self._moves: dict[tuple[State, str], State | None] = {}
 
-    def follow(self, run: Iterable[str], begin: Point | None = None, *, skips: bool = False) -> Iterator[Point]:
-        """Yield each point of the run, up to a step that cannot be taken. With `skips`, such steps are left out."""
+    def follow(self, run: Iterable[str], start_point: Point | None = None, *, skips: bool = False) -> Iterator[Point]:
+        """Yield each point of the run. A step that cannot be taken ends the run, or with `skip_disabled` is left
+        out.
+        """
         initial = self.protocol.initial[0]
-        point = begin or Point(initial, (), initial)
+        point = start_point or Point(initial, (), initial)
         yield point
-        for text in run:
-            if (after := self._after(point.state, text)) is not None:
-                point = Point(point.start, (*point.steps, self._steps[text]), after)
+        for step_name in run:
+            if (successor := self._after(point.state, step_name)) is not None:
+                point = Point(point.start, (*point.steps, self._steps[step_name]), successor)
                 yield point
             elif not skips:
                 return
@@ -80,57 +86,60 @@ class Replayer:
 
     def met(self, points: Iterable[Point], goals: Sequence[Predicate]) -> Iterator[Trace]:
         """Yield, for each goal, the trace to the first point that violates it, or reaches it if it is a witness."""
-        left = {each.name: each for each in goals}
+        open_goals = {goal.name: goal for goal in goals}
         witnesses = self.protocol.witness_names
-        seen: set[State] = set()
+        seen_states: set[State] = set()
         for start, steps, state in points:
-            if state in seen:
+            if state in seen_states:
                 continue
-            seen.add(state)
+            seen_states.add(state)
             memo: Memo = {}
-            for name, goal in tuple(left.items()):
+            for name, goal in tuple(open_goals.items()):
                 is_true = bool(evaluate(goal.expr, state, memo))
                 if is_true == (name in witnesses):  # a true witness, or a false invariant
-                    yield confirmed(replay(self.protocol, left.pop(name), start, steps))
-            if not left:
+                    yield confirmed(replay(self.protocol, open_goals.pop(name), start, steps))
+            if not open_goals:
                 return
 
     def carry_over(self, trace: Trace) -> Trace | None:
-        """Replay a counterexample from smaller bounds on this protocol. None if it does not carry over.
+        """Replay a counterexample from smaller bounds on this protocol. Return None if it violates nothing here.
 
-        It may need a prefix that puts the further replicas out of the way. For example, the controller fences the
-        third broker, and the leader hears of that."""
+        The run may need a prefix that puts the extra replicas out of the way. For example, the controller fences the
+        third broker, and the leader hears of that.
+        """
         run = run_of(trace)
-        shared = {step_text(trace.protocol, step) for step in trace.protocol.steps}
-        if not all(text in self._steps for text in run):
+        common_steps = {step_text(trace.protocol, step) for step in trace.protocol.steps}
+        if not all(step_name in self._steps for step_name in run):
             return None
         # The steps that the smaller bounds lack, such as those of the third broker.
-        further = {step.number for text, step in self._steps.items() if text not in shared}
-        prefixes = islice(self._prefixes(further), MOST_PREFIXES)
-        followed = (list(self.follow(run, begin)) for begin in prefixes)
-        complete = (points for points in followed if len(points) > len(run))  # every step was taken
-        goals = [each for each in self.protocol.invariants if each.name == trace.predicate.name]
-        return next(self.met(chain.from_iterable(complete), goals), None)
+        extra_steps = {step.number for step_name, step in self._steps.items() if step_name not in common_steps}
+        prefixes = islice(self._prefixes(extra_steps), MOST_PREFIXES)
+        attempts = (list(self.follow(run, prefix)) for prefix in prefixes)
+        complete_runs = (points for points in attempts if len(points) > len(run))  # every step was taken
+        goals = [invariant for invariant in self.protocol.invariants if invariant.name == trace.predicate.name]
+        return next(self.met(chain.from_iterable(complete_runs), goals), None)
 
     def _prefixes(self, further: set[int]) -> Iterator[Point]:
-        """Yield the initial states, and then the runs of fair steps that begin with a `further` one, breadth first."""
+        """Yield the initial states, and then the runs of fair steps that begin with an extra step, breadth first."""
         protocol = self.protocol
-        fair = {step.number for step in protocol.steps if protocol.action_named[step.action].fairness}
+        fair_steps = {step.number for step in protocol.steps if protocol.action_named[step.action].fairness}
         queue = [Point(start, (), start) for start in protocol.initial]
-        seen = set(protocol.initial)
+        seen_states = set(protocol.initial)
         yield from tuple(queue)
-        for start, prefix, state in queue:  # it grows meanwhile
-            allowed = fair if prefix else fair & further
+        for start, prefix, state in queue:  # the queue grows during the loop
+            allowed_steps = fair_steps if prefix else fair_steps & further
             with suppress(ModelFault):
-                for step, after in successors(protocol, state):
-                    if step.number in allowed and after not in seen:
-                        seen.add(after)
-                        queue.append(Point(start, (*prefix, step), after))
+                for step, successor in successors(protocol, state):
+                    if step.number in allowed_steps and successor not in seen_states:
+                        seen_states.add(successor)
+                        queue.append(Point(start, (*prefix, step), successor))
                         yield queue[-1]
 
 
 class StallProbe(Replayer):
-    """Looks cheaply for a run that ends in a stuck state. It only suggests one, which `replay` must confirm."""
+    """Looks cheaply for a run after which recovery is impossible. It only suggests a run, which `replay` must
+    confirm.
+    """
 
     def __init__(self, protocol: Protocol) -> None:
         super().__init__(protocol)
@@ -140,27 +149,28 @@ class StallProbe(Replayer):
         """Return the end of the first run that looks stuck, without disabled and needless steps."""
         for run in runs:
             *_, end = self.follow(run, skips=True)
-            if any(_looks_stuck(each, end.state) for each in self._benign):
+            if any(_looks_stuck(fault_free, end.state) for fault_free in self._benign):
                 # Try again without each step in turn, and keep this run if none of those looks stuck.
-                without_one = (run[:at] + run[at + 1 :] for at in range(len(run)))
-                return self.first(without_one) or end
+                shorter_runs = (run[:index] + run[index + 1 :] for index in range(len(run)))
+                return self.first(shorter_runs) or end
         return None
 
 
 def _looks_stuck(benign: Runs, state: State) -> bool:
-    """Whether the state should recover, but benign steps reach only a few states from it, and none has recovered.
+    """Return whether the state should recover, but fault-free steps reach only a few states, none of them recovered.
 
-    `Recoverability` has two *clauses*: one lets stopped brokers restart, and one keeps them down. `benign` is for one.
+    `Recoverability` has two clauses: one lets stopped brokers restart, and one keeps them down. `fault_free` explores
+    the steps that one of the clauses allows.
     """
     clause = benign.clause
     if not evaluate(clause.qualifies, state):  # the clause promises nothing for this state
         return False
-    for count, (reached, height) in enumerate(benign.reach([state])):
+    for count, (reached_state, subgoals_met) in enumerate(benign.reach([state])):
         if count == _MOST_PROBED:  # too many to tell cheaply
             return False
-        if height == len(clause.milestones):  # it has recovered
+        if subgoals_met == len(clause.milestones):  # it has recovered
             return False
-        if benign.value(clause.at_bound)(reached):  # perhaps only a bound keeps it from recovering
+        if benign.value(clause.at_bound)(reached_state):  # perhaps only a bound keeps it from recovering
             return False
     return True
 
@@ -173,22 +183,23 @@ def without_needless_steps(trace: Trace) -> Trace:
 def recast(run: Run, replicas: int) -> Iterator[Run]:
     """Yield each way to adapt a run to another number of replicas.
 
-    A stays A. The run's other replicas are *roles*, and each replica but A plays one of them. A step is taken once for
-    each player of its role, so a role without a player loses its steps. For example, if B and C both play the role B,
-    then `elect_preferred(replica=B)` is taken for B, and again for C."""
-    others = ascii_uppercase[1:replicas]
-    roles = sorted({name for text in run for name in _REPLICA.findall(text)} - {"A"})
+    A stays A. Treat the run's other replicas as roles, and let each new replica but A play one of them. A step is taken
+    once for each player of its role, so a role without a player loses its steps. For example, if B and C both play the
+    role B, then `elect_preferred(replica=B)` is taken for B, and again for C.
+    """
+    other_replicas = ascii_uppercase[1:replicas]
+    roles = sorted({name for step_name in run for name in _REPLICA.findall(step_name)} - {"A"})
     if not roles:  # there is nothing to adapt
-        yield tuple(text.lstrip(_REPEATED) for text in run)
+        yield tuple(step_name.lstrip(_REPEATED) for step_name in run)
         return
-    for chosen in combinations_with_replacement(roles, len(others)):
+    for assignment in combinations_with_replacement(roles, len(other_replicas)):
         players: dict[str, list[str]] = {role: [] for role in roles}
-        for name, role in zip(others, chosen, strict=True):
+        for name, role in zip(other_replicas, assignment, strict=True):
             players[role].append(name)
         steps: list[str] = []
-        for text in run:
-            times = replicas if text.startswith(_REPEATED) else 1
-            steps += _as_played(text.lstrip(_REPEATED), players) * times
+        for step_name in run:
+            times = replicas if step_name.startswith(_REPEATED) else 1
+            steps += _as_played(step_name.lstrip(_REPEATED), players) * times
         yield tuple(steps)
 
 
@@ -197,6 +208,6 @@ def _as_played(text: str, players: Mapping[str, Sequence[str]]) -> list[str]:
     steps = [text]
     for role in _REPLICA.finditer(text):
         if role[0] != "A":
-            at = role.start()  # every name is one letter, so no position moves
-            steps = [step[:at] + name + step[at + 1 :] for step in steps for name in players[role[0]]]
+            index = role.start()  # every name is one letter, so no position moves
+            steps = [step[:index] + name + step[index + 1 :] for step in steps for name in players[role[0]]]
     return steps

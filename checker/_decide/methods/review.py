@@ -1,12 +1,14 @@
-"""Reviews a failed induction. Nothing here is evidence.
+"""Works out which lemmas a user must fix or add after a failed induction. Nothing here affects a verdict.
 
-A failed induction drops many lemmas, the *lost* ones, and most of them only because others were dropped. So a review:
+A failed induction drops many lemmas, most of them only because a lemma that they depend on was dropped. To find the few
+that matter, a review:
 
-1. searches for runs that refute a lost lemma or an invariant, which is then *false*;
-2. assumes all the others, and finds those that the invariants need (`prove/support.py`);
-3. reports each needed claim that a step breaks even so, which calls for a further lemma.
+1. searches for runs that refute a dropped lemma or an invariant, which is then simply false;
+2. assumes all the other lemmas, and finds those that the invariants need (`prove/support.py`);
+3. reports each needed predicate that a step breaks even so, which calls for a further lemma.
 
-Each claim that it reports is a `Setback`.
+`tidegauge lemmas` prints the resulting `Review`, and `failed_induction.py` shows its start during a check. A broken
+predicate comes with a counterexample to induction (CTI): a possibly unreachable state, and the step that breaks it.
 """
 
 from __future__ import annotations
@@ -32,88 +34,105 @@ from tidegauge.model.language.protocol import Predicate
 
 
 def review(check: BoundedCheck, certificate: InductionCertificate) -> Review:
-    """Find the lemmas that the invariants need, and say what has become of each. Raises `TooWide`.
+    """Find the lemmas that the invariants need, and say what has become of each. The user's lemmas always count as
+    needed.
 
-    It assumes every claim that no run refutes. The user's own lemmas always count as needed."""
+    Raises `TooWide` if a number has too many values for the SAT encoding.
+    """
     protocol = check.whole
     edits = check.edits
-    lost = sorted(lost_lemmas(check, certificate), key=lambda each: not is_users(each))
-    goals = [each for each in check.protocol.invariants if each.name not in certificate.names]
+    dropped_lemmas = sorted(lost_lemmas(check, certificate), key=lambda lemma: not is_users(lemma))
+    goals = [goal for goal in check.protocol.invariants if goal.name not in certificate.names]
     with check.clock.phase("looking for false lemmas"):
-        refutations = {run.predicate.name: run for run in refuted(protocol, [*lost, *goals], certificate, check.cache)}
-    assumed = [each for each in lost if each.name not in refutations]
-    false_lemmas = [each for each in lost if each.name in refutations]
-    false_goals = [each for each in goals if each.name in refutations]
-    edited = edits.actions() if edits else custom_actions(protocol)
-    new = edits.new_actions() if edits else edited
+        refutations = {
+            run.predicate.name: run for run in refuted(protocol, [*dropped_lemmas, *goals], certificate, check.cache)
+        }
+    assumed_lemmas = [lemma for lemma in dropped_lemmas if lemma.name not in refutations]
+    false_lemmas = [lemma for lemma in dropped_lemmas if lemma.name in refutations]
+    false_goals = [goal for goal in goals if goal.name in refutations]
+    edited_actions = edits.actions() if edits else custom_actions(protocol)
+    new_actions = edits.new_actions() if edits else edited_actions
 
-    # `support.need` adds a claim to those that must be proved, and `follows` asks if a goal follows from the lemmas.
-    # `close` then adds what those need in turn, and collects in `broken` the steps that break one even so.
-    with check.clock.phase("finding what the invariants need"), Support(protocol, certificate, assumed) as support:
-        for each in filter(is_users, assumed):
-            support.need(each)
-        unimplied = [each for each in goals if each.name in refutations or not support.follows(each)]
-        for each in unimplied:
-            if each.name not in refutations:
-                support.need(each)
+    # Start from the user's lemmas, and from the goals that the lemmas do not imply. `support` then adds the lemmas that
+    # their proofs need in turn, and collects the steps that break a needed predicate even so.
+    with (
+        check.clock.phase("finding what the invariants need"),
+        Support(protocol, certificate, assumed_lemmas) as support,
+    ):
+        for predicate in filter(is_users, assumed_lemmas):
+            support.need(predicate)
+        unimplied_goals = [goal for goal in goals if goal.name in refutations or not support.follows(goal)]
+        for predicate in unimplied_goals:
+            if predicate.name not in refutations:
+                support.need(predicate)
         # Each action is reported by its first step that fails, up to symmetry. An odd step, such as a broker's fetch
         # from itself, therefore comes last. New actions go first, and then edited ones.
         steps = sorted(unlike_steps(protocol, certificate), key=lambda step: names_twice(protocol, step))
-        support.close(sorted(steps, key=lambda step: (step.action not in new, step.action not in edited)))
+        support.close(
+            sorted(steps, key=lambda step: (step.action not in new_actions, step.action not in edited_actions))
+        )
         # A false lemma matters only if it would have ruled out a failure.
-        helpful = {each.name for failure in support.broken for each in support.excusing(failure, false_lemmas)}
+        relevant_names = {lemma.name for failure in support.broken for lemma in support.excusing(failure, false_lemmas)}
 
-    # Of the false claims, show those that matter, the user's own, and every invariant.
-    shown = [each for each in (*false_goals, *false_lemmas) if each.name in helpful or is_users(each)]
-    shown += (each for each in false_goals if each not in shown)
-    setbacks = [_setback(check, each, refutations.get(each.name), support.broken) for each in (*shown, *support.needed)]
-    if model_errors := [each for each in support.broken if each.name == IN_DOMAINS]:
-        setbacks.append(_broken(check, Setback(IN_DOMAINS, "", is_own=True, fate=Fate.BROKEN), model_errors))
+    # Of the false predicates, show the lemmas that matter, the user's own lemmas, and every invariant.
+    false_to_report = [
+        predicate
+        for predicate in (*false_goals, *false_lemmas)
+        if predicate.name in relevant_names or is_users(predicate)
+    ]
+    false_to_report += (goal for goal in false_goals if goal not in false_to_report)
+    problems = [
+        _setback(check, predicate, refutations.get(predicate.name), support.broken)
+        for predicate in (*false_to_report, *support.needed)
+    ]
+    if model_errors := [failure for failure in support.broken if failure.name == IN_DOMAINS]:
+        problems.append(_broken(check, Setback(IN_DOMAINS, "", is_own=True, fate=Fate.BROKEN), model_errors))
 
-    def urgency(setback: Setback) -> tuple[bool, int, bool]:
-        """The user's own claims come first. Within each fate, those that an edited action breaks do."""
-        return not setback.is_own, [*Fate].index(setback.fate), set(edited).isdisjoint(setback.actions)
+    def report_order(problem: Setback) -> tuple[bool, int, bool]:
+        """Sort the user's predicates first, then by kind of problem, and then prefer what an edited action breaks."""
+        return not problem.is_own, [*Fate].index(problem.fate), set(edited_actions).isdisjoint(problem.actions)
 
-    setbacks.sort(key=urgency)
-    named = {each.name for each in setbacks}
-    unneeded = tuple(each.name for each in lost if each.name not in named)
-    result = Review(not unimplied, tuple(setbacks), unneeded, refutations)
-    return replace(result, history=edits.history, edits=edits) if edits else result
+    problems.sort(key=report_order)
+    reported_names = {problem.name for problem in problems}
+    unneeded_names = tuple(lemma.name for lemma in dropped_lemmas if lemma.name not in reported_names)
+    proof_review = Review(not unimplied_goals, tuple(problems), unneeded_names, refutations)
+    return replace(proof_review, history=edits.history, edits=edits) if edits else proof_review
 
 
-def _setback(check: BoundedCheck, claim: Predicate, run: Trace | None, broken: Sequence[Dropped]) -> Setback:
-    """Say whether a claim is refuted by the run, broken by a step, or only lost with the lemmas that it needs."""
-    setback = Setback(claim.name, claim.summary, is_users(claim), Fate.LOST)
-    if run:
-        setback = replace(setback, fate=Fate.FALSE, run=without_needless_steps(run))
-    elif failures := [each for each in broken if each.name == claim.name]:
-        setback = _broken(check, setback, failures)
+def _setback(check: BoundedCheck, claim: Predicate, refutation: Trace | None, broken: Sequence[Dropped]) -> Setback:
+    """Say whether a predicate is refuted by a run, broken by a step, or only dropped with the lemmas that it needs."""
+    problem = Setback(claim.name, claim.summary, is_users(claim), Fate.LOST)
+    if refutation:
+        problem = replace(problem, fate=Fate.FALSE, run=without_needless_steps(refutation))
+    elif failures := [failure for failure in broken if failure.name == claim.name]:
+        problem = _broken(check, problem, failures)
     else:
-        return setback
-    if check.edits and not setback.is_own:  # the user may restate the terms of a shipped lemma
-        return replace(setback, terms=tuple(check.edits.terms_in(claim.name)))
-    return setback
+        return problem
+    if check.edits and not problem.is_own:  # the user may redefine the terms that a shipped lemma uses
+        return replace(problem, terms=tuple(check.edits.terms_in(claim.name)))
+    return problem
 
 
-def _broken(check: BoundedCheck, setback: Setback, failures: Sequence[Dropped]) -> Setback:
-    """Add the actions that break the claim, and a counterexample to induction that is made only if it is shown."""
-    minimal = partial(_least_trivial, check, failures)
+def _broken(check: BoundedCheck, problem: Setback, failures: Sequence[Dropped]) -> Setback:
+    """Add the actions that break the predicate, and a CTI that is computed only if it is shown."""
+    make_cti = partial(_least_trivial, check, failures)
     # Each of these failures has a step, so `or 0` is only for the type checker.
-    actions = tuple(check.whole.steps[each.step or 0].action for each in failures)
-    return replace(setback, fate=Fate.BROKEN, actions=actions, counterexample=cache(minimal))
+    actions = tuple(check.whole.steps[failure.step or 0].action for failure in failures)
+    return replace(problem, fate=Fate.BROKEN, actions=actions, counterexample=cache(make_cti))
 
 
 def _least_trivial(check: BoundedCheck, failures: Sequence[Dropped]) -> InductionCounterexample | None:
-    """Minimise the first failure that needs no trivial state, or else the first of all.
+    """Return the first minimised CTI whose state is not plainly unreachable, or else the first CTI of all.
 
-    A state is *trivial* if it is plainly unreachable, as when a broker has a message from itself."""
-    preferred = [not_trivial(check.whole)]
+    A state is plainly unreachable if, for example, a broker has a message from itself.
+    """
+    preferences = [not_trivial(check.whole)]
     if check.edits:
-        preferred.append(check.edits.plain_history())
-    first = None
-    for each in failures:
-        found = counterexample(check.whole, each, _preferring=preferred)
-        if found and evaluate(preferred[0], found.before):
-            return found
-        first = first or found
-    return first
+        preferences.append(check.edits.plain_history())
+    first_cti = None
+    for failure in failures:
+        cti = counterexample(check.whole, failure, _preferring=preferences)
+        if cti and evaluate(preferences[0], cti.before):
+            return cti
+        first_cti = first_cti or cti
+    return first_cti

@@ -1,4 +1,9 @@
-"""Searches smaller bounds completely before a machine is left undecided, so that the report can rule those out."""
+"""Searches smaller bounds completely, so that an inconclusive report can at least say where there is no bug.
+
+The plan `BOUNDED` calls `rule_out_smaller_bounds` when a user's edited state machine has neither a proof nor a
+counterexample, and has too many states to search. With fewer replicas or shorter logs, a complete search may still be
+possible. The largest such search becomes a note in the report, and never a verdict.
+"""
 
 from __future__ import annotations
 
@@ -24,61 +29,63 @@ from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 
 def smaller_search(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at ever larger bounds below the spec's, as long as its search is complete.
+    """Search at ever larger bounds below the spec's, for as long as each search is complete and finds no violation.
 
-    Only a counterexample that replays at the spec's bounds is evidence. What is ruled out is a note, and never a
-    verdict."""
+    A counterexample is yielded as evidence only if it can be replayed at the spec's own bounds.
+    """
     assert check.spec is not None
     edits = check.edits
     assert edits is not None
     options = replace(check.options, method=QUICK)
-    for smaller in _smaller(check.spec, names_of(check.refutable)):
+    for smaller_spec in _smaller(check.spec, names_of(check.refutable)):
         try:
-            search = BoundedCheck.of(smaller, options, check.clock, Command(tests_vacuity=False)).run_plan(plan)
+            search = BoundedCheck.of(smaller_spec, options, check.clock, Command(tests_vacuity=False)).run_plan(plan)
         except (UsageError, ModelError, ModelFault):  # the design needs larger bounds
             continue
         search.raise_limit()
-        counts = search.searched
+        statistics = search.searched
         for trace in filter(None, map(search.trace_to, search.refuted)):
             check.note(ruled_out=None)
-            yield from carried_over(check, trace, smaller.used_bounds())
-        if search.refuted or not (counts and counts.explored.complete):
+            yield from carried_over(check, trace, smaller_spec.used_bounds())
+        if search.refuted or not (statistics and statistics.explored.complete):
             return
-        found = _ruled_out(search, edits, counts.explored.distinct)
-        check.note(ruled_out=found)
-        tell_so_far(check.clock.observer, found.text)
+        note = _ruled_out(search, edits, statistics.explored.distinct)
+        check.note(ruled_out=note)
+        tell_so_far(check.clock.observer, note.text)
 
 
-def _smaller(spec: Spec, names: list[str]) -> Iterator[Spec]:
-    """Yield the spec at each of the table's smaller bounds, with no bound above its own."""
-    own = spec.used_bounds()
-    seen = [own]
-    for smaller in table_of(spec).LADDER:
-        bounds = {name: min(most, smaller.get(name, most)) for name, most in own.items()}
-        if bounds not in seen:
-            seen.append(bounds)
-            yield replace(resized(spec, bounds, names), reachable=())
+def _smaller(spec: Spec, invariant_names: list[str]) -> Iterator[Spec]:
+    """Yield the spec at each of the protocol's predefined smaller bounds, with no bound above the spec's own."""
+    spec_bounds = spec.used_bounds()
+    seen_bounds = [spec_bounds]
+    for table_bounds in table_of(spec).LADDER:
+        bounds = {name: min(limit, table_bounds.get(name, limit)) for name, limit in spec_bounds.items()}
+        if bounds not in seen_bounds:
+            seen_bounds.append(bounds)
+            yield replace(resized(spec, bounds, invariant_names), reachable=())
 
 
-def _ruled_out(search: BoundedCheck, edits: Edits, states: int) -> RuledOut:
+def _ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> RuledOut:
     """Say what a complete search has ruled out.
 
-    If the edited actions, a crash and an election all run there, also give the lines of a spec with its bounds."""
+    The bounds are a meaningful test only if the edited actions, a crash and an election all run there. In that case,
+    also give the lines with which a spec selects those bounds.
+    """
     assert search.spec is not None
     bounds = search.spec.used_bounds()
-    world = edits.world()
-    idle = [name for name in search.whole.action_named if name not in search.taken]
-    not_running = [name for name in idle if name in edits.actions()]
-    for event, actions in (("a crash", world.crashes()), ("an election", world.elections())):
+    fault_model = edits.world()
+    dead_actions = [name for name in search.whole.action_named if name not in search.taken]
+    missing_events = [name for name in dead_actions if name in edits.actions()]
+    for event, actions in (("a crash", fault_model.crashes()), ("an election", fault_model.elections())):
         if search.taken.isdisjoint(actions):
-            not_running.append(event)
+            missing_events.append(event)
     names = listed(search.spec.invariants)
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
-    if vacuous := [each.name for each in outcome_of(search, QUICK).invariants if each.unexercised]:
-        text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
-    if not_running:
-        return RuledOut(bounds, states, f"{text} These do not run there: {listed(not_running)}.")
+    if vacuous_names := [verdict.name for verdict in outcome_of(search, QUICK).invariants if verdict.unexercised]:
+        text += f" {listed(vacuous_names)} {agreeing(len(vacuous_names), 'are')} not exercised there, which fails a strict gate."
+    if missing_events:
+        return RuledOut(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
     lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]
-    if idle:
-        lines.insert(0, f"never_enabled = {json.dumps(idle)}")
-    return RuledOut(bounds, states, text, "\n".join(lines))
+    if dead_actions:
+        lines.insert(0, f"never_enabled = {json.dumps(dead_actions)}")
+    return RuledOut(bounds, state_count, text, "\n".join(lines))

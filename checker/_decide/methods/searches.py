@@ -1,15 +1,18 @@
-"""The breadth-first methods. Their traces are shortest ones, and a search that is complete decides everything.
+"""The breadth-first searches that a plan can run. Their traces are shortest ones, and a complete search decides
+everything.
 
 They differ in what they look for, and in when they stop:
 
-    first_states       the short search: counterexamples among the first states, without reductions
-    first_look         a counterexample for every invariant, in a model that is known to be large
-    if_complete        every state, if there are few enough
-    full_search        every state
-    remaining_search   only what induction has not proved, and the witnesses that have no trace
-    trial_search       the same within a budget, so that other methods may follow
+    first_states         counterexamples among the first states, without reductions (the "short search")
+    search_large_model   a counterexample for every invariant, in a model that is known to be large
+    try_complete_search  every state, if there are few enough
+    search_all_states    every state
+    search_remainder     only what induction has not proved, and the witnesses that have no trace
+    try_remainder        the same within a budget, so that other searches and proofs may follow
 
-Each yields a `Counted`, which says how much it has explored, beside its evidence on the goals.
+A witness is a condition that some run must reach. The searches yield evidence: `Reached` for a trace, `Exhausted` if a
+complete search found no trace, and `Ran` for the actions taken. They also yield their statistics as a `Counted`, whose
+`is_final` ends the plan.
 """
 
 from __future__ import annotations
@@ -52,49 +55,50 @@ def forecast(check: BoundedCheck) -> float:
     """Estimate the model's states from the level sizes of the last search. Return the high end of the estimate."""
     from tidegauge.checker._core.explore.core.forecast import expected_states
 
-    levels = check.counted[0].levels
-    if len(levels) > 1 and (expected := expected_states(levels)):
-        return expected[1]
+    level_sizes = check.counted[0].levels
+    if len(level_sizes) > 1 and (estimate := expected_states(level_sizes)):
+        return estimate[1]
     return inf
 
 
-def if_complete(check: BoundedCheck, states: int | None) -> Iterator[Evidence]:
-    """Search every state. That ends the plan only if it takes no more than this many."""
-    counted, found = _searched(check, check.with_coverage_goals, replace(check.options, max_states=states))
-    yield replace(counted, is_final=counted.stopped is None)
-    yield from found
-    if counted.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
-        raise LimitReached(counted.stopped, "searching")
+def if_complete(check: BoundedCheck, max_states: int | None) -> Iterator[Evidence]:
+    """Search every state. That ends the plan only if the search finishes within `max_states`."""
+    summary, evidence = _searched(check, check.with_coverage_goals, replace(check.options, max_states=max_states))
+    yield replace(summary, is_final=summary.stopped is None)
+    yield from evidence
+    if summary.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
+        raise LimitReached(summary.stopped, "searching")
 
 
 def first_states(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Make a short search: look for counterexamples among the first so many states.
+    """Run the short search, which looks for counterexamples among the first so many states.
 
-    Finding none is stored, so that a check with a stored proof needs no compiler."""
+    A search that finds none is cached, so that a check with a cached proof need not compile the protocol.
+    """
     clock = check.clock
     goals = check.protocol.invariants
-    most = check.capped(states)
-    key = check.key(__name__, most)
-    counts = recall(check.cache, key, Outcome)
-    if counts is None:
-        prepared = check.prepared
-        options = replace(check.options, max_states=most, workers=1, scratch=None)
-        every = (1 << len(goals)) - 1  # a bit for each invariant
+    state_limit = check.capped(states)
+    key = check.key(__name__, state_limit)
+    statistics = recall(check.cache, key, Outcome)
+    if statistics is None:
+        compiled_protocol = check.prepared
+        options = replace(check.options, max_states=state_limit, workers=1, scratch=None)
+        all_invariants = (1 << len(goals)) - 1  # a bit for each invariant
         # It stops at a violation of any invariant in `stop_mask`, or once all those in `enough` are violated.
-        stop_mask = every if options.fail_fast or check.is_quick else 0
+        stop_mask = all_invariants if options.fail_fast or check.is_quick else 0
         with clock.phase("searching", minds_memory=True):
-            search = prepared.search(options, clock.observer, stop_mask=stop_mask, enough=every)
-        if stopped := interruption_of(search):
-            raise LimitReached(stopped, "searching")
+            search = compiled_protocol.search(options, clock.observer, stop_mask=stop_mask, enough=all_invariants)
+        if stop_reason := interruption_of(search):
+            raise LimitReached(stop_reason, "searching")
         with clock.phase("replaying", to_the_end=True):
-            found = [check.reached(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
-        yield from found
+            evidence = [check.reached(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
+        yield from evidence
         group = check.symmetry.group if check.symmetry else Group()
-        counts = Outcome(explored_by(search), symmetry_used(group), invariants=(), witnesses={}, never_enabled=())
-        if not found and counts.explored.stopped in (None, Stopped.MAX_STATES):
-            remember(check.cache, key, counts)
-    yield Counted(check.scope, (), counts, budget=states)
-    yield check.ran(taken_at_all(counts.explored.steps_taken))
+        statistics = Outcome(explored_by(search), symmetry_used(group), invariants=(), witnesses={}, never_enabled=())
+        if not evidence and statistics.explored.stopped in (None, Stopped.MAX_STATES):
+            remember(check.cache, key, statistics)
+    yield Counted(check.scope, (), statistics, budget=states)
+    yield check.ran(taken_at_all(statistics.explored.steps_taken))
 
 
 def full_search(check: BoundedCheck) -> Iterator[Evidence]:
@@ -102,48 +106,48 @@ def full_search(check: BoundedCheck) -> Iterator[Evidence]:
     options = check.options
     if options.checkpoint or options.resume:
         options = replace(options, _origin=origin_of(check.spec, check.protocol, check.with_coverage_goals))
-    counted, found = _searched(check, check.with_coverage_goals, options)
-    yield counted
-    yield from found
+    summary, evidence = _searched(check, check.with_coverage_goals, options)
+    yield summary
+    yield from evidence
 
 
-def first_look(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Search a model that is known to be large, until every invariant has a counterexample. Finding none is stored."""
-    most = check.options.max_states or states
-    key = check.key(__name__, most, "in vain")
+def first_look(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
+    """Search until every invariant has a counterexample, or the budget is spent. A search that finds none is cached."""
+    state_limit = check.options.max_states or budget
+    key = check.key(__name__, state_limit, "in vain")
     if recall(check.cache, key, bool):
         return
     workers = check.options.workers
-    if most <= states:  # a second worker may need a core meanwhile
+    if state_limit <= budget:  # leave a core to the background process
         workers -= 1
     names = frozenset(check.protocol.invariant_names)
-    options = replace(check.options, max_states=most, workers=max(1, workers), _until=names)
-    counted, found = _searched(check, check.with_coverage_goals, options)
-    yield counted
-    yield from found
-    remember(check.cache, key, counted.stopped is Stopped.MAX_STATES and not check.refuted)
+    options = replace(check.options, max_states=state_limit, workers=max(1, workers), _until=names)
+    summary, evidence = _searched(check, check.with_coverage_goals, options)
+    yield summary
+    yield from evidence
+    remember(check.cache, key, summary.stopped is Stopped.MAX_STATES and not check.refuted)
 
 
-def remaining_search(check: BoundedCheck, states: int | None) -> Iterator[Evidence]:
+def remaining_search(check: BoundedCheck, budget: int | None) -> Iterator[Evidence]:
     """Search for what is not proved, until all of it is found. `--max-states` overrides the budget."""
     users_limit = check.options.max_states
-    counted, found = _for_remainder(check, replace(check.options, max_states=users_limit or states))
-    if states and not users_limit and counted.stopped is Stopped.MAX_STATES:
-        advice = f"Under quick it is {states:,}; --max-states raises it."
-        counted = replace(counted, counts=replace(counted.counts, _advice=advice))
-    yield counted
-    yield from found
+    summary, evidence = _for_remainder(check, replace(check.options, max_states=users_limit or budget))
+    if budget and not users_limit and summary.stopped is Stopped.MAX_STATES:
+        advice = f"Under quick it is {budget:,}; --max-states raises it."
+        summary = replace(summary, counts=replace(summary.counts, _advice=advice))
+    yield summary
+    yield from evidence
 
 
-def trial_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
-    """Make the remaining search, if it ends within this many states. Otherwise only its counterexamples count."""
-    options = replace(check.options, max_states=check.capped(states), scratch=None, cluster=None)
-    counted, found = _for_remainder(check, options)
-    if counted.stopped in (Stopped.MAX_STATES, Stopped.MEMORY_LIMIT):
-        counted = replace(counted, is_final=False)
-        found = [each for each in found if isinstance(each, Reached) and not each.trace.is_of_witness]
-    yield counted
-    yield from found
+def trial_search(check: BoundedCheck, budget: int) -> Iterator[Evidence]:
+    """Search for what is not proved. If the budget runs out, keep only the counterexamples, and let the plan go on."""
+    options = replace(check.options, max_states=check.capped(budget), scratch=None, cluster=None)
+    summary, evidence = _for_remainder(check, options)
+    if summary.stopped in (Stopped.MAX_STATES, Stopped.MEMORY_LIMIT):
+        summary = replace(summary, is_final=False)
+        evidence = [finding for finding in evidence if isinstance(finding, Reached) and not finding.trace.is_of_witness]
+    yield summary
+    yield from evidence
 
 
 def _for_remainder(check: BoundedCheck, options: Options) -> tuple[Counted, list[Evidence]]:
@@ -153,43 +157,47 @@ def _for_remainder(check: BoundedCheck, options: Options) -> tuple[Counted, list
     if not protocol.progress:  # liveness needs every state
         targets = [*protocol.invariants, *check.unreached]
     options = replace(options, fail_fast=options.fail_fast or check.is_quick, _until=frozenset(names_of(targets)))
-    counted, found = _searched(check, protocol, options)
-    stopped = counted.stopped
-    if targets and stopped in HARMLESS and all(best_trace(each, found) for each in targets):
-        stopped = Stopped.SETTLED
-    elif check.is_quick and stopped is Stopped.FAIL_FAST:
-        stopped = Stopped.FIRST_FOUND
-    explored = replace(counted.counts.explored, stopped=stopped)
-    return replace(counted, counts=replace(counted.counts, explored=explored)), found
+    summary, evidence = _searched(check, protocol, options)
+    stop_reason = summary.stopped
+    if targets and stop_reason in HARMLESS and all(best_trace(target, evidence) for target in targets):
+        stop_reason = Stopped.SETTLED
+    elif check.is_quick and stop_reason is Stopped.FAIL_FAST:
+        stop_reason = Stopped.FIRST_FOUND
+    explored = replace(summary.counts.explored, stopped=stop_reason)
+    return replace(summary, counts=replace(summary.counts, explored=explored)), evidence
 
 
 def _searched(check: BoundedCheck, protocol: Protocol, options: Options) -> tuple[Counted, list[Evidence]]:
-    """Run a search, and decide the temporal properties on its graph. Return its counts and its other evidence."""
+    """Run a search, and decide the temporal properties on its graph. Return its statistics and its other evidence."""
     check.make_room()
     clock = check.clock
+    # `cluster` stands for the computers of a distributed search, and is None for a local search.
     with gathered(options, clock) as cluster:
-        report = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
+        symmetry_proof = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
         try:
-            search = _search(cluster, protocol, report, options, clock, check.spec)
-        except CutShort as limit:  # the traces that were found before it still count
+            search = _search(cluster, protocol, symmetry_proof, options, clock, check.spec)
+        except CutShort as limit:  # the traces that were found before the limit still count
             check.limit = limit
-            counted = Counted(check.scope, (), unfinished((), limit.stopped), is_final=True)
-            return counted, [check.reached(each, SEARCH) for each in limit.settled.values()]
+            summary = Counted(check.scope, (), unfinished((), limit.stopped), is_final=True)
+            return summary, [check.reached(trace, SEARCH) for trace in limit.settled.values()]
         is_unbounded = isinstance(search, WindowSearch)
         scope = Scope.of(search.protocol, check.spec) if is_unbounded else check.scope_of(search.protocol)
-        counts = summary_of(check, search, report)
-        found: list[Evidence] = []
+        statistics = summary_of(check, search, symmetry_proof)
+        evidence: list[Evidence] = []
         if protocol.progress:
             from tidegauge.checker._core.progress.findings import Findings
 
-            found, reason = Findings(search, options.kept())._evidence(scope, clock)
+            evidence, reason = Findings(search, options.kept())._evidence(scope, clock)
             if reason:
-                counts = counts.with_reason(reason)
+                statistics = statistics.with_reason(reason)
         with clock.phase("replaying", to_the_end=True):
-            counts = replace(counts, fault=search.fault())
+            statistics = replace(statistics, fault=search.fault())
             # The last level may be unfinished.
-            levels = search.exploration.level_sizes[:-1]
-            return Counted(check.scope, (), counts, levels, is_final=True), [*found, *_evidence(search, scope)]
+            level_sizes = search.exploration.level_sizes[:-1]
+            return Counted(check.scope, (), statistics, level_sizes, is_final=True), [
+                *evidence,
+                *_evidence(search, scope),
+            ]
 
 
 def _evidence(search: Search, scope: Scope) -> Iterator[Evidence]:
@@ -216,21 +224,22 @@ def _search(
 ) -> Search:
     """Run the kind of search that fits the spec.
 
-    The progress report gets the number of states from an earlier search, or else from the spec. Nothing else does."""
+    The expected number of states comes from an earlier search, or else from the spec. It serves only to show progress.
+    """
     symmetry = report.certificate if report else None
-    order = symmetry.group.order if symmetry else 1
+    group_order = symmetry.group.order if symmetry else 1
     if spec and spec.unbounded:
         return unbounded_search(spec, protocol, symmetry, options, clock, cluster)
-    reduced = "-reduced" if may_reduce(protocol, options) else ""
+    key_suffix = "-reduced" if may_reduce(protocol, options) else ""
     cache = options.kept()
-    key = f"{protocol.content_hash}-{order}{reduced}"
-    expected = None
-    if (stored := cache.load(SIZES, key)) is not None:
-        expected = int(stored)
+    key = f"{protocol.content_hash}-{group_order}{key_suffix}"
+    expected_states = None
+    if (cached_count := cache.load(SIZES, key)) is not None:
+        expected_states = int(cached_count)
     elif spec and spec.counts is not None:
-        expected = spec.counts.orbits if order > 1 else spec.counts.distinct
-    if expected is not None:
-        clock.observer.expecting(expected)
+        expected_states = spec.counts.orbits if group_order > 1 else spec.counts.distinct
+    if expected_states is not None:
+        clock.observer.expecting(expected_states)
     search = best_search(protocol, symmetry, options, clock, cluster)
     if search.exploration.complete:
         cache.store(SIZES, key, str(search.exploration.distinct).encode())

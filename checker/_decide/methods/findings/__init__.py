@@ -1,1 +1,1 @@
-"""Methods that follow the verdicts on the invariants, and find what qualifies them."""
+"""The last steps of a check: deciding `Recoverability`, and looking for what a verdict of `holds` may hide."""

@@ -1,6 +1,11 @@
-"""`Recoverability` of a machine whose messages always arrive, although its spec does not list them as reliable.
+"""Finds designs that recover from faults only because the model never loses their messages.
 
-It is decided as if those kinds were lossy. A stall that needs a loss is an undeclared assumption, and no violation.
+A user who adds a kind of message to a machine (a copy of a shipped state machine) should either make it lossy, or list
+it under `reliable` in the spec. If the user does neither, `Recoverability` is also checked as if that kind could be
+lost. For example, a follower that sends a request once and then waits for the answer is stuck if the request is lost.
+
+`plans/conclusion.py` runs these checks once the design is known to recover without losses. A stuck state that needs a
+lost message is reported as an undeclared assumption, and not as a violation.
 """
 
 from __future__ import annotations
@@ -27,16 +32,16 @@ from tidegauge.checker.spec._internal.meaning import declaring, own_line
 from tidegauge.model.errors import TraceError
 from tidegauge.model.language._internal.recovery import recovery_of
 
-#: The actions that `Edits.losing` adds begin with this.
+#: The lossy protocol has extra actions that drop a message, and their names begin with this.
 _LOSES: Final = "lose "
 
 
 def with_losses(check: RecoveryCheck) -> RecoveryCheck | None:
-    """Make the check in which the unlisted kinds are lossy. None if there are none."""
+    """Return a check in which the undeclared reliable messages can be lost, or None if no such check is needed."""
     edits = traits_of(check.spec.protocol_source).edits()
     if edits and check.command.tests_vacuity and (kinds := _unlisted(check.spec)):
-        lossy = replace(check.spec, protocol_source=edits.losing(kinds))
-        return RecoveryCheck(lossy, check.options, check.clock, Command())
+        lossy_spec = replace(check.spec, protocol_source=edits.losing(kinds))
+        return RecoveryCheck(lossy_spec, check.options, check.clock, Command())
     return None
 
 
@@ -48,58 +53,60 @@ def _unlisted(spec: Spec) -> list[str]:
 
 
 def lossy_check(check: Conclusion) -> RecoveryCheck:
-    """Return the check that `with_losses` has made."""
+    """Return the check that `make_lossy_check` has made."""
     assert check.recovery is not None
     assert check.recovery.with_losses is not None
     return check.recovery.with_losses
 
 
 def at_first_bounds(check: Conclusion, plan: Plan) -> None:
-    """Run the plan with lossy messages, and note what it finds. The design recovers if every message arrives."""
-    names = listed(_unlisted(check.spec))
+    """Run the plan's searches and proofs with lossy messages at the spec's bounds, and record any problem."""
+    kind_names = listed(_unlisted(check.spec))
     try:
         _note_stall(check, lossy_check(check).settled(plan))
     except Unproved as failure:
-        what = f"Recovery is neither proved nor refuted if {names} can be lost: {failure}."
-        check.notes.append(Caveat(CaveatKind.LOSSES_OPEN, what, RELIABLE))
+        message = f"Recovery is neither proved nor refuted if {kind_names} can be lost: {failure}."
+        check.notes.append(Caveat(CaveatKind.LOSSES_OPEN, message, RELIABLE))
     except FAILURES as error:
-        what = f"No search was made for a stall after a lost {names} ({error}). Make them lossy."
-        check.notes.append(Caveat(CaveatKind.UNDECLARED, what, RELIABLE))
+        message = f"No search was made for a stall after a lost {kind_names} ({error}). Make them lossy."
+        check.notes.append(Caveat(CaveatKind.UNDECLARED, message, RELIABLE))
 
 
 def in_longer_logs(check: Conclusion, plan: Plan) -> None:
-    """Run the plan with lossy messages and longer logs, and note a stall."""
+    """Run the plan with lossy messages and longer logs, and record a stuck state if it finds one."""
     _note_stall(check, stall_above_the_edit(lossy_check(check).spec, check.options, check.clock, plan))
 
 
-def _note_stall(check: Conclusion, found: InvariantOutcome | None) -> None:
-    """Note a stall: as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
-    if found is None or found.trace is None:
+def _note_stall(check: Conclusion, verdict: InvariantOutcome | None) -> None:
+    """Record a stuck state as a violation if it needs no lost message, and otherwise as an undeclared assumption."""
+    if verdict is None or verdict.trace is None:
         return
-    if violation := _without_losses(check, found.trace):
+    if violation := _without_losses(check, verdict.trace):
         check.on_recovery = violation
     else:
-        check.notes.append(_undeclared(check.spec, found.trace))
+        check.notes.append(_undeclared(check.spec, verdict.trace))
 
 
 def _without_losses(check: Conclusion, trace: Trace) -> InvariantOutcome | None:
-    """Give the violation, if the trace still ends in a stuck state when every message arrives."""
-    reliable = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
+    """Return the violation, if the trace still ends in a stuck state when every message arrives."""
+    reliable_check = RecoveryCheck(check.spec._resized(dict(trace.bounds)), check.options, check.clock)
     steps = [step for step in compact.run_of(trace) if not step.startswith(_LOSES)]
     run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": steps}
-    own = reliable.own
+    base_check = reliable_check.own
     with suppress(TraceError), check.clock.phase("replaying"):
-        reliable.add(own.reached(compact.replayed(run, own.protocol, recovery_of(own.protocol)), QUICK))
-        return reliable.result()
+        reliable_check.add(
+            base_check.reached(compact.replayed(run, base_check.protocol, recovery_of(base_check.protocol)), QUICK)
+        )
+        return reliable_check.result()
     return None
 
 
 def _undeclared(spec: Spec, trace: Trace) -> Caveat:
     """Make the caveat that names the kinds of message that the trace loses, and says how to fix or declare that."""
     kinds = _unlisted(spec)
-    losses = [step.action for step in trace.steps if step.action.startswith(_LOSES)]
-    lost = [name for name in kinds if any(each.endswith(f".{name}") for each in losses)] or kinds
-    how_to_declare = declaring(RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost], own_line(spec, RELIABLE))
-    what = f"If {listed(lost)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
+    loss_actions = [step.action for step in trace.steps if step.action.startswith(_LOSES)]
+    lost_kinds = [name for name in kinds if any(action.endswith(f".{name}") for action in loss_actions)] or kinds
+    how_to_declare = declaring(RELIABLE, [*spec.document.data.get(RELIABLE, []), *lost_kinds], own_line(spec, RELIABLE))
+    problem = f"If {listed(lost_kinds)} can be lost, the partition is stuck after: {'; '.join(compact.run_of(trace))}."
     advice = f"Send it again, and write .lossy() after Messages(…). Or {how_to_declare}."
-    return Caveat(CaveatKind.UNDECLARED, f"{what} {trace.ending} {advice}", RELIABLE)
+    return Caveat(CaveatKind.UNDECLARED, f"{problem} {trace.ending} {advice}", RELIABLE)

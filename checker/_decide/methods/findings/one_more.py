@@ -1,7 +1,11 @@
-"""The search for a violation that needs one more message in flight than a machine's `per_pair` allows.
+"""Searches for a violation that needs one more message in flight than the user's model allows.
 
-`per_pair` limits how many messages of a kind are in flight from one actor to another. A design may be safe only because
-of that limit, which a real network does not have.
+To keep a model finite, `per_pair` limits how many messages of a kind are in flight from one actor to another. A design
+may be safe only because of that limit, which a real network does not have. For example, with `per_pair=1` a request and
+its retry are never in flight together.
+
+`plans/conclusion.py` runs this search when the check would otherwise pass. The search only samples, so finding nothing
+proves nothing.
 """
 
 from __future__ import annotations
@@ -23,21 +27,22 @@ _FAULTY: Final = "With one more message in flight than per_pair allows, the sear
 
 
 def search(check: Conclusion, plan: Plan) -> None:
-    """Run the plan with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
+    """Search with each `per_pair` raised by one. A counterexample replaces the verdicts on the invariants."""
     edits = traits_of(check.spec.protocol_source).edits()
     assert edits is not None
-    safety = tuple(name for name in check.spec.invariants if name not in check.spec.vocabulary().progress)
-    spec = replace(check.spec, protocol_source=edits.with_one_more_per_pair(), invariants=safety, reachable=())
+    invariant_names = tuple(name for name in check.spec.invariants if name not in check.spec.vocabulary().progress)
+    spec = replace(check.spec, protocol_source=edits.with_one_more_per_pair(), invariants=invariant_names, reachable=())
     options = replace(check.options, method=QUICK)
-    raised = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
-    # With chosen bounds, the verdict and its trace name them, and so show the raised limit.
-    raised.scope = replace(raised.scope, is_chosen=True)
-    if raised.run_plan(plan).refuted:
+    relaxed_check = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
+    # Mark the bounds as chosen by the checker. The verdict and its trace then name them, and so show the raised limit.
+    relaxed_check.scope = replace(relaxed_check.scope, is_chosen=True)
+    if relaxed_check.run_plan(plan).refuted:
         assert check.first is not None
-        found = outcome_of(raised, QUICK)
-        others = (each for each in check.first.invariants if each.name not in safety)
-        check.first = replace(found, invariants=(*found.invariants, *others))
+        violation = outcome_of(relaxed_check, QUICK)
+        temporal_verdicts = (verdict for verdict in check.first.invariants if verdict.name not in invariant_names)
+        check.first = replace(violation, invariants=(*violation.invariants, *temporal_verdicts))
         check.notes.append(Caveat(CaveatKind.SIZES, _FOUND))
-    raised.raise_limit()
-    if raised.has_fault and not raised.refuted:
+    # If a time limit, a memory limit or Ctrl-C has ended the search, it ends the whole check too.
+    relaxed_check.raise_limit()
+    if relaxed_check.has_fault and not relaxed_check.refuted:
         check.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, _FAULTY))

@@ -1,8 +1,11 @@
-"""Methods that decide `Recoverability` after the other properties, and further searches for a stuck state.
+"""Decides `Recoverability` after the other properties, and runs further searches for a stuck state.
 
-A state is *stuck* if no run without faults recovers from it, and a *stall* is a violation of `Recoverability` that ends
-in one. `check` is the `Conclusion`: `first` has the outcome of the other properties, and `on_recovery` gets this
-verdict.
+A state is stuck if no run without faults leads from it to recovery, as when no broker can ever become leader again.
+`Recoverability` says that no reachable state is stuck.
+
+`plans/conclusion.py` calls these functions with the `Conclusion`, which collects the results of a check, and with a
+plan: the list of searches and proofs to run. They leave their result in `conclusion.recovery_verdict`, or add a
+warning. A machine is a user's edited copy of a shipped state machine.
 """
 
 from __future__ import annotations
@@ -40,18 +43,19 @@ NOT_CHECKED: Final = InvariantOutcome(RECOVERABILITY, Verdict.INCONCLUSIVE, is_a
 
 
 def decide_recovery(check: Conclusion, plan: Plan) -> None:
-    """Run the plan in the group of `Recoverability`, and note its verdict or why it has none."""
+    """Run the plan on the check of `Recoverability`, and record the verdict or the reason why there is none."""
     assert check.recovery is not None
     _announce(check)
     try:
         check.on_recovery = check.recovery.settled(plan)
-    except ModelFault as fault:
-        check.fault = check.spec.rephrase(fault)
+    except ModelFault as model_error:
+        check.fault = check.spec.rephrase(model_error)
         check.outcome().or_fault()  # raises the model error, unless there is a counterexample too
     except KeyboardInterrupt as interruption:
-        stopped = reason_of(interruption)
-        _leave_open(check, stopped.text, stopped)
+        stop_reason = reason_of(interruption)
+        _leave_open(check, stop_reason.text, stop_reason)
         raise
+    # a number has too many values for the SAT encoding
     except TooWide as error:
         _leave_open(check, error.what)
     except Unproved as error:
@@ -68,71 +72,74 @@ def _announce(check: Conclusion) -> None:
 
 
 def _leave_open(check: Conclusion, why: str, stopped: Stopped | None = None) -> None:
-    """Note that `Recoverability` is inconclusive, and why."""
     check.on_recovery = replace(NOT_CHECKED, remark="neither proved nor refuted")
     check.reasons.append(InconclusiveReason(ReasonKind.REQUEST, f"{RECOVERABILITY} is not decided: {why}.", stopped))
 
 
 def thresholds(check: Conclusion) -> None:
-    """Note the thresholds that the bounds of the proof do not reach.
+    """Record comparisons such as `offset > 5` that the bounds of the recovery proof are too small to trigger.
 
-    If the invariants are proved for all sizes, those only qualify the verdict. Otherwise it is not exercised."""
+    If the invariants are proved for all sizes, such a threshold only adds a remark to the verdict. Otherwise the
+    verdict is marked as not exercised, that is, possibly vacuous.
+    """
     assert check.recovery is not None
     assert check.first is not None
     assert check.on_recovery is not None
     with check.clock.phase("staging"):
-        not_crossed = out_of_reach(check.recovery.own.spec or check.spec)
-    others = check.first.invariants
-    if not_crossed and others and all(is_for_all_sizes(each._bounds) for each in others):
-        places = listed([*dict.fromkeys(each._threshold for each in not_crossed.values())])
-        provisos = (*check.on_recovery._provisos, f"These bounds do not reach the threshold at {places}.")
+        unreached = out_of_reach(check.recovery.own.spec or check.spec)
+    main_verdicts = check.first.invariants
+    if unreached and main_verdicts and all(is_for_all_sizes(verdict._bounds) for verdict in main_verdicts):
+        locations = listed([*dict.fromkeys(threshold._threshold for threshold in unreached.values())])
+        provisos = (*check.on_recovery._provisos, f"These bounds do not reach the threshold at {locations}.")
         check.on_recovery = replace(check.on_recovery, _provisos=provisos)
     else:
-        check.thresholds = not_crossed
+        check.thresholds = unreached
 
 
 def above_the_edit(spec: Spec) -> Spec | None:
-    """Return a machine's spec with longer logs and more crashes, if a number in its edit calls for them."""
+    """Return a machine's spec with longer logs and more crashes, or None if no constant in its edit calls for them."""
     edits = traits_of(spec.protocol_source).edits()
     if not edits or spec.method != SIZELESS:
         return None
     bounds = table_of(spec).for_stalls(edits.largest_number())
     # The crashes and losses that the user has stated stay as they are.
-    grown = {name: size for name, size in bounds.items() if name not in kept_counts(spec)}
-    return replace(spec._resized(grown), method=AUTO) if grown else None
+    raised_bounds = {name: size for name, size in bounds.items() if name not in kept_counts(spec)}
+    return replace(spec._resized(raised_bounds), method=AUTO) if raised_bounds else None
 
 
 def in_longer_logs(check: Conclusion, plan: Plan) -> None:
     """Run the plan with longer logs and more crashes. A stuck state replaces the verdict on recovery.
 
-    Recovery needs no write to a full log, so the first bounds hide a machine that stops writing at just their log size.
-    They also hide a counter that runs out at the next crash."""
+    Recovery needs no write to a full log, so the spec's bounds hide a machine that stops writing at just their log
+    size. They also hide a counter that runs out at the next crash.
+    """
     check.on_recovery = stall_above_the_edit(check.spec, check.options, check.clock, plan) or check.on_recovery
 
 
 def stall_above_the_edit(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
-    """Run the plan at the bounds of `above_the_edit`, and return its verdict if that has a stuck state."""
+    """Run the plan on `spec_above_edited_constants`, and return the verdict if it has found a stuck state."""
     with suppress(*FAILURES):
-        if longer := above_the_edit(spec):
-            found = RecoveryCheck(longer, options, clock).run_plan(plan).result()
-            return found if found.trace else None
+        if larger_spec := above_the_edit(spec):
+            verdict = RecoveryCheck(larger_spec, options, clock).run_plan(plan).result()
+            return verdict if verdict.trace else None
     return None
 
 
 def unasked(check: Conclusion, plan: Plan) -> None:
-    """Run the plan although `Recoverability` is not selected. A stuck state is a violation, or else a warning."""
+    """Look for a stuck state although `Recoverability` is not selected. The command says whether to fail or to warn."""
     announce_last("No stuck state", check.outcome(), check.clock.observer)
-    found = stall_in(check.spec, check.options, check.clock, plan)
-    if found and check.command.stalls is Stalls.FAIL:
-        check.on_recovery = found
-    elif found:
-        check.notes.append(Caveat(CaveatKind.STALL, f"{stall_text(found)} --invariant {RECOVERABILITY} shows how."))
+    verdict = stall_in(check.spec, check.options, check.clock, plan)
+    if verdict and check.command.stalls is Stalls.FAIL:
+        check.on_recovery = verdict
+    elif verdict:
+        check.notes.append(Caveat(CaveatKind.STALL, f"{stall_text(verdict)} --invariant {RECOVERABILITY} shows how."))
 
 
 def stall_in(spec: Spec, options: Options, clock: Clock, plan: Plan) -> InvariantOutcome | None:
-    """Run the plan for a spec that may not select `Recoverability`, and return its verdict if that is a stall.
+    """Run the plan for a spec that need not select `Recoverability`, and return the verdict if it has a stuck state.
 
-    An error or a limit gives None."""
+    Return None if the protocol has no such property, or after an error or a limit.
+    """
     with suppress(*FAILURES):
         if RECOVERABILITY in spec.vocabulary()._on_request:
             check = RecoveryCheck(spec.window(), options, clock).run_plan(plan)
@@ -140,6 +147,6 @@ def stall_in(spec: Spec, options: Options, clock: Clock, plan: Plan) -> Invarian
     return None
 
 
-def stall_text(found: InvariantOutcome) -> str:
-    assert found.trace is not None
-    return f"The partition can be stuck after {steps_text(len(found.trace.steps))}. {found.trace.ending}"
+def stall_text(verdict: InvariantOutcome) -> str:
+    assert verdict.trace is not None
+    return f"The partition can be stuck after {steps_text(len(verdict.trace.steps))}. {verdict.trace.ending}"

@@ -1,7 +1,8 @@
-"""Warnings about the runs under `violated_by` that a check has not used. They change no verdict.
+"""Warns if a check has not used a counterexample that the spec lists. The warnings change no verdict.
 
-A spec may list the steps of the counterexample that it expects, so that they are replayed and no search is needed. If
-the check has found another one, or none, this says why.
+Under `violated_by`, a spec may list the steps of the counterexample that it expects, so that a replay replaces the
+search. If the check has reported another counterexample, or none, the user should know why: either the steps are no
+counterexample, or something else called for a search. `plans/conclusion.py` runs this near the end of a check.
 """
 
 from __future__ import annotations
@@ -25,32 +26,31 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
 def unused_runs(check: Conclusion) -> None:
-    """Note each listed run that is not the counterexample of its property, and why."""
+    """Add a warning for each listed run that is not the reported counterexample of its property."""
     spec = check.spec
     outcome = check.outcome()
-    runs = {name: each._run for name, each in spec.expect.items() if each._run}
+    listed_runs = {name: expectation._run for name, expectation in spec.expect.items() if expectation._run}
     for verdict in outcome.invariants:
-        if verdict.name not in runs:
+        if verdict.name not in listed_runs:
             continue
         is_replayed = outcome._account.replayed == LISTED and verdict.name != RECOVERABILITY
-        is_used = verdict.trace and (is_replayed or _takes(verdict.trace, runs[verdict.name]))
+        is_used = verdict.trace and (is_replayed or _takes(verdict.trace, listed_runs[verdict.name]))
         if not is_used:
-            why = _flaw(spec, verdict, check.clock) or _obstacle(spec, verdict, check.options)
-            text = f"The steps under {VIOLATED_BY} for {verdict.name} were not used as listed, since {why}."
+            reason = _flaw(spec, verdict, check.clock) or _obstacle(spec, verdict, check.options)
+            text = f"The steps under {VIOLATED_BY} for {verdict.name} were not used as listed, since {reason}."
             check.notes.append(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
 
 
 def _takes(trace: Trace, run: tuple[str, ...]) -> bool:
-    """Whether the trace has exactly the steps of the run."""
     return run_of(trace) == tuple(in_order(trace.protocol, text) for text in run)
 
 
 def _flaw(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
-    """Say why the listed steps are no counterexample. Empty if they are one, or if a limit keeps that unknown."""
+    """Say why the listed steps are no counterexample. Return "" if they are valid, or if a limit ends the replay."""
     try:
         with optional_work(), clock.phase("replaying"):
             protocol = spec.window().protocol()
-            (goal,) = (each for each in (*protocol.invariants, *protocol.progress) if each.name == verdict.name)
+            (goal,) = (prop for prop in (*protocol.invariants, *protocol.progress) if prop.name == verdict.name)
             compact.replayed({"steps": list(spec.expect[verdict.name]._run)}, protocol, goal)
     except (TraceError, ModelFault) as error:
         return f"they are no counterexample: {str(error).rstrip('.')}"
@@ -58,7 +58,7 @@ def _flaw(spec: Spec, verdict: InvariantOutcome, clock: Clock) -> str:
 
 
 def _obstacle(spec: Spec, verdict: InvariantOutcome, options: Options) -> str:
-    """Say why the check did not use listed steps that have no flaw."""
+    """Say why the check did not use listed steps that are valid."""
     if options.method or needing_search(options):
         return "an option chose the method"
     if verdict.name == RECOVERABILITY:
@@ -66,5 +66,5 @@ def _obstacle(spec: Spec, verdict: InvariantOutcome, options: Options) -> str:
     if spec.queries or spec.document.data.get("method") == SEARCH:
         return "a search was asked for"
     rule = "lists replace a search only at fixed bounds, if every checked property is an invariant that has one"
-    lacking = [name for name in spec.invariants if not (name in spec.expect and spec.expect[name]._run)]
-    return f"{rule} (none for {listed(lacking)})" if lacking else rule
+    names_without_run = [name for name in spec.invariants if not (name in spec.expect and spec.expect[name]._run)]
+    return f"{rule} (none for {listed(names_without_run)})" if names_without_run else rule

@@ -1,7 +1,10 @@
-"""Finds what a good verdict may hide: a broker that cannot crash, and how custom code differs from the original.
+"""Finds assumptions that a user's edit makes silently, and that may be the only reason why its invariants hold.
 
-Each method adds its findings to the `Conclusion`. A user's machine can pass by assuming too much. For example,
-`require(kept >= own.on_disk)` in `lose_power` rules out every crash once `on_disk` is beyond the log's end.
+For example, `require(kept >= own.on_disk)` in the action `lose_power` rules out every crash once `on_disk` is beyond
+the log's end. No record is then lost, but only because the broker cannot crash.
+
+`plans/conclusion.py` calls these functions after the verdicts. They search for such a blocked crash, and compare the
+user's code with the shipped original. Each adds its findings to the `Conclusion`, from which the report is built.
 """
 
 from __future__ import annotations
@@ -30,32 +33,35 @@ from tidegauge.model.language.protocol import Predicate
 
 
 def with_the_original(check: Conclusion) -> None:
-    """Note the spec's caveats, and compare its code with the rules that it replaces."""
+    """Record the spec's caveats, and compare its code with the shipped rules that the code replaces."""
     outcome = check.outcome()
     if check.spec.code:
-        tell_decided(check.clock.observer, outcome)  # this may take longer than a stopped process is given
+        # Hand over the verdicts first, in case a gate stops this process during the comparison.
+        tell_decided(check.clock.observer, outcome)
         check.clock.observer.phase(COMPARING)
     check.findings = outcome._about(check.spec)
 
 
 def blocked_crash(check: Conclusion, plan: Plan) -> None:
-    """Look for a run after which a broker's own new variables allow it no crash.
+    """Look for a run after which the variables that the edit has added to a broker rule out its every crash.
 
-    The plan runs at the spec's bounds, and then above the numbers of the edit."""
+    Search at the spec's bounds, and then at bounds above the constants in the edit.
+    """
     options = replace(check.options, method=QUICK, depth=None, max_states=None, coverage=False)
     options = replace(options, scratch=None, checkpoint=None, resume=None, cluster=None)
-    for sized in filter(None, (check.spec, above_the_edit(check.spec))):
+    for spec in filter(None, (check.spec, above_the_edit(check.spec))):
         with check.clock.phase("staging"), prints_aside():
-            edits = traits_of(sized.protocol_source).edits()
+            edits = traits_of(spec.protocol_source).edits()
             assert edits is not None
-            blocked = edits.world().without_crash()
-            whole = sized.full_protocol()
+            # For each broker, the condition on a state under which the broker cannot crash.
+            cannot_crash = edits.world().without_crash()
+            full_protocol = spec.full_protocol()
         # The invariant that no broker is kept from crashing. A counterexample to it is the run that is looked for.
-        goal = Predicate(ANY_CRASH, Formula(Shape.ATOM, ex.negate(ex.disjunction(blocked.values()))), None, "")
-        asked = replace(whole, invariants=(goal,), witnesses=(), progress=())
-        search = BoundedCheck(asked, whole, None, options, check.clock).run_plan(plan)
+        goal = Predicate(ANY_CRASH, Formula(Shape.ATOM, ex.negate(ex.disjunction(cannot_crash.values()))), None, "")
+        protocol = replace(full_protocol, invariants=(goal,), witnesses=(), progress=())
+        search = BoundedCheck(protocol, full_protocol, None, options, check.clock).run_plan(plan)
         if trace := search.trace_to(goal):
-            broker = next(name for name, states in blocked.items() if evaluate(states, trace.states[-1]))
+            broker = next(name for name, condition in cannot_crash.items() if evaluate(condition, trace.states[-1]))
             run = "; ".join(run_of(trace)) or "the start"
             text = f"lets {broker}'s own variables rule out every crash of {broker}, after: {run}"
             check.notes.append(Difference(ANY_CRASH, BLOCKS, edits.crash_line(), text=text))
@@ -64,33 +70,39 @@ def blocked_crash(check: Conclusion, plan: Plan) -> None:
 
 
 def wider_scopes(check: Conclusion) -> list[tuple[dict[str, int], set[str]]]:
-    """Return the scopes in which invariants hold, other than the scope that the report shows.
+    """Return the bounds at which invariants hold, other than the bounds that the report shows.
 
-    Each is a pair: the bounds that have a number, and the names of those that are lifted. The cluster's bounds never
-    count as lifted, since `sizes/assumptions.py` has compared the other clusters."""
+    Each entry has the bounds with a fixed number, and the names of the bounds that may have any value. Replicas and min
+    ISR are never among the latter, since `sizes/assumptions.py` has already made the comparison for their other values.
+    """
     outcome = check.outcome()
-    shown = outcome._spec or check.spec
-    holding = (each for each in outcome.invariants if each.verdict is Verdict.HOLDS and not each.is_about_runs)
+    shown_spec = outcome._spec or check.spec
+    holding_invariants = (
+        verdict for verdict in outcome.invariants if verdict.verdict is Verdict.HOLDS and not verdict.is_about_runs
+    )
     scopes = []
-    for bounds in dict.fromkeys(each._bounds for each in holding):
-        numbers = {name: value for name, value in bounds if isinstance(value, int)}
-        lifted = {name for name, _ in bounds} - {*numbers, *CLUSTER}
-        is_shown = lifted == set(shown.unbounded) and numbers.items() <= shown.all_bounds().items()
+    for bounds in dict.fromkeys(verdict._bounds for verdict in holding_invariants):
+        fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
+        symbolic_bounds = {name for name, _ in bounds} - {*fixed_bounds, *CLUSTER}
+        is_shown = (
+            symbolic_bounds == set(shown_spec.unbounded) and fixed_bounds.items() <= shown_spec.all_bounds().items()
+        )
         if not is_shown:
-            scopes.append((numbers, lifted))
+            scopes.append((fixed_bounds, symbolic_bounds))
     return scopes
 
 
 def at_larger_bounds(check: Conclusion) -> None:
-    """Warn of what the edit assumes in `wider_scopes`, but not at the bounds that the report shows.
+    """Warn of what the edit assumes in `unreported_scopes`, but not at the bounds that the report shows.
 
-    That fails no gate, since a project that passes must not start to fail when a proof reaches further."""
-    shown = check.outcome()._spec or check.spec
-    for numbers, lifted in wider_scopes(check):
+    The warning fails no gate, since a project that passes must not start to fail when a proof reaches further.
+    """
+    shown_spec = check.outcome()._spec or check.spec
+    for fixed_bounds, symbolic_bounds in wider_scopes(check):
         with check.clock.phase(COMPARING):
-            # Each has a sentence for everything that the edit restricts, or takes a crash to keep.
-            further = assumed_by(above_its_numbers(shown._resized(numbers), lifted))
-            reported = assumed_by(above_its_numbers(shown.window(), shown.unbounded))
-        if sentences := [each for each in further if each not in reported]:
+            # Both results have a sentence for everything that the edit restricts, or assumes to survive a crash.
+            assumptions = assumed_by(above_its_numbers(shown_spec._resized(fixed_bounds), symbolic_bounds))
+            reported = assumed_by(above_its_numbers(shown_spec.window(), shown_spec.unbounded))
+        if sentences := [sentence for sentence in assumptions if sentence not in reported]:
             text = f"The edit assumes more at the bounds of the verdict than at the first ones. {' '.join(sentences)}"
             check.notes.append(Caveat(CaveatKind.LARGER_BOUNDS, f"{text} That can hide a loss."))
