@@ -1,1 +1,1 @@
-"""Makes an `Outcome` of the evidence of a group."""
+"""Turns the evidence of a finished check into an `Outcome`, from which reports, JSON and the exit code come."""

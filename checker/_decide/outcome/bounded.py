@@ -1,4 +1,13 @@
-"""Makes the `Outcome` of a check at fixed bounds."""
+"""Turns a finished check at fixed bounds into an `Outcome`, from which reports, JSON and the exit code come.
+
+A `BoundedCheck` collects evidence while its searches and proofs run, and its owner then calls `outcome_of`. Besides a
+verdict for each property, the outcome has warnings that `holds` may be vacuous: actions that are never enabled,
+variables that are never written, properties that are trivially true, and thresholds such as `offset > 4000` that the
+bounds never reach.
+
+`method` is the `--method` that the outcome reports. `QUICK` accepts any counterexample, and not only a shortest one.
+`check.limit` is the resource limit or Ctrl-C that has ended the check, if any.
+"""
 
 from __future__ import annotations
 
@@ -25,32 +34,36 @@ from tidegauge.model.language.protocol import LivenessProperty, Predicate, Proto
 
 
 def outcome_of(check: BoundedCheck, method: str) -> Outcome:
-    """Return the verdicts of a check whose plan has run, with its counts, witnesses and idle actions.
+    """Return the verdicts, search statistics and vacuity warnings of a check that has finished.
 
-    Raises a model error that a search has met, unless there is a counterexample too."""
+    If a search has met a model error, such as a value out of range, raise it, unless there is a counterexample too.
+    """
     thresholds = _thresholds(check)  # first, since it may set `check.limit`
     outcome = _extent(check)
-    traces: dict[str, Trace | None] = {}
+    # A witness is a condition that some run must reach. A check that ended early must not report one as unreached.
+    witness_traces: dict[str, Trace | None] = {}
     has_sought_witnesses = not check.limit and (check.searched or not check.refuted)
     if has_sought_witnesses:
-        traces = {each.name: check.trace_to(each) for each in check.with_coverage_goals.witnesses}
+        witness_traces = {witness.name: check.trace_to(witness) for witness in check.with_coverage_goals.witnesses}
     outcome = replace(
         outcome,
         invariants=tuple(map(check.verdict, check.properties)),
-        witnesses=_lengths(traces),
-        reached=tuple(filter(None, traces.values())),
+        witnesses=_lengths(witness_traces),
+        reached=tuple(filter(None, witness_traces.values())),
         never_written=_never_written(check.protocol),
-        cannot_fail=tuple(each.name for each in check.properties if _cannot_fail(each)),
+        cannot_fail=tuple(prop.name for prop in check.properties if _cannot_fail(prop)),
         method=method,
         _account=_account(check),
     )
     if check.needs_shortest:
         outcome = _with_only_shortest(outcome)
-    if not outcome.explored.complete:  # a complete search has listed the idle actions itself
+    if not outcome.explored.complete:  # a complete search has already listed the dead actions
         coverage = check.shared(ActionCoverage)
         outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
+    # Add whether runs have reached the situations that each invariant is about.
     outcome = with_exercise(outcome, check.protocol, check.with_coverage_goals)
     outcome = with_thresholds(outcome, thresholds)
+    # If the checker has chosen the bounds, the report must show those, and not the bounds in the user's file.
     if check.scope.is_chosen:
         outcome = replace(outcome, _spec=check.spec)
     return outcome.or_fault()
@@ -61,31 +74,35 @@ def _lengths(traces: Mapping[str, Trace | None]) -> dict[str, int | None]:
 
 
 def _account(check: BoundedCheck) -> Account:
-    """Return the check's account. A failed proof no longer matters after another proof, or after a counterexample."""
+    """Return the notes for the report, without those on a failed proof if a later result has made them irrelevant."""
     if not check.provable or check.refuted or check.is_refuted_elsewhere:
         return replace(check.account, failure="", counterexample=None, ruled_out=None)
     return check.account
 
 
 def _with_only_shortest(outcome: Outcome) -> Outcome:
-    """Make each violation inconclusive whose counterexample may not be a shortest one."""
+    """Change `violated` to `inconclusive` wherever a shorter trace may exist, for commands that compare lengths."""
     # A trace that `quick` has found was sampled or replayed, and a shorter one may exist.
-    not_shortest = [each.name for each in outcome.invariants if each.method == QUICK]
+    not_shortest = [verdict.name for verdict in outcome.invariants if verdict.method == QUICK]
     if not not_shortest:
         return outcome
-    unsure = partial(InvariantOutcome, verdict=Verdict.INCONCLUSIVE, remark="no shortest counterexample found")
-    invariants = (unsure(each.name) if each.name in not_shortest else each for each in outcome.invariants)
+    inconclusive = partial(InvariantOutcome, verdict=Verdict.INCONCLUSIVE, remark="no shortest counterexample found")
+    invariants = (
+        inconclusive(verdict.name) if verdict.name in not_shortest else verdict for verdict in outcome.invariants
+    )
     advice = f"`tidegauge check --method quick` finds a counterexample to {listed(not_shortest)}, but no shortest one."
     return replace(outcome, invariants=tuple(invariants), _advice=advice)
 
 
 def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
-    """Find the thresholds in custom code that are out of reach, if they would qualify a verdict of `holds`."""
-    is_asked = check.has_code and check.command.tests_vacuity
-    is_cut_short = check.limit or known().is_interrupted
-    if check.spec is None or not is_asked or is_cut_short:
+    """Return, by property, a threshold in the user's code that the bounds do not reach. Look only if a property
+    holds.
+    """
+    is_requested = check.has_code and check.command.tests_vacuity
+    was_interrupted = check.limit or known().is_interrupted
+    if check.spec is None or not is_requested or was_interrupted:
         return {}
-    if any(check.verdict(each).verdict is Verdict.HOLDS for each in check.properties):
+    if any(check.verdict(prop).verdict is Verdict.HOLDS for prop in check.properties):
         try:
             with check.clock.phase("staging"):
                 return out_of_reach(check.spec, check.limiting)
@@ -95,18 +112,19 @@ def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
 
 
 def _extent(check: BoundedCheck) -> Outcome:
-    """Return an outcome without verdicts, which says how much was explored, and why no more."""
-    phases = check.clock.seconds
+    """Return an outcome without verdicts, which says how many states were explored and why the exploration stopped."""
+    phase_seconds = check.clock.seconds
     if check.limit:
         return cut_short((), check.limit, check.clock)
     if check.searched:
-        return replace(check.searched, phases=phases)
-    if not check.refuted:  # a proof has spared the search, or another group's counterexample has
-        stopped = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided else Stopped.SETTLED
-        return unfinished((), stopped, phases=phases)
-    counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
-    explored = replace(counts.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
-    return replace(counts, explored=explored, phases=phases)
+        return replace(check.searched, phases=phase_seconds)
+    if not check.refuted:  # no search was needed, after a proof or a violation in another check
+        stop_reason = Stopped.REFUTED if check.is_refuted_elsewhere and check.undecided else Stopped.SETTLED
+        return unfinished((), stop_reason, phases=phase_seconds)
+    # The check stopped at its first violation. Report the short initial search, if there was one.
+    statistics = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
+    explored = replace(statistics.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
+    return replace(statistics, explored=explored, phases=phase_seconds)
 
 
 def replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
@@ -114,29 +132,30 @@ def replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
     protocol = check.protocol
     if check.limit:
         return cut_short(protocol.invariant_names, check.limit, check.clock)
-    declared: Sequence[str] = ()
+    # A spec may declare that some actions are never enabled. Report which of them the traces took anyway.
+    declared_dead: Sequence[str] = ()
     if check.spec and method == QUICK:
-        declared = check.spec.never_enabled
+        declared_dead = check.spec.never_enabled
     return replace(
         unfinished((), Stopped.SETTLED),
         invariants=tuple(map(check.verdict, protocol.invariants)),
-        witnesses=_lengths({each.name: check.trace_to(each) for each in protocol.witnesses}),
+        witnesses=_lengths({witness.name: check.trace_to(witness) for witness in protocol.witnesses}),
         method=method,
-        _seen=tuple(name for name in declared if name in check.taken),
-        _unseen=tuple(name for name in declared if name not in check.taken),
+        _seen=tuple(name for name in declared_dead if name in check.taken),
+        _unseen=tuple(name for name in declared_dead if name not in check.taken),
         _account=check.account,
     )
 
 
-def cut_short(names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
+def cut_short(property_names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
     """Return the outcome in which a limit or Ctrl-C has left these properties open."""
     limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
-    sentence = limit.sentence if limit.doing or limit.where else ""
-    return unfinished(names, limit.stopped, sentence, clock.seconds)
+    explanation = limit.sentence if limit.doing or limit.where else ""
+    return unfinished(property_names, limit.stopped, explanation, clock.seconds)
 
 
 def _cannot_fail(predicate: Predicate) -> bool:
-    """Whether the property is trivially true, whatever the actions do."""
+    """Return whether the property has simplified to a constant, so that it holds whatever the actions do."""
     if isinstance(predicate, StepInvariant):
         return predicate.relation.expr is TRUE
     if isinstance(predicate, LivenessProperty):
@@ -149,11 +168,11 @@ def _cannot_fail(predicate: Predicate) -> bool:
 
 def _never_written(protocol: Protocol) -> tuple[str, ...]:
     """Return the variables that could have another value, although no step and no initial state gives them one."""
-    written = {update.cell for step in protocol.steps for update in step.updates}
+    varying_cells = {update.cell for step in protocol.steps for update in step.updates}
     for cell in protocol.cells:
         if len({state[cell.number] for state in protocol.initial}) > 1:
-            written.add(cell.number)
-    # A cell's path begins with the name of its variable.
-    could_change = {cell.path.names[0] for cell in protocol.cells if cell.domain.size > 1}
-    changing = {protocol.cells[number].path.names[0] for number in written}
-    return tuple(name for name in protocol.variables if name in could_change - changing)
+            varying_cells.add(cell.number)
+    # A variable is stored in scalar cells, whose paths begin with its name, as in `replicas[A].log[0]`.
+    could_vary = {cell.path.names[0] for cell in protocol.cells if cell.domain.size > 1}
+    do_vary = {protocol.cells[number].path.names[0] for number in varying_cells}
+    return tuple(name for name in protocol.variables if name in could_vary - do_vary)

@@ -1,9 +1,12 @@
-"""Thresholds out of reach: comparisons in a user's code that the bounds make constant, leaving one side unchecked.
+"""Finds comparisons in a user's code that the bounds are too small to trigger, so that one branch goes unchecked.
 
-A guard such as `offset > 4000` is always false in short logs, so `holds` says nothing about what it guards. But many
-comparisons are constant for good reasons, at any bounds. To tell them apart, the code is staged again at slightly
-larger bounds. A comparison's *margin* is how far it is from its other result, and it is a *threshold* if a larger bound
-makes the margin smaller.
+A guard such as `offset > 4000` is always false in short logs, so `holds` says nothing about the code that it guards.
+But many comparisons are constant for good reasons, at any bounds. To tell them apart, the protocol is built again at
+slightly larger bounds. A comparison's margin is how far its operands are from giving the other result. If a larger
+bound shrinks the margin, as longer logs do for `offset > 4000`, the comparison is a threshold that is out of reach.
+
+`out_of_reach` is called when a property holds. Each `Exercise` that it returns marks a verdict as not exercised, and
+names the bounds to raise.
 """
 
 from __future__ import annotations
@@ -36,61 +39,80 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
     if not spec.code:
         return {}
     traits = traits_of(spec.protocol_source)
-    used = spec.used_bounds()
-    # A bound's *partner* is one that it limits: a log does not get longer than the records allow.
+    used_bounds = spec.used_bounds()
+    # Maps each bound to its partner, a bound that it limits. For example, the number of records limits the log length.
     partners = traits.stretched_bounds()
     is_kafka = traits.is_shipped or bool(traits.edits())
     # A custom protocol's bound of 0 switches something off.
-    bounds = [name for name in partners if name not in spec.unbounded and (is_kafka or used[name])]
+    bound_names = [name for name in partners if name not in spec.unbounded and (is_kafka or used_bounds[name])]
     if among is not None:
-        bounds = [name for name in bounds if name in among]
+        bound_names = [name for name in bound_names if name in among]
     # A partner that is above its limit is lowered to it, since the excess is never used.
-    lowered = {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
-    sizes = used | lowered
-    # If the code refuses the lowered bounds, take the spec's own. `step` is how far to raise a bound.
-    margins, step = _margins(spec, lowered) or _margins(spec, {}) or ({}, 1)
+    lowered_bounds = {
+        partners[name]: used_bounds[name]
+        for name in bound_names
+        if 0 < used_bounds[name] < used_bounds.get(partners[name], 0)
+    }
+    sizes = used_bounds | lowered_bounds
+    # If the code refuses the lowered bounds, take the spec's own bounds.
+    margins, increment = _margins(spec, lowered_bounds) or _margins(spec, {}) or ({}, 1)
     # A margin of 0 means that both results are in reach.
-    constant = {comparison: distance for comparison, distance in margins.items() if distance}
+    constant_margins = {comparison: distance for comparison, distance in margins.items() if distance}
 
     @cache
-    def nearer(*names: str, at: Site | None = None) -> Collection[_Comparison] | None:
+    def shrinking_comparisons(*names: str, at: Site | None = None) -> Collection[_Comparison] | None:
         """Return the comparisons whose margins shrink if these bounds rise. None if the code refuses that."""
         # A partner that is at the same value must rise too, or the bound would have no effect.
         names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
-        for more in (step, step + 1):  # a bound may have to stay odd
+        for rise in (increment, increment + 1):  # a bound may have to stay odd
             # Kafka's replicas only rise by one.
-            raised = {name: sizes[name] + (1 if is_kafka and name == CROWD else more) for name in names}
-            if larger := _margins(spec, lowered | raised, at):
-                after, _ = larger
-                return {each for each, distance in constant.items() if after.get(each, distance) < distance}
+            raised_bounds = {name: sizes[name] + (1 if is_kafka and name == CROWD else rise) for name in names}
+            if measurement := _margins(spec, lowered_bounds | raised_bounds, at):
+                new_margins, _ = measurement
+                return {
+                    candidate
+                    for candidate, distance in constant_margins.items()
+                    if new_margins.get(candidate, distance) < distance
+                }
         return None
 
-    found: dict[str, Exercise] = {}
-    for comparison in constant:
+    thresholds: dict[str, Exercise] = {}
+    for comparison in constant_margins:
         owner, site = comparison
-        together = nearer(*bounds)
-        is_threshold = comparison in (together or ())
-        # One staging clears most designs. A custom protocol's bounds may include the threshold itself.
-        if is_kafka and together is not None and not is_threshold:
+        shrunk_by_all = shrinking_comparisons(*bound_names)
+        is_threshold = comparison in (shrunk_by_all or ())
+        # For Kafka, raising all bounds at once is enough to clear a comparison. In a custom protocol, the threshold may
+        # itself be a bound and rise with the others, so each bound is also tried alone.
+        if is_kafka and shrunk_by_all is not None and not is_threshold:
             continue
-        at = site if is_threshold else None  # then only the advice depends on what is staged
-        singly = sorted(bounds, key=lambda name: name not in partners.values())  # a partner alone may be enough
-        bound = next((name for name in singly if comparison in (nearer(name, at=at) or ())), "")
+        # For a known threshold only the advice is open, so it is enough to rebuild the action that has the comparison.
+        only_site = site if is_threshold else None
+        ordered_bounds = sorted(
+            bound_names, key=lambda name: name not in partners.values()
+        )  # a partner alone may be enough
+        bound = next(
+            (name for name in ordered_bounds if comparison in (shrinking_comparisons(name, at=only_site) or ())), ""
+        )
         if bound:  # advise this bound, and those that would then limit it
-            to_raise = [bound, *(name for name in bounds if partners[name] == bound and used[name] <= used[bound])]
+            to_raise = [
+                bound,
+                *(name for name in bound_names if partners[name] == bound and used_bounds[name] <= used_bounds[bound]),
+            ]
         elif is_threshold:
-            to_raise = bounds
+            to_raise = bound_names
         else:
             continue
-        place = _location(site, 0).portable
-        missing = Exercise(False, f"The threshold at {place} is crossed.", listed(to_raise), _threshold=place)
-        affected = spec.invariants if owner == ACTIONS else [owner]
-        found = dict.fromkeys(affected, missing) | found  # an earlier threshold stays
-    return found
+        location = _location(site, 0).portable
+        not_exercised = Exercise(
+            False, f"The threshold at {location} is crossed.", listed(to_raise), _threshold=location
+        )
+        affected_properties = spec.invariants if owner == ACTIONS else [owner]
+        thresholds = dict.fromkeys(affected_properties, not_exercised) | thresholds  # an earlier threshold stays
+    return thresholds
 
 
 def _location(site: Site, frame: int) -> SourceLocation:
-    """Return a line of a site. Frame 0 has the comparison, and the last has the outermost call."""
+    """Return one line of a comparison's call stack. Frame 0 has the comparison, and the last has the outermost call."""
     _operand, frames = site
     file, line, _instruction = frames[frame]
     return SourceLocation(file, line)
@@ -99,16 +121,17 @@ def _location(site: Site, frame: int) -> SourceLocation:
 def _margins(
     spec: Spec, bounds: Mapping[str, int], at: Site | None = None
 ) -> tuple[dict[_Comparison, float], int] | None:
-    """Return the margins at these bounds, and how far a bound must rise to move every quotient.
+    """Return the margins at these bounds, and how far a bound must rise to change every quotient.
 
-    They are those of the actions and the selected properties. With a site, a machine's other actions are left out.
-    None if the code does not take these bounds."""
+    The margins are those in the actions and the selected properties. With `only_site`, the other actions of an edited
+    state machine are left out. Return None if the code refuses these bounds.
+    """
     try:
         with sized_for_proofs():
-            sized = spec._resized(bounds) if bounds else spec.window()
-            edits = None if spec.user_invariants or spec.queries else traits_of(sized.protocol_source).edits()
+            resized_spec = spec._resized(bounds) if bounds else spec.window()
+            edits = None if spec.user_invariants or spec.queries else traits_of(resized_spec.protocol_source).edits()
             if edits is None:
-                protocol = sized.full_protocol()
+                protocol = resized_spec.full_protocol()
             elif at:
                 protocol = edits.with_action_at(_location(at, -1))
             else:
@@ -126,5 +149,9 @@ def _margins(
     for owner in (ACTIONS, *spec.invariants):
         for site, uses in protocol._margins.get(owner, {}).items():
             margins[owner, site] = margin(uses, ranges)
-            divisors += [right.value for left, how, right, _ in uses if how == "//" and right.value <= left.high]
+            divisors += [
+                divisor.value
+                for dividend, operator, divisor, _ in uses
+                if operator == "//" and divisor.value <= dividend.high
+            ]
     return margins, min(max(divisors, default=1), _LONGEST_STEP)

@@ -1,1 +1,1 @@
-"""`certify` and `lemmas`, which accept only a proof."""
+"""The work behind `tidegauge certify` and `tidegauge lemmas`, which accept only an inductive proof as a pass."""

@@ -1,7 +1,8 @@
-"""A proof for all sizes of a spec, as a `Certification`.
+"""Implements `tidegauge certify --all-sizes`, an inductive proof for any number of records and epochs.
 
-This is `certify --all-sizes`. It proves the invariants at small bounds, and then with the *lifted* bounds unknown
-(`_core/prove/all_sizes/attempt.py`). If the first proof fails, it is diagnosed like one at fixed bounds (`claims.py`).
+The invariants are first proved at small bounds, and then with those bounds symbolic (`_core/prove/all_sizes/`). If the
+first proof fails, it is diagnosed like any proof at fixed bounds (`claims.py`), and a search looks for a real
+counterexample. The result is a `Certification`, which has a `Claim` with the status of each invariant and lemma.
 """
 
 from __future__ import annotations
@@ -51,97 +52,105 @@ def certify_all_sizes(
     on_refuted: Callable[[str], None] | None = None,
     inherited: Collection[str] = (),
 ) -> Certification:
-    """Try to prove the spec's invariants for any number of records and epochs. Otherwise it is like `certify`.
+    """Try to prove the spec's invariants for any number of records and epochs. With `diagnose`, explain a failure.
 
     The replicas and min.insync.replicas stay as they are, and so do the bounds `crashes` and `losses` if they are 0 or
-    `kept`. If they are `inherited` from a base spec, they are lifted only if every invariant is then inductive at the
-    small bounds. Raises `ModelError` for an action or selected invariant that needs the value of a bound."""
+    among the `fixed_bounds`. If those two are `inherited` from a base spec, they become symbolic only if every
+    invariant is then inductive at the small bounds. Raises `ModelError` for an action or selected invariant that needs
+    the value of a bound.
+    """
     want_no_audit(options)
     for name in SIZES:
         if name in kept and name not in spec.unbounded:
-            what = f"a proof for all sizes takes no number for {name}"
-            raise UsageError(what, instead=f"Leave out {option_of(name)}")
+            message = f"a proof for all sizes takes no number for {name}"
+            raise UsageError(message, instead=f"Leave out {option_of(name)}")
     clock = options.clock(observer)
-    liftable = lifted_bounds(spec, kept)
-    from_base = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
-    still_fixed = tuple(name for name in from_base if name in liftable)
-    lifted = tuple(name for name in liftable if name not in still_fixed)
+    may_be_symbolic = lifted_bounds(spec, kept)
+    inherited_counts = (name for name in COUNTS if name in inherited and name not in spec.unbounded)
+    still_fixed = tuple(name for name in inherited_counts if name in may_be_symbolic)
+    symbolic_bounds = tuple(name for name in may_be_symbolic if name not in still_fixed)
     spec = spec.window()
-    # `found` is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
-    found = replace(nothing_proved(spec, clock), any_size=lifted, inherited=still_fixed)
+    # The result is updated after each stage, so that Ctrl-C or a time limit returns what is known by then.
+    certification = replace(nothing_proved(spec, clock), any_size=symbolic_bounds, inherited=still_fixed)
     tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
-        if still_fixed and _is_inductive(spec, liftable, options, clock):
-            lifted = liftable
-            found = replace(found, any_size=liftable, inherited=())
+        if still_fixed and _is_inductive(spec, may_be_symbolic, options, clock):
+            symbolic_bounds = may_be_symbolic
+            certification = replace(certification, any_size=may_be_symbolic, inherited=())
         with tuned():
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
-                found = replace(found, spec=_at_small_bounds(spec, lifted))
-            attempt = attempt_at(found.spec, lifted, options, clock, Context(seed, on_refuted))
+                certification = replace(certification, spec=_at_small_bounds(spec, symbolic_bounds))
+            attempt = attempt_at(certification.spec, symbolic_bounds, options, clock, Context(seed, on_refuted))
             certificate = attempt.small[0]
-            scope = Scope.of_any(lifted, found.spec)
-            small = updated(found, attempt.protocol, certificate, [Inductive.of(*attempt.small, found.spec)])
-            found = _for_all_sizes(small, (), attempt.failures)
-            holds_at_small = small.in_domains and all(each.status is Status.LIVENESS for each in small.unproved)
+            scope = Scope.of_any(symbolic_bounds, certification.spec)
+            small_result = updated(
+                certification, attempt.protocol, certificate, [Inductive.of(*attempt.small, certification.spec)]
+            )
+            certification = _for_all_sizes(small_result, (), attempt.failures)
+            holds_at_small = small_result.in_domains and all(
+                claim.status is Status.LIVENESS for claim in small_result.unproved
+            )
             tell_plan(observer, f"{'✓' if holds_at_small else '✗'} Proof at small bounds\n… Proof for all sizes")
 
-            holding = _proved_by(attempt, found.spec, scope)
-            found = _for_all_sizes(small, holding, attempt.failures)
+            proved_names = _proved_by(attempt, certification.spec, scope)
+            certification = _for_all_sizes(small_result, proved_names, attempt.failures)
             steps_checked, all_steps = attempt.steps
-            found = replace(found, steps=all_steps, steps_checked=steps_checked)
+            certification = replace(certification, steps=all_steps, steps_checked=steps_checked)
         if not diagnose:
-            return found
-        check = for_proof(found.spec, options, clock)
-        if found.is_proved:
-            return with_actions(found, check)
-        if not (holds_at_small or attempt.formless_lemmas):  # a lemma without a symbolic form is cause enough
-            found = diagnosed(found, check, certificate)
-        if holds_at_small or is_hopeless(found):
-            return found
-        return with_refutations(found, check.run_plan(REFUTATION))
+            return certification
+        check = for_proof(certification.spec, options, clock)
+        if certification.is_proved:
+            return with_actions(certification, check)
+        # A lemma that cannot be stated with symbolic bounds explains the failure already.
+        if not (holds_at_small or attempt.formless_lemmas):
+            certification = diagnosed(certification, check, certificate)
+        if holds_at_small or is_hopeless(certification):
+            return certification
+        return with_refutations(certification, check.run_plan(REFUTATION))
     except KeyboardInterrupt as interruption:
-        return replace(found, stopped=reason_of(interruption))
+        return replace(certification, stopped=reason_of(interruption))
 
 
 def _proved_by(attempt: Attempt, spec: Spec, scope: Scope) -> list[str]:
-    """Run the proof for all sizes to its end, and return the claims that hold in this scope."""
+    """Run the proof for all sizes to its end, and return the names of the predicates that hold in this scope."""
     list(attempt.failed_steps())
     if attempt.certificate is None:
         return []
     proof = Inductive.for_all_sizes(attempt.certificate, spec)
-    return [each.name for each in proof.goals if judged(scope, each, [proof]).verdict is Verdict.HOLDS]
+    return [goal.name for goal in proof.goals if judged(scope, goal, [proof]).verdict is Verdict.HOLDS]
 
 
-def _at_small_bounds(spec: Spec, lifted: Collection[str]) -> Spec:
+def _at_small_bounds(spec: Spec, symbolic_bounds: Collection[str]) -> Spec:
     """Return the spec at the small bounds with which a proof for all sizes begins.
 
-    A custom protocol keeps its own. Its proof is refused later, with the line of its spec."""
+    A custom protocol keeps its own bounds. Its proof is refused later, with the line of its spec.
+    """
     table = traits_of(spec.protocol_source).bounds_table()
-    return spec.changed({name: table.SMALL[name] for name in lifted}) if table else spec
+    return spec.changed({name: table.SMALL[name] for name in symbolic_bounds}) if table else spec
 
 
-def _is_inductive(spec: Spec, lifted: Collection[str], options: Options, clock: Clock) -> bool:
+def _is_inductive(spec: Spec, symbolic_bounds: Collection[str], options: Options, clock: Clock) -> bool:
     """Whether induction proves the invariants at the small bounds."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        protocol = _at_small_bounds(spec, lifted).full_protocol()
-        _ = protocol.lemmas  # stages them, within this phase
+        protocol = _at_small_bounds(spec, symbolic_bounds).full_protocol()
+        _ = protocol.lemmas  # build the lemmas now, within this `with` block
         goals = protocol.selecting(spec.invariants).invariants
-    *_, last = certificates(protocol, goals, options, clock)
-    return all(each.name in last.names for each in goals)
+    *_, certificate = certificates(protocol, goals, options, clock)
+    return all(goal.name in certificate.names for goal in goals)
 
 
-def _for_all_sizes(small: Certification, proved: Collection[str], failures: Mapping[str, str]) -> Certification:
-    """Turn the result at small bounds into one for all sizes, in which only the `proved` claims stay proved."""
+def _for_all_sizes(small_result: Certification, proved: Collection[str], failures: Mapping[str, str]) -> Certification:
+    """Turn the result at small bounds into a result for all sizes, in which only the named claims stay proved."""
 
-    def claim(each: Claim) -> Claim:
-        if each.name in proved or each.status not in (Status.PROVED, Status.UNKNOWN):
-            return each
-        return replace(each, status=Status.UNKNOWN, step="", reason=failures.get(each.name, ""))
+    def restate_claim(claim: Claim) -> Claim:
+        if claim.name in proved or claim.status not in (Status.PROVED, Status.UNKNOWN):
+            return claim
+        return replace(claim, status=Status.UNKNOWN, step="", reason=failures.get(claim.name, ""))
 
     return replace(
-        small,
-        invariants=tuple(map(claim, small.invariants)),
-        lemmas=tuple(map(claim, small.lemmas)),
+        small_result,
+        invariants=tuple(map(restate_claim, small_result.invariants)),
+        lemmas=tuple(map(restate_claim, small_result.lemmas)),
         in_domains=bool(proved),
         obstacle=failures.get(IN_DOMAINS, ""),
         steps=0,

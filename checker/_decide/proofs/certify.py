@@ -1,4 +1,9 @@
-"""`certify` at fixed bounds: induction, then learning, and a diagnosis of what is left."""
+"""The Python entry point for an inductive proof of a spec's invariants at fixed bounds. `claims.py` does the work.
+
+The proof uses the handwritten lemmas, and tries to infer any that are missing. The resulting `Certification` has the
+status of each invariant and lemma and, with `diagnose`, the cause of a failure. Under `@snapshot()` each of the user's
+files is read only once.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,12 @@
-"""Runs a proof at fixed bounds, and makes its `Certification`. A proof for all sizes shares the parts.
+"""Implements `tidegauge certify` at fixed bounds. The proof for all sizes (`all_sizes.py`) reuses the parts.
 
-A *claim* is an invariant or a lemma. `found` is always the `Certification` so far, and most functions here return it
-with more added. So a limit or Ctrl-C at any point still gives what is known by then.
+`certify_within_bounds` tries induction, and after a failure looks both for missing lemmas and for a real bug. Its
+result is a `Certification`, which has a `Claim` with the status of each invariant and lemma. After a failure it also
+has a counterexample to induction (CTI), and after a proof any signs that the proof is vacuous.
+
+Most functions here take the `Certification` so far and return it with more added. So a resource limit or Ctrl-C at any
+point still gives what is known by then. `check.whole` is the protocol with all its properties, and `check.account` has
+the notes that its searches and proofs have left for the report.
 """
 
 from __future__ import annotations
@@ -45,17 +50,17 @@ def want_no_audit(options: Options) -> None:
 
 
 def for_proof(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
-    """Stage a check of the invariants that accepts only a proof. Like `quick`, it ends at the first counterexample."""
+    """Create a check of the invariants that accepts only a proof, and that ends at the first counterexample."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        whole = spec.full_protocol()
-        _ = whole.lemmas  # stages them, within this phase
-        protocol = replace(whole.selecting(spec.invariants, ()), progress=())
+        full_protocol = spec.full_protocol()
+        _ = full_protocol.lemmas  # build the lemmas now, within this `with` block
+        protocol = replace(full_protocol.selecting(spec.invariants, ()), progress=())
     options = replace(options, method=QUICK)
-    return BoundedCheck(protocol, whole, spec, options, clock, spec.never_enabled, needs_proof=True)
+    return BoundedCheck(protocol, full_protocol, spec, options, clock, spec.never_enabled, needs_proof=True)
 
 
 def nothing_proved(spec: Spec, clock: Clock) -> Certification:
-    """Return the result with which every proof begins."""
+    """Return a result in which the status of every invariant is unknown."""
     return Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
 
 
@@ -65,51 +70,53 @@ def certify_within_bounds(
     """Try to prove the spec's invariants at its bounds. With `diagnose`, explain a failure and test for vacuity."""
     want_no_audit(options)
     if spec.unbounded:
-        what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
-        raise UsageError(what, instead="Give one, or use --all-sizes")
+        message = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
+        raise UsageError(message, instead="Give one, or use --all-sizes")
     clock = options.clock(observer)
-    found = nothing_proved(spec, clock)
+    report = nothing_proved(spec, clock)
     try:
-        return certification(found, for_proof(spec, options, clock), diagnose)
+        return certification(report, for_proof(spec, options, clock), diagnose)
     except KeyboardInterrupt as interruption:
-        return replace(found, stopped=reason_of(interruption))
+        return replace(report, stopped=reason_of(interruption))
 
 
 def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
-    """Make a short attempt and then a long one, and add their results to `found`.
+    """Make a short attempt at a proof and then a long attempt, and add their results to `found`, the result so far.
 
-    The diagnosis comes between them, since it may show that the long one is useless."""
+    The diagnosis comes between the attempts, since it may show that the long attempt is useless.
+    """
     tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
     check.run_plan(plans.SHORT_ATTEMPT_TO_DIAGNOSE if diagnose else plans.SHORT_ATTEMPT)
     certificate = check.shared(Proof).certificate
     if certificate is None:  # a counterexample or a limit came first
         return with_refutations(found, check)
 
-    def with_evidence() -> Certification:
+    def current_report() -> Certification:
         """Return `found` with the status of each claim, by the evidence at this moment."""
         return _with_limit(updated(found, check.whole, certificate, check.evidence), check)
 
-    after_short = with_evidence()
-    if diagnose and not after_short.is_proved and not _proves_invariants(check):
+    interim_report = current_report()
+    if diagnose and not interim_report.is_proved and not _proves_invariants(check):
         tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
-        after_short = diagnosed(after_short, check, certificate)
-    if not is_hopeless(after_short):
+        interim_report = diagnosed(interim_report, check, certificate)
+    if not is_hopeless(interim_report):
         check.run_plan(plans.LONG_ATTEMPT_TO_DIAGNOSE if diagnose else plans.LONG_ATTEMPT)
 
     if not _proves_invariants(check):
         if not diagnose:
-            return with_evidence()
-        if check.account.counterexample and not after_short._refutation:  # the long attempt may have a better one
-            after_short = replace(after_short, counterexample=check.account.counterexample)
-        return with_refutations(after_short, check)
+            return current_report()
+        # The long attempt may have found a better CTI.
+        if check.account.counterexample and not interim_report._refutation:
+            interim_report = replace(interim_report, counterexample=check.account.counterexample)
+        return with_refutations(interim_report, check)
 
-    proved = replace(with_evidence(), _learned=check.account.learned)
+    final_report = replace(current_report(), _learned=check.account.learned)
     if check.account.guesses:
-        proved = replace(proved, suggestion=Suggestion(PASTE, check.account.guesses))
-    elif diagnose and proved.spec.code:
-        with suppress(KeyboardInterrupt):  # the proof stands without it
-            proved = replace(proved, suggestion=written_down(check))
-    return with_actions(proved, check) if diagnose else proved
+        final_report = replace(final_report, suggestion=Suggestion(PASTE, check.account.guesses))
+    elif diagnose and final_report.spec.code:
+        with suppress(KeyboardInterrupt):  # the proof stands without the lemmas' source
+            final_report = replace(final_report, suggestion=written_down(check))
+    return with_actions(final_report, check) if diagnose else final_report
 
 
 def _proves_invariants(check: BoundedCheck) -> bool:
@@ -117,89 +124,95 @@ def _proves_invariants(check: BoundedCheck) -> bool:
     return bool(check.protocol.invariants) and not check.unproved
 
 
-def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
-    """Add the cause of a failed proof, as far as the limits allow."""
+def diagnosed(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    """Add the cause of a failed proof and a minimised CTI, and test the cause by a small search, as far as limits
+    allow.
+    """
     protocol = check.whole
     clock = check.clock
     try:
         if causes.is_machine(check) and not check.refuted:
-            return _reviewed(found, check, certificate)
+            return _reviewed(report, check, certificate)
         cause = root_cause(certificate, protocol.lemmas, check.protocol.invariants)
         if cause is None:
-            return found
-        # This counterexample stays if a limit ends the minimising.
-        found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
-        if not found.stopped:
+            return report
+        # Record the CTI as it is first, in case a limit ends the minimising.
+        report = replace(report, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
+        if not report.stopped:
             with clock.phase("minimising"):
-                found = replace(found, counterexample=counterexample(protocol, cause))
-            with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
-                found = tested(found, check.options, clock.observer)
+                report = replace(report, counterexample=counterexample(protocol, cause))
+            with clock.phase("small search", to_the_end=True):  # the search keeps to the limits by itself
+                report = tested(report, check.options, clock.observer)
     except KeyboardInterrupt as interruption:
-        return replace(found, stopped=reason_of(interruption))
-    return found
+        return replace(report, stopped=reason_of(interruption))
+    return report
 
 
-def _reviewed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
-    """Add the review of a machine's failed proof, and make it if the plan has not."""
-    if not (check.account.is_reviewed or found.stopped):
+def _reviewed(report: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    """Add the analysis of which lemmas a user's edited machine needs. Run that analysis now if the plan has not."""
+    if not (check.account.is_reviewed or report.stopped):
         causes.note_review(check, certificate)
-    return replace(found, counterexample=check.account.counterexample, _review=check.account.to_write)
+    return replace(report, counterexample=check.account.counterexample, _review=check.account.to_write)
 
 
-def is_hopeless(found: Certification) -> bool:
+def is_hopeless(report: Certification) -> bool:
     """Whether a false invariant, a limit or a model error makes any further attempt useless."""
-    is_false = any(each.status is Status.FALSE for each in found.invariants)
-    return is_false or bool(found.stopped or (found.search and found.search.fault))
+    is_false = any(claim.status is Status.FALSE for claim in report.invariants)
+    return is_false or bool(report.stopped or (report.search and report.search.fault))
 
 
-def with_refutations(found: Certification, check: BoundedCheck) -> Certification:
+def with_refutations(report: Certification, check: BoundedCheck) -> Certification:
     """Add the check's counterexamples, unless the small search of the diagnosis has found one."""
-    traces = {each.name: check.trace_to(each) for each in check.refuted}
-    is_new = bool(traces) and not any(each.trace for each in found.invariants)
+    traces = {invariant.name: check.trace_to(invariant) for invariant in check.refuted}
+    is_new = bool(traces) and not any(claim.trace for claim in report.invariants)
     claims = (
-        replace(each, status=Status.FALSE, trace=traces[each.name]) if is_new and each.name in traces else each
-        for each in found.invariants
+        replace(claim, status=Status.FALSE, trace=traces[claim.name]) if is_new and claim.name in traces else claim
+        for claim in report.invariants
     )
-    return _with_limit(replace(found, invariants=tuple(claims), _is_deep=is_new), check)
+    return _with_limit(replace(report, invariants=tuple(claims), _is_deep=is_new), check)
 
 
-def with_actions(found: Certification, check: BoundedCheck) -> Certification:
-    """Add the thresholds of custom code that are out of reach, and its actions that never run."""
-    spec = found.spec
-    has_same_bounds = check.is_searchable and not found.any_size
+def with_actions(report: Certification, check: BoundedCheck) -> Certification:
+    """Add the user's actions that never run, and comparisons such as `offset > 5` that the bounds cannot trigger."""
+    spec = report.spec
+    has_same_bounds = check.is_searchable and not report.any_size
     if not spec.code:
-        return found
+        return report
     with check.clock.phase("staging", to_the_end=True):
-        missing = out_of_reach(spec, {*spec.all_bounds()} - {*found.any_size})
-        found = replace(found, _thresholds=tuple(f"{name} {each.text}." for name, each in missing.items()))
+        thresholds = out_of_reach(spec, {*spec.all_bounds()} - {*report.any_size})
+        report = replace(
+            report, _thresholds=tuple(f"{name} {threshold.text}." for name, threshold in thresholds.items())
+        )
     if not check.is_searchable and spec.written_source:  # too large to search, so try the file's own bounds
         with suppress(ModelError, SpecError, UsageError):
             check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
     coverage = check.run_plan(plans.IDLE_ACTIONS).shared(ActionCoverage)
     if has_same_bounds:
-        found = replace(found, _idle=coverage.idle, _unseen=coverage.unseen)
-    else:  # what is idle at these bounds may run at those of the proof
-        found = replace(found, _idle=(), _unseen=coverage.idle + coverage.unseen)
-    return _with_limit(found, check)
+        report = replace(report, _idle=coverage.idle, _unseen=coverage.unseen)
+    else:  # an action that is dead at these bounds may run at the bounds of the proof
+        report = replace(report, _idle=(), _unseen=coverage.idle + coverage.unseen)
+    return _with_limit(report, check)
 
 
-def _with_limit(found: Certification, check: BoundedCheck) -> Certification:
+def _with_limit(report: Certification, check: BoundedCheck) -> Certification:
     """Add the limit that has ended the check's plan, if one has."""
-    return replace(found, stopped=reason_of(check.limit)) if check.limit else found
+    return replace(report, stopped=reason_of(check.limit)) if check.limit else report
 
 
 def updated(
-    found: Certification, protocol: Protocol, certificate: InductionCertificate, evidence: Sequence[Evidence]
+    report: Certification, protocol: Protocol, certificate: InductionCertificate, evidence: Sequence[Evidence]
 ) -> Certification:
-    """Set the status of each invariant and lemma from the evidence. The certificate says why one is not proved.
+    """Set the status of each invariant and lemma from the evidence. The certificate says why a claim is not proved.
 
-    A claim is proved only for runs without a model error. `Certification.is_proved` asks that there are no others."""
-    dropped = {each.name: each for each in certificate.dropped}
-    by_name = {each.name: each for each in protocol.properties}
-    proofs = [each for each in evidence if isinstance(each, Inductive)]
-    scope = Scope.of(protocol, found.spec)
+    A claim is proved only for runs without a model error, such as a value out of range. `Certification.is_proved` also
+    requires `in_domains`, the proof that no run has such an error.
+    """
+    dropped = {failure.name: failure for failure in certificate.dropped}
+    properties = {prop.name: prop for prop in protocol.properties}
+    proofs = [proof for proof in evidence if isinstance(proof, Inductive)]
+    scope = Scope.of(protocol, report.spec)
 
-    def claim(predicate: Predicate) -> Claim:
+    def make_claim(predicate: Predicate) -> Claim:
         name = predicate.name
         summary = " ".join(predicate.summary.split())
         if isinstance(predicate, LivenessProperty):
@@ -207,15 +220,15 @@ def updated(
         holds = judged(scope, predicate, proofs, up_to_errors=True).verdict is Verdict.HOLDS
         if holds or name not in dropped:
             return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
-        number = dropped[name].step
-        step = "" if number is None else step_text(protocol, protocol.steps[number])
+        step_number = dropped[name].step
+        step = "" if step_number is None else step_text(protocol, protocol.steps[step_number])
         return Claim(name, _STATUS[dropped[name].reason], summary, step)
 
     return replace(
-        found,
-        invariants=tuple(claim(by_name[name]) for name in found.spec.invariants),
-        lemmas=tuple(map(claim, protocol.lemmas)),
-        in_domains=any(each.in_domains for each in proofs),
+        report,
+        invariants=tuple(make_claim(properties[name]) for name in report.spec.invariants),
+        lemmas=tuple(map(make_claim, protocol.lemmas)),
+        in_domains=any(proof.in_domains for proof in proofs),
         searchable=fits_a_search(protocol),
         steps=len(protocol.steps),
         steps_checked=certificate.steps_checked,

@@ -1,4 +1,9 @@
-"""One round of writing a proof: induction with the written lemmas, and a review if that fails."""
+"""Implements `tidegauge lemmas`, which gives quick feedback to a user who is writing an inductive proof by hand.
+
+The user edits the lemmas and runs the command, round after round. Each `Round` has a counterexample, a proof, or a
+review that says which lemmas are false and which steps break the others. Unlike `certify`, the command never runs the
+slow lemma learner.
+"""
 
 from __future__ import annotations
 
@@ -24,23 +29,26 @@ from tidegauge.model.errors import UsageError
 
 
 def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool = False) -> Round:
-    """Try to prove the invariants with the written lemmas, and with guessed ones if `guesses` is set.
+    """Try to prove the invariants with the handwritten lemmas and, if `may_guess` is set, with lemmas from templates.
 
-    Lemmas may be inductive by an accident of small bounds, so a proof is repeated with each bound one larger."""
-    safety = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
-    if not safety or spec.unbounded:
+    Handwritten lemmas may be inductive by an accident of small bounds, so their proof is repeated with larger bounds.
+    """
+    invariant_names = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
+    if not invariant_names or spec.unbounded:
         raise UsageError("lemmas needs an invariant, and a number for each bound", instead="Use tidegauge check")
-    spec = replace(spec, invariants=safety)
+    spec = replace(spec, invariants=invariant_names)
     clock = options.clock(observer)
-    first = _at_its_bounds(spec, options, clock, guesses)
-    if not first.is_proved or first.guesses:
-        return first
+    base_round = _at_its_bounds(spec, options, clock, guesses)
+    if not base_round.is_proved or base_round.guesses:
+        return base_round
     # A bound of 0 stays, and so do the crashes and losses that the user has stated.
-    raised = (name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in kept_counts(spec))
-    if larger := {name: spec.all_bounds()[name] + 1 for name in raised}:
+    bounds_to_raise = (
+        name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in kept_counts(spec)
+    )
+    if larger_bounds := {name: spec.all_bounds()[name] + 1 for name in bounds_to_raise}:
         with suppress(*TOO_LARGE), sized_for_proofs():
-            return replace(_at_its_bounds(spec._resized(larger), options, clock, guesses=False), first=spec)
-    return first
+            return replace(_at_its_bounds(spec._resized(larger_bounds), options, clock, guesses=False), first=spec)
+    return base_round
 
 
 def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) -> Round:
@@ -53,16 +61,21 @@ def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) ->
         certificate = check.shared(Proof).certificate
         if check.refuted or certificate is None:
             return Round(spec, violation=next(map(check.trace_to, check.refuted), None))
-        written, certificate = as_written(check, certificate)  # with the lemmas that read the history too
+        # Lemmas that use history variables are proved in a separate check, and the feedback must include them.
+        full_check, certificate = as_written(check, certificate)
         if not check.unproved:
             if check.account.guesses:
                 return Round(spec, is_proved=True, guesses=check.account.guesses)
-            lost = lost_lemmas(written, certificate)
-            return Round(spec, is_proved=True, unproved=tuple(each.name for each in lost if is_users(each)))
+            dropped_lemmas = lost_lemmas(full_check, certificate)
+            return Round(
+                spec, is_proved=True, unproved=tuple(lemma.name for lemma in dropped_lemmas if is_users(lemma))
+            )
         with prints_aside():
-            reviewed = review(written, certificate)
-        # The review's search for false claims may have refuted an invariant.
-        runs = (each.run for each in reviewed.setbacks if each.run and each.name in spec.invariants)
-        return Round(spec, review=reviewed, violation=next(runs, None), has_guessed=guesses)
+            proof_review = review(full_check, certificate)
+        # The review's search for false lemmas may have refuted an invariant.
+        violations = (
+            problem.run for problem in proof_review.setbacks if problem.run and problem.name in spec.invariants
+        )
+        return Round(spec, review=proof_review, violation=next(violations, None), has_guessed=guesses)
     except KeyboardInterrupt as interruption:
         return Round(spec, stopped=reason_of(interruption))

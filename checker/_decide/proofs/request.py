@@ -1,4 +1,9 @@
-"""Chooses between a proof within bounds and one for all sizes, by the spec and by what the user has asked for."""
+"""Chooses whether `certify` proves a spec within fixed bounds or for all sizes.
+
+The command line, the Python API and the gate all call `choose_proof`. The proof is for all sizes if the user passes
+`--all-sizes`. It is also for all sizes if the spec asks for that, by its `[certify]` table or by leaving its bounds
+open, unless the user gives a number for the logs, records or epochs.
+"""
 
 from __future__ import annotations
 
@@ -24,25 +29,25 @@ def requested(
     since `--set` takes bounds too."""
     from tidegauge.checker._decide.proofs.claims import certify_within_bounds
 
-    table = spec.proof
-    to_prove = spec.at_proof_bounds()
+    certify_table = spec.proof
+    proof_spec = spec.at_proof_bounds()
     # New projects select `Recoverability`, which induction cannot prove. The report warns that it is left out.
     if RECOVERABILITY in spec.document.data.get(PROGRESS, ()):
-        others = tuple(name for name in to_prove.invariants if name != RECOVERABILITY)
-        to_prove = replace(to_prove, invariants=others or to_prove.invariants)
-    kept = {name for name, value in bounds.items() if value != UNBOUNDED}  # these keep their numbers in any proof
+        other_names = tuple(name for name in proof_spec.invariants if name != RECOVERABILITY)
+        proof_spec = replace(proof_spec, invariants=other_names or proof_spec.invariants)
+    fixed_bounds = {name for name, value in bounds.items() if value != UNBOUNDED}
     # Without a `[certify]` table, a spec that leaves its bounds to the checker asks for all sizes.
-    is_sizeless = table is None and (spec.method == SIZELESS or spec._is_unsized)
-    is_bounded = table.is_bounded if table else not is_sizeless
-    given_sizes = kept.intersection(SIZES)  # of the logs, records and epochs
+    leaves_bounds_open = certify_table is None and (spec.method == SIZELESS or spec._is_unsized)
+    is_bounded = certify_table.is_bounded if certify_table else not leaves_bounds_open
+    given_sizes = fixed_bounds.intersection(SIZES)  # of the logs, records and epochs
     if not all_sizes and (is_bounded or given_sizes):
-        return to_prove, certify_within_bounds
+        return proof_spec, certify_within_bounds
     from tidegauge.checker._decide.proofs.all_sizes import certify_all_sizes
 
-    if table:
-        if table.all_sizes:  # the invariants that it lists for such a proof
-            to_prove = replace(to_prove, invariants=table.all_sizes)
-        return to_prove, partial(certify_all_sizes, kept=kept.union(table.kept), inherited=())
-    if is_sizeless and not all_sizes:
-        kept.update(kept_counts(spec))  # the crashes and losses that the spec states, as in `check`
-    return to_prove, partial(certify_all_sizes, kept=kept, inherited=spec.document.fixed_counts)
+    if certify_table:
+        if certify_table.all_sizes:  # the invariants that the table lists for such a proof
+            proof_spec = replace(proof_spec, invariants=certify_table.all_sizes)
+        return proof_spec, partial(certify_all_sizes, kept=fixed_bounds.union(certify_table.kept), inherited=())
+    if leaves_bounds_open and not all_sizes:
+        fixed_bounds.update(kept_counts(spec))  # the crashes and losses that the spec states, as in `check`
+    return proof_spec, partial(certify_all_sizes, kept=fixed_bounds, inherited=spec.document.fixed_counts)

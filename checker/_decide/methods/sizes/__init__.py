@@ -1,1 +1,1 @@
-"""Methods that go beyond the bounds and the cluster of the spec."""
+"""The searches and proofs that go beyond a spec's bounds: to longer logs, more epochs and other numbers of replicas."""

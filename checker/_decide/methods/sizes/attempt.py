@@ -1,7 +1,11 @@
-"""The start of a proof for all sizes.
+"""Prepares an inductive proof for all sizes, in which bounds such as the length of a log are symbolic.
 
-Such a proof reads the symbolic staging, in which the lifted bounds are unknown. It begins with two steps at small
-bounds: the audit, and an induction by SAT that selects the lemmas. *Aids* are guessed lemmas and a history of epochs.
+The user's Python is translated to formulas (staged) twice: at small fixed bounds, and with symbolic bounds. Two things
+happen before the proof itself. An audit checks by SAT that both translations agree at fixed bounds. Then induction at
+the small bounds selects the lemmas that are worth trying for all sizes.
+
+`all_sizes_proof.py`, `clusters.py` and `certify --all-sizes` call `start_proof`, and then run the attempt that it
+returns. A machine is a user's edited copy of a shipped state machine, its original.
 """
 
 from __future__ import annotations
@@ -30,49 +34,53 @@ from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proof
 
 def attempt_at(
     spec: Spec,
-    lifted: Collection[str],
+    symbolic_bounds: Collection[str],
     options: Options,
     clock: Clock,
-    context: Context,
+    solver: Context,
     with_lemmas: bool = True,
     aids: Aids = NO_AIDS,
 ) -> Attempt:
-    """Begin a proof for any values of the `lifted` bounds: stage the spec, audit it, and prove it at its own bounds.
+    """Stage the spec, audit it and prove it at its own bounds. Return the attempt, ready for the symbolic proof.
 
-    Its certificate is about the spec without the `aids`. It is only for the invariants unless `with_lemmas`.
+    `auxiliaries` are guessed lemmas and history variables that the proof may use. The final certificate is about the
+    spec without them. It covers only the invariants, unless `certify_lemmas` is set.
     """
     bounds = spec.all_bounds()
-    fixed = {*bounds} - {*lifted}
+    fixed_bounds = {*bounds} - {*symbolic_bounds}
     edits = traits_of(spec.protocol_source).edits()
     if edits and edits.reads_history():
         aids = aids._replace(has_history=True)
 
-    def staged(source: Spec, has_lemmas: bool) -> Attempt:
+    def stage_attempt(source: Spec, has_lemmas: bool) -> Attempt:
         """Stage a spec in both ways, and make an attempt that has not begun."""
-        form, unknown = symbolic_form(source, fixed)
+        form, unknown_bounds = symbolic_form(source, fixed_bounds)
         protocol = source.full_protocol()
         if not has_lemmas:
             protocol = replace(protocol, lemma_sources=())
-        finite = Finite(System(form, options.kept()), protocol, bounds)
-        return Attempt(finite, (*unknown,), spec.invariants, options, clock, context)
+        encodings = Finite(System(form, options.kept()), protocol, bounds)
+        return Attempt(encodings, (*unknown_bounds,), spec.invariants, options, clock, solver)
 
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        attempt = staged(spec, has_lemmas=aids == NO_AIDS)
+        attempt = stage_attempt(spec, has_lemmas=aids == NO_AIDS)
         system = attempt.finite.system
-        audit = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in lifted})
-        audit.stops = bool(edits)  # a machine's verdict says where the audit stopped
+        audit = Audit(system, partial(staged_at, spec), {name: bounds[name] for name in symbolic_bounds})
+        # A machine's audit may stop short of a very large constant, since its verdict then says so.
+        audit.stops = bool(edits)
         # The actions that the edit leaves unchanged need no audit.
-        audit.unreached = attempt.unreached = unreached(spec, system, fixed)
+        audit.unreached = attempt.unreached = unreached(spec, system, fixed_bounds)
     with clock.phase("comparing stagings"):
         attempt.audit(audit, bool(spec.code), with_lemmas)
-    if aids != NO_AIDS:  # the audit was of the plain spec, and the proof is of that with its aids
+    if aids != NO_AIDS:  # the audit was of the plain spec, but the proof needs the auxiliaries
         with clock.phase("staging"), sized_for_proofs(), prints_aside():
-            plain = attempt
-            attempt = staged(with_aids(spec, aids), has_lemmas=True)
-            attempt.take_audit(plain)
-    if edits:  # the original's proof is tried first, and a failure is likeliest at an edited action
-        suspects = {each.name for each in system.actions[1:]} - audit.unreached  # the first makes the initial states
-        records = read_records(edits.records(system.has_crowd, aids.has_history))
-        attempt.advice = Advice(records, suspects, aids.has_history)
+            plain_attempt = attempt
+            attempt = stage_attempt(with_aids(spec, aids), has_lemmas=True)
+            attempt.take_audit(plain_attempt)
+    # Give the prover hints: try the original's proof first, and expect a failure at an edited action.
+    if edits:
+        # Action 0 only makes the initial states.
+        edited_actions = {action.name for action in system.actions[1:]} - audit.unreached
+        stored_instantiations = read_records(edits.records(system.has_crowd, aids.has_history))
+        attempt.advice = Advice(stored_instantiations, edited_actions, aids.has_history)
     attempt.at_small_bounds()
     return attempt

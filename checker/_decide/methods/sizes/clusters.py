@@ -1,8 +1,14 @@
-"""A machine in other clusters than its own: the proof for all of them, or else a search where a loss is likeliest.
+"""Proves a machine for every cluster, or else searches the clusters in which it is most likely to be wrong.
 
-A *loss* is a counterexample to an invariant. The *suspect* cluster is the smallest in which the proof fails, and the
-*probes* are a few fixed ones, such as five replicas with min ISR 3. `check.one_cluster` gets the report's sentence on
-why the verdict is not for any cluster.
+A machine is a user's edited copy of a shipped state machine, and a cluster is a number of replicas with a min ISR. A
+leader that commits as soon as `len(isr) >= 2` is safe with min ISR 2, and wrong with min ISR 3. So once the invariants
+hold at the spec's own bounds, the plan `MACHINE` calls:
+
+1. `prove_for_any_cluster`, an inductive proof in which both numbers are symbolic;
+2. `search_cti_cluster`, in the smallest cluster in which that proof has a counterexample to induction (CTI);
+3. `search_fallback_clusters`, in a few fixed clusters such as five replicas with min ISR 3.
+
+Only the proof can change a verdict. A violation in another cluster becomes a warning.
 """
 
 from __future__ import annotations
@@ -32,68 +38,75 @@ if TYPE_CHECKING:
 ONE_CLUSTER: Final = "The proof is for one cluster"
 
 
-def any_cluster_induction(check: MachineCheck, work: int | None = None) -> Iterator[Evidence]:
-    """Make the proof for any cluster, or note why there is none.
+def any_cluster_induction(check: MachineCheck, solver_budget: int | None = None) -> Iterator[Evidence]:
+    """Yield a proof for any cluster and all sizes, or say in `check.single_cluster_reason` why there is none.
 
-    It counts only if the edit assumes no more in other clusters than in its own."""
+    A proof is rejected if the edit assumes more in other clusters than in its own. For example, the guard `len(isr) <=
+    3` blocks nothing with three replicas, but would hide runs with five.
+    """
     from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
     from tidegauge.checker._decide.methods.sizes.assumptions import Comparison
     from tidegauge.checker._decide.methods.sizes.attempt import attempt_at
 
-    spec = check.at(check.table.SMALL)
-    edits = traits_of(spec.protocol_source).edits()
-    crowd = edits.in_any_cluster() if edits else None
-    if crowd is None or not check.is_in_a_cluster:  # the proof would not cover the spec's own cluster
+    small_spec = check.at(check.table.SMALL)
+    edits = traits_of(small_spec.protocol_source).edits()
+    parameterized_source = edits.in_any_cluster() if edits else None
+    # The proof assumes that min ISR <= replicas. Otherwise it would not cover the spec's own cluster.
+    if parameterized_source is None or not check.is_in_a_cluster:
         return
     if check.aids.has_history:
         check.one_cluster = f"{ONE_CLUSTER}, because it needs the history of epochs."
         return
     try:
         with tuned():
-            general = replace(spec, protocol_source=crowd)
-            context = Context(budget=work)
+            parameterized_spec = replace(small_spec, protocol_source=parameterized_source)
+            solver = Context(budget=solver_budget)
             attempt = attempt_at(
-                general, check.lifted, check.options, check.clock, context, with_lemmas=False, aids=check.aids
+                parameterized_spec, check.lifted, check.options, check.clock, solver, with_lemmas=False, aids=check.aids
             )
+            # Advancing this generator runs the proof, up to the first step that fails.
             if next(attempt.failed_steps(), None):
                 _note_failure(check, attempt)
                 return
         if attempt.certificate:
-            assumed = Comparison(check, attempt.finite, attempt.unreached).in_other_clusters()
-            if assumed:
-                check.one_cluster = f"{ONE_CLUSTER}: {assumed}"
+            extra_assumption = Comparison(check, attempt.finite, attempt.unreached).in_other_clusters()
+            if extra_assumption:
+                check.one_cluster = f"{ONE_CLUSTER}: {extra_assumption}"
                 return
     except TOO_LARGE as error:
-        place = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""  # line 0 is no line
-        check.one_cluster = f"{ONE_CLUSTER}, because of {place}{error.what}."
+        # Line 0 stands for a whole file.
+        location = f"{error.where.portable.removesuffix(':0')}: " if error.where else ""
+        check.one_cluster = f"{ONE_CLUSTER}, because of {location}{error.what}."
         return
     # Name the unproved invariants, or else the unproved lemmas. If there are none, the sentence is empty.
-    left = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
-    check.one_cluster = " ".join(f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in left)
+    unproved_names = [name for name in attempt.failures if name in check.safety] or [*attempt.failures]
+    check.one_cluster = " ".join(
+        f"In other clusters, {name} is not proved: {attempt.failures[name]}." for name in unproved_names
+    )
     if attempt.certificate:
-        yield Inductive.for_all_sizes(attempt.certificate, spec)
+        yield Inductive.for_all_sizes(attempt.certificate, small_spec)
 
 
 def _note_failure(check: MachineCheck, attempt: Attempt) -> None:
-    """Note the failed step, and the smallest cluster in which it fails."""
+    """Record the step at which the proof failed, and the smallest cluster in which that step fails."""
     from tidegauge.checker._core.prove.all_sizes.audit import MOST_REPLICAS
     from tidegauge.checker._core.prove.induction import IN_DOMAINS
 
-    claim = attempt.failure.name
+    broken_name = attempt.failure.name
     action = attempt.failure.step.partition("(")[0]
-    harm = "meet a model error" if claim == IN_DOMAINS else f"break {claim}, which the proof needs"
+    consequence = "meet a model error" if broken_name == IN_DOMAINS else f"break {broken_name}, which the proof needs"
     with check.clock.phase("trying other clusters"):
         cluster = attempt.induction.smallest_cluster(attempt.failure, MOST_REPLICAS)
     if cluster is None:
-        check.one_cluster = f"{ONE_CLUSTER}: in others, {action} might {harm}."
+        check.one_cluster = f"{ONE_CLUSTER}: in others, {action} might {consequence}."
         return
-    check.one_cluster = f"{ONE_CLUSTER}: with {cluster_text(*cluster)}, {action} may {harm}."
-    if claim != IN_DOMAINS:
+    check.one_cluster = f"{ONE_CLUSTER}: with {cluster_text(*cluster)}, {action} may {consequence}."
+    if broken_name != IN_DOMAINS:
         check.suspect = check.table.in_cluster(*cluster, check.lifted)
 
 
 def in_suspect_cluster(check: MachineCheck, plan: Plan) -> None:
-    """Run the plan where the proof for any cluster has failed."""
+    """Search the cluster in which the proof has failed, to see whether the failure is a real bug."""
     assert check.suspect is not None
     with suppress(*TOO_LARGE):
         if _is_fruitless(check, check.suspect, plan):
@@ -101,32 +114,33 @@ def in_suspect_cluster(check: MachineCheck, plan: Plan) -> None:
 
 
 def in_probed_clusters(check: MachineCheck, plan: Plan) -> None:
-    """Run the plan in each of the probes, until it finds a loss.
+    """Search each of a few fixed clusters, and stop at the first violation.
 
-    A probe is skipped if the edited actions preserve the lemmas there at tiny bounds. Learned lemmas may be false
-    in other clusters, so if the proof needed those, none is skipped."""
+    A cluster is skipped if the edited actions preserve the lemmas there at tiny bounds, which is cheap to test. Lemmas
+    that were learned from sampled states may be false in other clusters, so if the proof needed those, none is skipped.
+    """
     from tidegauge.checker._core.prove.all_sizes.goals import TINY
 
-    has_lemmas = check.is_written or (check.own.account.aids != NO_AIDS and not check.is_open)
+    lemmas_are_reusable = check.is_written or (check.own.account.aids != NO_AIDS and not check.is_open)
     for bounds in check.table.PROBES:
         with suppress(*TOO_LARGE):
-            tiny = resized(check.spec, {**bounds, **TINY}, check.safety)
-            if not has_lemmas or growth.fails(check, with_aids(tiny, check.aids), check.edits.actions()):
+            tiny_spec = resized(check.spec, {**bounds, **TINY}, check.safety)
+            if not lemmas_are_reusable or growth.fails(check, with_aids(tiny_spec, check.aids), check.edits.actions()):
                 _is_fruitless(check, bounds, plan)
         if check.warnings:
             return
 
 
 def _is_fruitless(check: MachineCheck, bounds: Mapping[str, int], plan: Plan) -> bool:
-    """Run the plan in another cluster, and return whether it found nothing wrong.
-
-    A counterexample there is no evidence, and gives a warning."""
+    """Search another cluster, and add a warning for a violation. Return True if there is no violation or model
+    error.
+    """
     spec = resized(check.spec, bounds, check.safety)
-    other = check.bounded(without_report(spec)).run_plan(plan)
-    if trace := next(map(other.trace_to, other.refuted), None):
-        found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
+    subcheck = check.bounded(without_report(spec)).run_plan(plan)
+    if trace := next(map(subcheck.trace_to, subcheck.refuted), None):
+        violation = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
         command = f"{checking(check.spec)} {flags_text(dict(bounds))}"
         cluster = cluster_text(*(bounds[name] for name in CLUSTER))
-        check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {found}: `{command}`."))
-    other.raise_limit()
-    return not (other.refuted or other.has_fault)
+        check.warnings.append(Caveat(CaveatKind.OTHER_CLUSTER, f"With {cluster}, {violation}: `{command}`."))
+    subcheck.raise_limit()
+    return not (subcheck.refuted or subcheck.has_fault)

@@ -1,7 +1,11 @@
-"""Methods that run a plan at fixed bounds for a check of all sizes. They differ in what they make of the result.
+"""Runs checks at fixed bounds on behalf of a check for all sizes.
 
-`check.bounded(spec)` makes the check at fixed bounds. `check.take` adopts its evidence, and `check.pass_on_end` only
-raises the limit or the model error that has ended it. `TOO_LARGE` are the errors with which bounds are refused.
+A counterexample at any bounds refutes an invariant for all sizes, and a proof for all sizes starts from a proof at
+small bounds. So `plans/` calls these functions with a nested plan (a list of searches and proofs), and often with a
+spec at the bounds to try. Most create a subcheck and run the plan on it. They differ in how much of its evidence the
+parent check adopts.
+
+A machine is a user's edited copy of a shipped state machine, and its base bounds are the bounds in its spec.
 """
 
 from __future__ import annotations
@@ -25,77 +29,86 @@ from tidegauge.checker.spec import Spec
 
 
 def with_all_replicas(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at these bounds, and take its evidence."""
+    """Run the plan at the bounds of this spec, and adopt all its evidence."""
     yield from check.take(check.bounded(spec).run_plan(plan))
 
 
 def search_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan, method: str = SEARCH) -> Iterator[Evidence]:
     """Run the plan with the fewest replicas, which is far cheaper. Only traces that replay with all replicas count."""
-    few = check.bounded(without_report(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
-    yield from _replayed(check, spec, few)
-    check.pass_on_end(few)
+    subcheck = check.bounded(without_report(with_fewest_replicas(spec)), method, reductions=False).run_plan(plan)
+    yield from _replayed(check, spec, subcheck)
+    check.pass_on_end(subcheck)
 
 
-def _replayed(check: AllSizesCheck, spec: Spec, cheaper: BoundedCheck) -> Iterator[Evidence]:
-    """Take those counterexamples of a cheaper check that replay on the spec."""
-    if traces := list(filter(None, map(cheaper.trace_to, cheaper.refuted))):
-        full = check.bounded(spec)
-        full.account = cheaper.account
-        for trace in filter(None, map(Replayer(full.protocol).carry_over, traces)):
-            full.add(full.reached(trace, QUICK))
-        yield from check.take(full)
+def _replayed(check: AllSizesCheck, spec: Spec, cheaper_check: BoundedCheck) -> Iterator[Evidence]:
+    """Adopt those counterexamples of a cheaper check that can be replayed on the spec."""
+    if traces := list(filter(None, map(cheaper_check.trace_to, cheaper_check.refuted))):
+        full_check = check.bounded(spec)
+        full_check.account = cheaper_check.account
+        for trace in filter(None, map(Replayer(full_check.protocol).carry_over, traces)):
+            full_check.add(full_check.reached(trace, QUICK))
+        yield from check.take(full_check)
 
 
 def sample_with_fewest(check: AllSizesCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Run `search_with_fewest` under the method `quick`. Bounds that turn out to be too large are passed over."""
+    """Like `search_fewest_replicas`, but accept a trace of any length, and skip bounds that turn out to be too
+    large.
+    """
     with suppress(*TOO_LARGE):
         yield from search_with_fewest(check, spec, plan, QUICK)
 
 
-def at_small_bounds(check: AllSizesCheck, states: int, plan: Plan, tests_vacuity: bool = True) -> Iterator[Evidence]:
-    """Run the plan at the bounds with which a proof for all sizes begins. Its searches may take so many states."""
-    most = check.options.max_states or states
-    small = check.bounded(check.at(check.table.SMALL), AUTO, max_states=most, reductions=False)
+def at_small_bounds(
+    check: AllSizesCheck, default_max_states: int, plan: Plan, tests_vacuity: bool = True
+) -> Iterator[Evidence]:
+    """Run the plan at the bounds with which a proof for all sizes begins."""
+    max_states = check.options.max_states or default_max_states
+    subcheck = check.bounded(check.at(check.table.SMALL), AUTO, max_states=max_states, reductions=False)
     if not tests_vacuity:
-        small.command = replace(small.command, tests_vacuity=False)
-    yield from check.take(small.run_plan(plan))
+        subcheck.command = replace(subcheck.command, tests_vacuity=False)
+    yield from check.take(subcheck.run_plan(plan))
 
 
-def again_at_small_bounds(check: AllSizesCheck, states: int, plan: Plan) -> Iterator[Evidence]:
-    """Run `at_small_bounds` without the witnesses and actions, which the first check there has looked for."""
-    return at_small_bounds(check, states, plan, tests_vacuity=False)
+def again_at_small_bounds(check: AllSizesCheck, default_max_states: int, plan: Plan) -> Iterator[Evidence]:
+    """Run `check_small_bounds` without the vacuity checks, which the first check at those bounds has made."""
+    return at_small_bounds(check, default_max_states, plan, tests_vacuity=False)
 
 
 # Only for a machine
 
 
 def at_first_bounds(check: MachineCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at the machine's first bounds, and take its evidence."""
+    """Run the plan at the machine's base bounds, and adopt all its evidence."""
     yield from check.take(check.own.run_plan(plan))
 
 
 def in_machines_group(check: BoundedCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run a part of the machine's plan early, from within the plan of its first bounds.
+    """Pause the check at a machine's base bounds, to run a plan early on its parent, the check for all sizes.
 
-    A model error that only larger bounds have does not end the plan of the first ones."""
+    A model error that occurs only at larger bounds does not end the check at the base bounds.
+    """
     assert check.machine is not None
     try:
         yield from check.machine.meanwhile(plan)
     except LimitReached as limit:
-        if limit.stopped is not Stopped.SOME_SIZES:  # which stands for that model error
+        if limit.stopped is not Stopped.SOME_SIZES:  # `SOME_SIZES` stands for such a model error
             raise
 
 
 def sample_aside(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan at these bounds for a counterexample alone. Anything else is left to later methods."""
+    """Run the plan at these bounds, and adopt only a counterexample. Anything else is left to later searches and
+    proofs.
+    """
     with suppress(*TOO_LARGE):
-        aside = check.bounded(without_report(spec)).run_plan(plan)
-        yield from _replayed(check, spec, aside)
-        aside.raise_limit()
+        subcheck = check.bounded(without_report(spec)).run_plan(plan)
+        yield from _replayed(check, spec, subcheck)
+        subcheck.raise_limit()
 
 
 def wider_proof(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan as a proof at the bounds of this spec. If it succeeds, the verdict states those bounds."""
+    """Try a proof at the bounds of this spec, for lack of a proof for all sizes. The verdict then states those
+    bounds.
+    """
     if spec.all_bounds() == check.spec.all_bounds():
         check.wider = check.own
         return
@@ -106,14 +119,14 @@ def wider_proof(check: MachineCheck, spec: Spec, plan: Plan) -> Iterator[Evidenc
 
 
 def idle_actions_of(check: MachineCheck) -> set[str]:
-    """Give the actions that should run, but were not seen to at the first bounds."""
+    """Return the actions that should run, but were not seen to at the base bounds."""
     coverage = check.own.shared(ActionCoverage)
     return {*coverage.idle, *coverage.unseen} - {*check.spec.never_enabled}
 
 
 def later_actions(check: MachineCheck, spec: Spec, plan: Plan) -> None:
-    """Note which of the actions that were not seen at the first bounds the plan sees run at these bounds."""
+    """Record which of the actions that were missing at the base bounds can run at these larger bounds."""
     with suppress(*TOO_LARGE):
-        later = check.bounded(spec).run_plan(plan)
-        check.run_later = idle_actions_of(check) & later.taken
-        check.pass_on_end(later)
+        subcheck = check.bounded(spec).run_plan(plan)
+        check.run_later = idle_actions_of(check) & subcheck.taken
+        check.pass_on_end(subcheck)

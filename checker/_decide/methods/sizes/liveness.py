@@ -1,4 +1,10 @@
-"""Methods for temporal properties, if the spec leaves its bounds to the checker."""
+"""Checks temporal properties for a spec that leaves its bounds to the checker.
+
+Unlike invariants, temporal properties are not proved for all sizes, since their check needs the graph of all states. So
+`LIVENESS` in `plans/policy.py` calls `search_at_bounds` for each of the `searchable_specs`. If the user's code has a
+large constant, `flag_unreached_thresholds` then tests whether those small bounds have made the result vacuous. The
+result is left in `LivenessCheck.outcome`.
+"""
 
 from __future__ import annotations
 
@@ -27,35 +33,39 @@ from tidegauge.model.errors import ModelFault
 
 
 def in_own_group(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
-    """Run the plan in the group of the spec's temporal properties."""
+    """Run a plan's searches on the check of the temporal properties. A violation ends the check of the invariants
+    too.
+    """
     check.live.largest_number = check.largest_number
     yield from check.live.meanwhile(plan)
 
 
 def small_enough(check: LivenessCheck) -> list[Spec]:
-    """Give the spec at bounds at which every state can be searched. The first has the longest logs."""
-    bare = replace(check.spec, reachable=(), queries=())
-    return [resized(bare, bounds, check.names) for bounds in table_of(bare).for_liveness(check.largest_number)]
+    """Return the spec at several bounds at which every state can be searched. The first spec has the longest logs."""
+    bare_spec = replace(check.spec, reachable=(), queries=())
+    return [
+        resized(bare_spec, bounds, check.names) for bounds in table_of(bare_spec).for_liveness(check.largest_number)
+    ]
 
 
 def search(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
     """Run the plan at the bounds of this spec, unless an earlier run has found that the properties hold there."""
-    in_memory = replace(check.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
-    options = replace(in_memory, method=SEARCH, coverage=False, symmetry="off")
-    own = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
-    asked = own.with_coverage_goals.content_hash, spec.stated_bounds(), options.max_states, options.depth
-    key = key_of(source_hash(), repr(asked))
-    if stored := recall(options.kept(), key, Outcome):
-        outcome = replace(stored, _spec=spec, phases=check.clock.seconds)
+    in_memory_options = replace(check.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
+    options = replace(in_memory_options, method=SEARCH, coverage=False, symmetry="off")
+    subcheck = BoundedCheck.of(spec, options, check.clock, Command(tests_vacuity=False))
+    question = subcheck.with_coverage_goals.content_hash, spec.stated_bounds(), options.max_states, options.depth
+    key = key_of(source_hash(), repr(question))
+    if cached_outcome := recall(options.kept(), key, Outcome):
+        outcome = replace(cached_outcome, _spec=spec, phases=check.clock.seconds)
     else:
         try:
-            outcome = outcome_of(own.run_plan(plan), SEARCH)
-        except ModelFault as fault:
-            raise spec.rephrase(fault) from fault
+            outcome = outcome_of(subcheck.run_plan(plan), SEARCH)
+        except ModelFault as model_error:
+            raise spec.rephrase(model_error) from model_error
         if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
             remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
     error = outcome.fault and spec.rephrase(outcome.fault)
-    # At such small bounds, an idle action or an unwritten variable is no sign of a mistake.
+    # At such small bounds, an action that never runs or a variable that is never written is no sign of a mistake.
     check.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
     for reason in outcome.reasons:
         if reason.stopped and reason.stopped in LIMITS:
@@ -63,8 +73,9 @@ def search(check: LivenessCheck, spec: Spec, plan: Plan) -> None:
 
 
 def thresholds(check: LivenessCheck) -> None:
-    """Mark the result as not exercised if even the longest logs keep a threshold out of reach."""
+    """Mark the result as not exercised if even the longest logs cannot trigger a comparison such as `offset > 5`."""
     with check.clock.phase("staging"):
-        found = out_of_reach(small_enough(check)[0], SIZES)
-    missing = {name: replace(each, bound="") for name, each in found.items()}  # the user cannot raise these bounds
-    check.outcome = check.outcome and with_thresholds(check.outcome, missing)
+        thresholds = out_of_reach(small_enough(check)[0], SIZES)
+    # Drop the advice on which bound to raise, since the user cannot raise these bounds.
+    without_advice = {name: replace(threshold, bound="") for name, threshold in thresholds.items()}
+    check.outcome = check.outcome and with_thresholds(check.outcome, without_advice)

@@ -1,4 +1,8 @@
-"""Methods that show what a check of all sizes knows so far. They yield no evidence of their own."""
+"""Publishes what a check for all sizes knows so far, before it starts on work that may take much longer.
+
+The plans `MACHINE` and `POLICY` call these functions once the invariants hold at small bounds. If `tidegauge gate`
+later has to stop the check's process, it can still report the verdicts that were published.
+"""
 
 from __future__ import annotations
 
@@ -17,23 +21,27 @@ from tidegauge.checker._decide.groups.rows import Plan
 from tidegauge.checker._decide.methods.learning import written_down
 
 
-def announce(check: AllSizesCheck, *further: InvariantOutcome) -> None:
-    """Hand the observer the verdicts so far, which a gate reports if it has to stop this process."""
-    so_far = unfinished((), Stopped.INTERRUPTED)
-    tell_decided(check.clock.observer, replace(so_far, invariants=(*check.verdicts, *further), _advice=check.covered()))
+def announce(check: AllSizesCheck, *extra_verdicts: InvariantOutcome) -> None:
+    """Hand the observer the outcome to report if this process is stopped from now on."""
+    empty_outcome = unfinished((), Stopped.INTERRUPTED)
+    tell_decided(
+        check.clock.observer,
+        replace(empty_outcome, invariants=(*check.verdicts, *extra_verdicts), _advice=check.covered()),
+    )
 
 
 def learned_source(check: MachineCheck) -> None:
-    """Note the learned lemmas as Python, for the report and for the proof for all sizes."""
+    """Record the automatically learned lemmas as Python source, for the report and for the proof for all sizes."""
     check.own.note(suggestion=written_down(check.own))
 
 
 def provisional_verdict(check: AllSizesCheck, plan: Plan) -> Iterator[Evidence]:
-    """Decide `Recoverability` before its turn, and show what is known. Only a stuck state ends the check."""
+    """Decide `Recoverability` now, and not last as usual, and publish a proof. A stuck state ends the whole check."""
     assert check.recovery is not None
-    with suppress(*FAILURES):  # the row "recovery" reports them later
+    with suppress(*FAILURES):  # they are raised again at the property's usual turn
         check.recovery.settled(plan)
-    yield from check.recovery.early(())  # no rows: this only passes on a stuck state or a limit
-    if found := check.recovery.proof:
+    # An empty plan runs nothing. This call only passes on a stuck state or a resource limit.
+    yield from check.recovery.early(())
+    if recovery_proof := check.recovery.proof:
         check.recovery.announce()
-        announce(check, found)
+        announce(check, recovery_proof)

@@ -1,8 +1,12 @@
-"""Finds the actions of a copy that its edit leaves unchanged at any bounds. This code is trusted.
+"""Finds the actions that a user's edit of a shipped machine leaves unchanged at any bounds. This code is trusted.
 
-The tests audit the frozen originals. An action needs no audit of its own if it has the original's symbolic form and
-largest numbers, the variables have the original's types, and its ordinary staging equals the original's. Such
-an action is *unreached* by the edit. Symbolic forms are compared by their *outlines*: a digest of each type and action.
+A proof for all sizes translates each action twice, with fixed and with symbolic bounds, and must check that the two
+translations agree. The project's tests have made that costly check for the shipped original. So `proof_setup.py` skips
+the check for each action that this module returns.
+
+An action counts as unedited if both its translations and its largest constants equal the original's, and the original's
+variables keep their types. Symbolic translations are compared by their `Outline`, which has a digest of each type and
+each action.
 """
 
 from __future__ import annotations
@@ -22,33 +26,42 @@ from tidegauge.checker.spec._internal.symbolic import symbolic_form
 _KIND: Final = "outlines"
 
 
-def unreached(spec: Spec, system: System, fixed: Collection[str]) -> set[str]:
-    """Return the actions that equal the original's at any bounds. `system` is the spec's, with these bounds fixed."""
+def unreached(spec: Spec, system: System, fixed_bounds: Collection[str]) -> set[str]:
+    """Return the actions that equal the original's at any bounds. `system` is the spec's symbolic translation."""
     edits = traits_of(spec.protocol_source).edits()
     if not edits:
         return set()
-    alike = edits.like_the_original()  # the actions whose ordinary staging is the original's
-    if not alike:
+    same_at_fixed_bounds = edits.like_the_original()
+    if not same_at_fixed_bounds:
         return set()
-    ours = Outline.of(system)
-    theirs = _of_the_original(spec, system, fixed, edits.sketch.name)  # that file's name identifies the original
-    if not {*theirs.types} <= {*ours.types}:  # the copy may add variables, but not change one
+    edited = Outline.of(system)
+    # Each shipped machine has its own file with a recovery proof, so that file's name identifies the original.
+    original = _of_the_original(spec, system, fixed_bounds, edits.sketch.name)
+    if not {*original.types} <= {*edited.types}:  # the edit may add variables, but not change one
         return set()
-    # The first action makes the initial states. It need not be in `alike`, since every audit compares those.
-    start = system.actions[0].name
-    return {name for name in (start, *alike) if name in ours.actions and ours.actions[name] == theirs.actions.get(name)}
+    # The first action makes the initial states. Its digest is enough, since the initial states of the two translations
+    # are always compared.
+    init_action = system.actions[0].name
+    return {
+        name
+        for name in (init_action, *same_at_fixed_bounds)
+        if name in edited.actions and edited.actions[name] == original.actions.get(name)
+    }
 
 
-def _of_the_original(spec: Spec, system: System, fixed: Collection[str], machine: str) -> Outline:
-    """Stage the original as `system` was staged, and return its outline. That is stored."""
+def _of_the_original(spec: Spec, system: System, fixed_bounds: Collection[str], machine_id: str) -> Outline:
+    """Translate the original in the same way as `system`, and return its outline. The outline is cached."""
     cache = IN_USE.get()
-    names = sorted(each.name for each in system.actions)  # they show whether the machine uses `on_fetch`
-    key = key_of(source_hash(), repr((machine, names, system.has_crowd, sorted(fixed), spec.all_bounds())))
-    if stored := cache.load(_KIND, key):
-        return Outline(*json.loads(stored))
+    # The names belong in the key because they show whether the machine uses the hook `on_fetch`.
+    action_names = sorted(action.name for action in system.actions)
+    key = key_of(
+        source_hash(), repr((machine_id, action_names, system.has_crowd, sorted(fixed_bounds), spec.all_bounds()))
+    )
+    if cached_json := cache.load(_KIND, key):
+        return Outline(*json.loads(cached_json))
     source = traits_of(spec.protocol_source).without_code(spec.document)
     assert source is not None
-    form, _ = symbolic_form(replace(spec, protocol_source=source, user_invariants=None), fixed)
-    found = Outline.of(System(form))
-    cache.store(_KIND, key, json.dumps(found).encode())
-    return found
+    form, _ = symbolic_form(replace(spec, protocol_source=source, user_invariants=None), fixed_bounds)
+    outline = Outline.of(System(form))
+    cache.store(_KIND, key, json.dumps(outline).encode())
+    return outline
