@@ -1,26 +1,26 @@
-"""What runs when. Each plan is a table, which `Group.run_plan` reads from the top.
+"""The order in which a check runs its searches and proofs. Each plan is a list of rows, which `Group.run_plan` runs.
 
 | Input | Plan |
 |---|---|
-| A machine that leaves its bounds open | `machine.MACHINE` |
-| A policy that leaves its bounds open | `policy.POLICY` |
-| Any other spec, and the first bounds of a machine | `bounded.BOUNDED` |
-| `certify` and `lemmas` | those of `certify` |
+| A machine (an edited copy of a shipped state machine) that leaves its bounds open | `machine.MACHINE` |
+| A truncation policy for the full Kafka model that leaves its bounds open | `policy.POLICY` |
+| Any other spec, and a machine at the bounds in its spec | `bounded.BOUNDED` |
+| The commands `certify` and `lemmas` | the plans in `certify.py` |
 
-`conclusion.py` has what follows in every check: `recovery.RECOVERY` if that is selected, and then the findings.
+`conclusion.py` has what follows in every check: `Recoverability` if that is selected, and then the search for warnings.
 
-A row runs its method if all its conditions hold at that moment. `conditions.py` and `budgets.py` say what each name
-means. `groups/rows.py` has the other columns. A plan ends early:
+A row (`groups/rows.py`) calls a function from `methods/` if all its conditions (`conditions.py`) hold at that moment,
+and passes it a limit on its work (`budgets.py`). A plan ends early:
 
-- at a limit, or at Ctrl-C;
-- once nothing in its group is open. A later plan on that group, such as a search for a stall, then runs no row;
+- at a resource limit, or at Ctrl-C;
+- once its check has nothing left to decide, in which case a later plan on that check runs no row either;
 - after a breadth-first search that has decided all that was open;
-- at the first counterexample, under the method `quick` and in any check of all sizes;
-- at a counterexample in a plan that one of its rows runs, such as an early search for a stall.
+- at the first counterexample, under `--method quick` and in any check for all sizes;
+- at a counterexample in a nested plan, such as an early search for a state that cannot recover.
 
-A method that finds a counterexample also shortens it. If it is nearly within the short search's depth, that search is
-continued for a shortest one.
+A row that finds a counterexample also shortens it. If the counterexample is barely deeper than the initial
+breadth-first search got, a longer search looks for a shortest one.
 
 A machine is checked under `quick`, and expects every property to hold. `TIDEGAUGE_DEBUG=1` logs each row that runs. The
-order was measured on whole checks: to run the cheapest method first takes up to three times as long.
+order was measured on whole checks: always running the cheapest row first takes up to three times as long.
 """

@@ -1,12 +1,13 @@
-"""The plan at fixed bounds. Read `BOUNDED`, near the end, first.
+"""The order of the searches and proofs in a check at fixed bounds. Read `BOUNDED`, near the end, first.
 
-The cheapest means come first: stored runs, a short breadth-first search, and induction with the written lemmas. If
-induction fails, there is either a bug or a missing lemma. Searches for the one (`sampling`) and for the other (guesses,
-`learner`) then take ever longer turns. Last, a search finds the witnesses and decides whatever is left.
+The cheapest means come first: replays of stored runs, a short breadth-first search, and induction with the handwritten
+lemmas. If induction fails, there is either a bug or a missing lemma. So sampling for a bug alternates with guessing and
+learning lemmas, under growing budgets. Last, a search decides whatever is left, and finds the witnesses: the conditions
+that some run must reach.
 
-A row runs its method if all conditions under `when` hold, and hands it the `budget` and any nested `plan`. A `Block`
-shares conditions among rows, and `EndOfStage` only shows progress. Models are *large* if the short search cannot
-finish, and *huge* or *vast* if they have very many steps and cells.
+`Group.run_plan` runs a plan from the top. A `Row` has a label for the log, and a function that it calls with the
+`budget` and any nested `plan` if all conditions under `when` hold. A `Block` shares conditions among rows, and
+`EndOfStage` only shows progress. A machine is a user's edited copy of a shipped state machine.
 """
 
 from __future__ import annotations
@@ -40,8 +41,8 @@ from tidegauge.checker._decide.plans.shared_rows import (
     sampling,
 )
 
-#: Samples a huge model before anything is compiled for a breadth-first search. Its rows are nested in one, so that the
-#: short search at the end still runs after a counterexample, to find a shortest one.
+#: Samples a model with very many steps and variables, before anything is compiled for a breadth-first search. The rows
+#: are nested, so that the short search at the end still runs after a counterexample, to find a shortest one.
 HUGE_MODEL_FIRST: Final = Row(
     "huge model",
     deep.unless_in_vain,
@@ -73,7 +74,7 @@ _CHEAP_ANSWERS: Final[Plan] = [
         ],
         when=[c.is_quick],
     ),
-    # It has only the written lemmas, and gives up at the first step that breaks one.
+    # This uses only the handwritten lemmas, and gives up at the first step that breaks one.
     Row("expected proof", induction.expected_proof, when=[c.expects_cheap_proof, c.stored_runs_reach_witnesses]),
     Block([HUGE_MODEL_FIRST], when=[c.is_quick]),
     Block([SHORT_SEARCH], when=[c.needs_short_search]),
@@ -85,11 +86,11 @@ _CHEAP_ANSWERS: Final[Plan] = [
     ),
 ]
 
-#: Tells the user which step breaks which claim.
+#: Tells the user which step breaks which lemma or invariant.
 FAILED_STEP: Final = Row("failed step", causes.failed_step, when=[c.has_failed_proof])
 
-#: Searches that come before any lemma is guessed or learned. For a machine they also come before the failed step is
-#: explained, since most of its deep bugs cost less to find than that.
+#: Searches that come before the costly lemma learner. For a machine they also come before the failed step is explained,
+#: since most of its deep bugs cost less to find than that explanation.
 _BEFORE_ANY_LEMMA: Final[Plan] = [
     Block([FAILED_STEP], when=[unless(c.is_machine)]),
     Block(
@@ -102,7 +103,7 @@ _BEFORE_ANY_LEMMA: Final[Plan] = [
     Block([Block(LONG_SAMPLING, when=[c.is_large, c.is_refutable]), FAILED_STEP], when=[c.is_machine]),
 ]
 
-#: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
+#: Each of these rows resumes the sampler or the learner, or repeats the guessing, with a larger budget.
 SHORT_TURNS: Final[Plan] = [
     sampling(budgets.FIRST_TURN),
     MORE_GUESSES,
@@ -116,7 +117,7 @@ SMALLER_BOUNDS: Final = Row(
 LONG_TURNS: Final[Plan] = [
     learner(budgets.SECOND_LESSON),
     sampling(budgets.LONG_TURN),
-    # A design that is right only at its first bounds is the hardest to prove there.
+    # A design that is right only at these bounds is the hardest to prove here, so look for a bug at larger bounds.
     Row(
         "larger bounds early",
         elsewhere.in_machines_group,
@@ -128,7 +129,7 @@ LONG_TURNS: Final[Plan] = [
     sampling(budgets.MOST_SAMPLED),
     learner(budgets.LAST_LESSON),
 ]
-#: Notes a counterexample to induction for the report.
+#: Records a counterexample to induction (CTI) for the report.
 DIAGNOSIS: Final = Row("diagnosis", causes.diagnosis, when=[c.has_failed_proof, unless(c.is_reviewed)])
 #: Learns lemmas that show why an action never runs.
 IDLE_LEARNER: Final = Row(
@@ -138,12 +139,12 @@ IDLE_LEARNER: Final = Row(
     budget=budgets.IDLE_LESSON,
 )
 
-#: None of these runs if induction has proved everything, and every action was seen.
+#: None of these rows runs if induction has proved everything, and every action was seen to run.
 _AFTER_INDUCTION: Final[Plan] = [
-    FEW_GUESSES,  # they cost less than any search below
+    FEW_GUESSES,  # this costs less than any search below
     Block([EARLY_STALL_SEARCH], when=[c.is_provable]),
     RECALLED_LEMMAS,
-    # A bug that needs more of one thing than the first bounds have would keep every proof there busy in vain.
+    # A bug that needs one larger bound, such as more epochs, would keep every proof at these bounds busy in vain.
     Row(
         "narrow sizes",
         elsewhere.in_machines_group,
@@ -197,12 +198,13 @@ REMAINDER: Final = Row(
     "remaining search", searches.remaining_search, when=[c.has_remainder], budget=budgets.for_remainder
 )
 
-#: Decides the invariants, witnesses and idle actions of a spec at its own bounds.
+#: Decides a spec's invariants and witnesses at its own bounds, and finds the actions that never run.
 BOUNDED: Final[Plan] = [
-    Block([COMPLETE_SEARCH], when=[c.asks_for_search]),  # which ends the plan
+    Block([COMPLETE_SEARCH], when=[c.asks_for_search]),  # this search ends the plan
     Block(_CHEAP_ANSWERS, when=[c.looks_for_bugs]),
     EndOfStage(c.is_unrefuted),
-    Block([EARLY_BRIEF_STALL_SEARCH], when=[unless(c.is_provable)]),  # after a proof, a stall is likeliest
+    # Once the invariants are proved, the likeliest bug is a stuck state, from which the partition cannot recover.
+    Block([EARLY_BRIEF_STALL_SEARCH], when=[unless(c.is_provable)]),
     ACTIONS,
     WRITTEN_WITH_HISTORY,
     INDUCTION,
@@ -212,7 +214,7 @@ BOUNDED: Final[Plan] = [
     REMAINDER,
 ]
 
-#: This runs although a stall has ended `BOUNDED`, because programs read the witnesses from the result.
+#: This runs if a stuck state has ended `BOUNDED` early, because programs still read the witnesses from the result.
 AFTER_A_STALL: Final[Plan] = [
     Block(
         [

@@ -1,8 +1,13 @@
-"""The plans of `certify` and `lemmas`, which accept only a proof.
+"""The order in which `tidegauge certify` and `tidegauge lemmas` run their searches and proofs.
 
-`certify` makes a short attempt at a proof, and then a long one. Each takes turns with a *refutation*, a search for a
-counterexample. The plans `…_TO_DIAGNOSE` are for a caller who also wants to know why a proof fails. `lemmas` runs one
-`LEMMA_ROUND`. A row such as `GUESSES` is described where it is defined.
+Both commands accept only an inductive proof as a pass. When induction fails, either the design has a bug or a lemma is
+missing. So `certify` alternates between searching for a counterexample and inferring lemmas, with growing budgets.
+
+A plan is run from the top. A `Row` has a label for the log, and a function that it calls if all conditions under `when`
+hold. A `Block` shares conditions among rows, and most imported rows have conditions of their own.
+
+`proofs/claims.py` runs `SHORT_ATTEMPT` and then `LONG_ATTEMPT`, or their `_TO_DIAGNOSE` versions if the user also wants
+to know why a proof fails. `proofs/lemma_round.py` runs `LEMMA_ROUND`.
 """
 
 from __future__ import annotations
@@ -37,12 +42,11 @@ from tidegauge.checker._decide.plans.shared_rows import (
 
 
 def has_code(check: BoundedCheck) -> bool:
-    """The spec has Python files of the user's."""
     return check.has_code
 
 
 def has_certificate(check: BoundedCheck) -> bool:
-    """An induction has given its certificate, even if that leaves claims unproved."""
+    """Return whether induction has already run to its end. Its certificate may still leave invariants unproved."""
     return check.shared(induction.Proof).certificate is not None
 
 
@@ -62,8 +66,8 @@ SHORT_ATTEMPT: Final[Plan] = [
     FAILED_STEP,
     *SHORT_TURNS,
 ]
-#: Once a lemma fails in a huge design, sampling finds a bug sooner than induction finds which lemmas survive. So the
-#: hasty proof gives up at the first failure.
+#: Once a lemma fails in a huge design, sampling finds a bug sooner than induction finds which lemmas survive. So first
+#: try a proof that gives up at the first failure, and sample if it does give up.
 SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
     Block(
         [Row("hasty proof", induction.hasty_proof), Block([KNOWN_RUNS, HUGE_MODEL_FIRST], when=[unless(c.is_proved)])],
@@ -72,16 +76,18 @@ SHORT_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [
     *SHORT_ATTEMPT,
 ]
 LONG_ATTEMPT: Final[Plan] = LONG_TURNS
+# If the long attempt fails too, record a counterexample to induction (CTI), and search once more for a real bug.
 LONG_ATTEMPT_TO_DIAGNOSE: Final[Plan] = [*LONG_TURNS, DIAGNOSIS, _LAST_REFUTATION]
 
-#: Follows a failed proof for all sizes, which has no use for learned lemmas.
+#: Only looks for a counterexample. It follows a failed proof for all sizes, which has no use for learned lemmas.
 REFUTATION: Final[Plan] = [*_BRIEF_REFUTATION, sampling(budgets.MOST_SAMPLED), SMALLER_BOUNDS, _LAST_REFUTATION]
-#: Follows a proof of a design, and finds the actions that its code keeps from ever running.
+#: A test for vacuity after a proof. It finds the actions that the user's code keeps from ever running.
 IDLE_ACTIONS: Final[Plan] = [
     ACTIONS,
     Row("induction for actions", induction.idle_induction, when=[c.has_unseen_actions]),
     IDLE_LEARNER,
 ]
 
+# One run of `tidegauge lemmas`, which checks the handwritten lemmas and infers none.
 LEMMA_ROUND: Final[Plan] = [KNOWN_RUNS, _CERTIFICATE, WRITTEN_WITH_HISTORY]
 LEMMA_ROUND_WITH_GUESSES: Final[Plan] = [*LEMMA_ROUND, GUESSES, MORE_GUESSES]

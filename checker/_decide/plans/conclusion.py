@@ -1,8 +1,12 @@
-"""What follows the plan of the invariants in every check: `Recoverability`, and then what may qualify the verdicts.
+"""The last two phases of every check, which `driver.py` runs after the invariants. Read the two plans at the end first.
 
-The conditions come first, and the two plans are at the end. `FINDINGS` looks for what a `holds` may hide. For example,
-its first row reads: if the check would pass, but the machine limits its messages in flight, raise that limit by one and
-sample for a counterexample.
+`RECOVERY_PHASE` decides `Recoverability`: that no reachable state is stuck, with no way to recover once faults stop.
+`FINDINGS` looks for what a verdict of `holds` may hide.
+
+A `Row` has a label for the log, and a function that it calls with the nested `plan` if all conditions under `when`
+hold. So the first row of `FINDINGS` reads: if the check would pass, but the model limits its messages in flight, raise
+that limit by one and sample for a counterexample. The functions here are those conditions, and each docstring says when
+the condition is true. A machine is a user's edited copy of a shipped state machine.
 """
 
 from __future__ import annotations
@@ -29,7 +33,7 @@ _AT_FIRST_TRACE: Final = (Stopped.FIRST_FOUND, Stopped.FAIL_FAST, Stopped.REFUTE
 
 def is_cut_short(check: Conclusion) -> bool:
     """The time limit, Ctrl-C or a model error has ended a plan."""
-    return any(each.stopped in _ENDS_ALL for each in check.outcome().reasons)
+    return any(reason.stopped in _ENDS_ALL for reason in check.outcome().reasons)
 
 
 def is_violated(check: Conclusion) -> bool:
@@ -40,22 +44,23 @@ def has_stopped_early(check: Conclusion) -> bool:
     """A counterexample has ended the check, as in `check` and in the gate of a machine."""
     if check.recovery and check.recovery.is_refuted:
         return True
-    return check.command.may_stop_early and any(each.stopped in _AT_FIRST_TRACE for each in check.outcome().reasons)
+    return check.command.may_stop_early and any(reason.stopped in _AT_FIRST_TRACE for reason in check.outcome().reasons)
 
 
 def lists_a_stall(check: Conclusion) -> bool:
     """The spec lists a run that violates `Recoverability`, and no option chooses a method."""
-    expected = check.spec.expect.get(RECOVERABILITY)
-    return bool(expected and expected._run) and not check.options.method
+    expectation = check.spec.expect.get(RECOVERABILITY)
+    return bool(expectation and expectation._run) and not check.options.method
 
 
 def recovers(check: Conclusion) -> bool:
-    """`Recoverability` holds so far."""
     return check.on_recovery is not None and check.on_recovery.verdict is Verdict.HOLDS
 
 
 def has_number_for_stalls(check: Conclusion) -> bool:
-    """The spec leaves its bounds open, and the edit has a number of 2 or more, so a stall may need longer logs."""
+    """The spec leaves its bounds open and the edit has a constant of 2 or more, so a stuck state may need longer
+    logs.
+    """
     return stalls.above_the_edit(check.spec) is not None
 
 
@@ -65,7 +70,6 @@ def has_unlisted_kinds(check: Conclusion) -> bool:
 
 
 def stalls_with_losses(check: Conclusion) -> bool:
-    """A stuck state was found when those kinds of message can be lost."""
     return lost_messages.lossy_check(check).is_refuted
 
 
@@ -86,22 +90,22 @@ def lacks_a_lemma(check: Conclusion) -> bool:
 def has_good_verdict(check: Conclusion) -> bool:
     """Every property holds, or at least one does and the spec expects a violation of another."""
     outcome = check.outcome()
-    some_hold = any(each.verdict is Verdict.HOLDS for each in outcome.invariants)
+    some_hold = any(prop.verdict is Verdict.HOLDS for prop in outcome.invariants)
     return some_hold and (outcome.verdict is Verdict.HOLDS or not check.spec._is_hopeful)
 
 
 def limits_messages(check: Conclusion) -> bool:
-    """Some kind of message has `per_pair`, a limit on how many can be in flight between two parties."""
+    """Some kind of message has `per_pair`, a limit on how many can be in flight from one actor to another."""
     edits = traits_of(check.spec.protocol_source).edits()
     return bool(edits and edits.world().per_pair())
 
 
 def would_pass(check: Conclusion) -> bool:
     """The invariants hold, as expected, and the user has not asked for one size by a query or a method."""
-    is_usual_method = check.spec.method in (SIZELESS, QUICK) and not (check.options.method or check.spec.queries)
+    is_default_method = check.spec.method in (SIZELESS, QUICK) and not (check.options.method or check.spec.queries)
     outcome = check.outcome()
-    has_invariant = any(not each.is_about_runs for each in outcome.invariants)
-    return is_usual_method and has_invariant and outcome.verdict is Verdict.HOLDS and check.spec._is_hopeful
+    has_invariant = any(not prop.is_about_runs for prop in outcome.invariants)
+    return is_default_method and has_invariant and outcome.verdict is Verdict.HOLDS and check.spec._is_hopeful
 
 
 def crash_reads_new_variable(check: Conclusion) -> bool:
@@ -111,7 +115,7 @@ def crash_reads_new_variable(check: Conclusion) -> bool:
 
 
 def has_wider_verdict(check: Conclusion) -> bool:
-    """An invariant holds at larger bounds than those that the report shows, as after a wider proof."""
+    """An invariant holds at larger bounds than those that the report shows."""
     return bool(world.wider_scopes(check))
 
 
@@ -122,7 +126,7 @@ def looks_for_stalls(check: Conclusion) -> bool:
 
 def lists_runs(check: Conclusion) -> bool:
     """The spec lists a counterexample under `violated_by`."""
-    return any(each._run for each in check.spec.expect.values())
+    return any(expectation._run for expectation in check.spec.expect.values())
 
 
 #: Where an invariant lacks a lemma, the check cannot pass, and a proof of recovery is likely to need that lemma too.

@@ -1,6 +1,12 @@
-"""The conditions of the plans at fixed bounds. The other plans have theirs at the top of their files.
+"""The conditions that decide which searches and proofs run in a check at fixed bounds.
 
-A condition only saves time, or keeps to what was asked. Whatever soundness needs is tested by the method or the judge.
+A plan lists them under a row's `when`, as in `when=[is_machine, needs_lemmas]`, and they are tested on the evidence so
+far just before that row would run. Each docstring says when its condition is true. A condition only saves time, or
+keeps to what the user asked. Soundness never depends on a condition.
+
+A machine is a user's edited copy of a shipped state machine. The short search is the initial breadth-first search
+(BFS), with a small budget. A witness is a condition that some run must reach, and a stuck state violates
+`Recoverability`.
 """
 
 from __future__ import annotations
@@ -17,7 +23,7 @@ from tidegauge.checker._decide.methods.learning import LemmaLearning
 from tidegauge.checker._decide.plans import budgets
 from tidegauge.checker.options import SEARCH
 
-# A model's size is its steps times its cells. The small machine's is about 15,000, and the one with messages is larger.
+# A model's size is its steps times the scalar cells in its state. The smallest shipped machine has about 15,000.
 TINY: Final = 10_000  # below this, a search takes less time than a proof
 VAST: Final = 300_000  # as with five replicas
 #: Fewer samples than this take less time than their compilation.
@@ -44,12 +50,11 @@ def is_quick(check: BoundedCheck) -> bool:
 
 
 def looks_for_bugs(check: BoundedCheck) -> bool:
-    """The check should look for counterexamples. Only that of `assess` need not, since it has searched already."""
+    """The check should look for counterexamples. Only `tidegauge assess` need not, since it has searched already."""
     return check.is_quick or not check.command.has_searched
 
 
 def watches_actions(check: BoundedCheck) -> bool:
-    """The command wants to know which actions never run."""
     return check.spec is not None and check.command.tests_vacuity
 
 
@@ -64,21 +69,26 @@ def allows_short_search(check: BoundedCheck) -> bool:
 
 def has_last_trace(check: BoundedCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
-    last = last_run(check.spec, check.options, check.command) if check.spec else None
-    return last is not None and not last.is_stall
+    saved = last_run(check.spec, check.options, check.command) if check.spec else None
+    return saved is not None and not saved.is_stall
 
 
 def stall_ends_check(check: Group) -> bool:
     """`Recoverability` is selected, and a stuck state would spare the check of the other properties."""
-    later = check.recovery
-    return later is not None and later.command.may_stop_early and later.spec._is_hopeful and not later.spec.queries
+    recovery = check.recovery
+    return (
+        recovery is not None
+        and recovery.command.may_stop_early
+        and recovery.spec._is_hopeful
+        and not recovery.spec.queries
+    )
 
 
 def has_last_stall(check: Group) -> bool:
     """The project's last check found a stuck state, and a file has been edited since."""
-    later = check.recovery
-    last = last_run(later.spec, later.options, later.command) if later else None
-    return last is not None and last.is_stall
+    recovery = check.recovery
+    saved = last_run(recovery.spec, recovery.options, recovery.command) if recovery else None
+    return saved is not None and saved.is_stall
 
 
 # The model
@@ -89,7 +99,7 @@ def is_machine(check: BoundedCheck) -> bool:
 
 
 def reads_history(check: BoundedCheck) -> bool:
-    """The machine's own lemmas read the history of epochs, which only proofs have."""
+    """The user's lemmas read the history variables, which record past epochs and exist only in proofs."""
     return guessing.reads_history(check)
 
 
@@ -124,7 +134,7 @@ def expects_cheap_proof(check: BoundedCheck) -> bool:
 
 
 def stored_runs_reach_witnesses(check: BoundedCheck) -> bool:
-    """The shipped runs reach every witness. Then a proof needs no search beside it, and no compiler."""
+    """Replaying the shipped runs reaches every witness. Then a proof needs no search beside it, and no compiler."""
     return known_runs.reach_witnesses(check)
 
 
@@ -147,7 +157,7 @@ def is_provable(check: BoundedCheck) -> bool:
 
 
 def is_refutable(check: BoundedCheck) -> bool:
-    """Some invariant is undecided, and any counterexample to it would be of use."""
+    """Some invariant is undecided, and a counterexample of any length would be of use."""
     return bool(check.refutable)
 
 
@@ -161,12 +171,12 @@ def is_proved(check: BoundedCheck) -> bool:
 
 
 def has_learned(check: BoundedCheck) -> bool:
-    """The proof uses guessed or learned lemmas."""
+    """The proof uses lemmas that the checker has guessed or learned."""
     return bool(check.account.learned)
 
 
 def has_fault(check: BoundedCheck) -> bool:
-    """A sampled state has a model error."""
+    """Sampling has met a step without a meaning, such as one that takes a value out of its range."""
     return check.has_fault
 
 
@@ -176,7 +186,7 @@ def needs_short_search(check: BoundedCheck) -> bool:
 
 
 def can_sample(check: BoundedCheck) -> bool:
-    """The model is large, and a sampled counterexample would be of use."""
+    """The model exceeds the short search, and a sampled counterexample would be of use."""
     return check.is_large and is_refutable(check) and not check.has_fault
 
 
@@ -186,13 +196,12 @@ def has_shallow_trace(check: BoundedCheck) -> bool:
 
 def has_failed_proof(check: BoundedCheck) -> bool:
     """Some invariant is left to prove, and the model is not small enough to be searched instead."""
-    short = check.short_search
-    is_too_large = short is not None and not short.counts.explored.complete
+    short_search = check.short_search
+    is_too_large = short_search is not None and not short_search.counts.explored.complete
     return is_provable(check) and (is_too_large or check.needs_proof)
 
 
 def is_reviewed(check: BoundedCheck) -> bool:
-    """A machine's failed proof has been explained."""
     return check.account.is_reviewed
 
 
@@ -202,21 +211,24 @@ def needs_lemmas(check: BoundedCheck) -> bool:
 
 
 def is_forecast_affordable(check: BoundedCheck) -> bool:
-    """Going by the level sizes of the last search, a longer one would be complete within the affordable budget."""
+    """Going by the level sizes of the last search, a complete search would take no longer than learning lemmas."""
     states = budgets.affordable(check)
     return states > budgets.SECOND_SEARCH.amount and states >= searches.forecast(check)
 
 
 def is_worth_a_long_search(check: BoundedCheck) -> bool:
-    """The affordable budget is well above that of the trial search, as for a machine.
+    """In the time that learning lemmas takes, a search would get well beyond the earlier trial search.
 
-    Except under `quick`, a proof by learned lemmas spares this search."""
+    Except under `quick`, a proof by inferred lemmas makes this search unnecessary.
+    """
     is_spared = has_learned(check) and not check.is_quick
     return not is_spared and budgets.affordable(check) > 2 * budgets.SECOND_SEARCH.amount
 
 
 def may_fail_at_larger_bounds(check: BoundedCheck) -> bool:
-    """These are a machine's first bounds, and nothing wrong is known or expected there."""
+    """This is the first part of a machine's check for all sizes, and nothing wrong is known or expected at its
+    bounds.
+    """
     is_wrong = check.expected_violated or check.refuted or check.has_fault
     return check.machine is not None and not is_wrong
 
@@ -259,10 +271,12 @@ def has_remainder(check: BoundedCheck) -> bool:
 
 
 def has_stalled(check: BoundedCheck) -> bool:
-    """A stuck state or another group's counterexample has ended the plan, before the turn of the witnesses."""
+    """A stuck state or another check's counterexample has ended the plan before it looked for the witnesses."""
     return check.is_refuted_elsewhere and not check.refuted
 
 
 def lacks_own_witnesses(check: BoundedCheck) -> bool:
-    """A witness that the spec selects has no trace. The situations that the checker adds do not count."""
+    """A witness that the spec selects has no trace. The witnesses that the checker adds against vacuity do not
+    count.
+    """
     return not all(map(check.trace_to, check.protocol.witnesses))

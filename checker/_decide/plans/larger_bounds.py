@@ -1,14 +1,13 @@
-"""Searches for a bug beyond the first bounds, for policies and machines. `BoundsTable` has the bounds themselves.
+"""The parts of the plans `MACHINE` and `POLICY` that go beyond the small bounds with which a check begins.
 
-A proof at the small bounds with which a check begins says nothing of a line such as `if offset > 5`. These rows sample
-states at larger bounds, of two kinds:
+A proof with logs of three records says nothing of a line such as `if offset > 5`. So these rows try a proof for all
+sizes, and sample states at larger bounds from the protocol's `BoundsTable`. Some bounds form a fixed growing series.
+Others depend on the largest constant, here 5, in a machine: a user's edited copy of a shipped state machine.
 
-- The *growing bounds* are a fixed series with ever longer logs, more epochs and more crashes.
-- Others depend on the *number of the edit*, the largest constant in a machine's edited lines: here 5.
-
-A row calls its method once for each spec that `at` gives, and the method runs `plan` on that spec. So
-`GROWING_WITH_FEWEST` reads: at each of the growing bounds at which induction fails, sample briefly with the fewest
-replicas, and keep a counterexample if it replays with all of them.
+If the conditions under `when` hold, a row calls its function once for each spec that `for_specs` gives, and the
+function runs the nested `plan` on that spec. So `GROW_WITH_FEWEST_REPLICAS` reads: at each of the growing bounds with a
+counterexample to induction (CTI), sample briefly with the fewest replicas, and keep a trace if it replays with all
+replicas.
 """
 
 from __future__ import annotations
@@ -39,14 +38,15 @@ def is_open(check: AllSizesCheck) -> bool:
 
 
 def is_written(check: AllSizesCheck) -> bool:
-    """The written lemmas prove the invariants at the small bounds, with no guessed or learned ones."""
+    """The handwritten lemmas prove the invariants at the small bounds, with no guessed or learned lemmas."""
     return check.is_written
 
 
 def work_for_a_step(check: AllSizesCheck) -> int | None:
-    """Give the solver's budget for proving that one step of the protocol preserves the claims at all sizes.
+    """Return the solver's budget for proving that one step preserves the lemmas and invariants at all sizes.
 
-    A machine has a proof at wider bounds to fall back on. A policy has no such verdict, and so no budget."""
+    A machine can fall back on a proof at larger fixed bounds. A policy has no such verdict, and so gets no limit.
+    """
     return budgets.ONE_STEP.amount if isinstance(check, MachineCheck) else None
 
 
@@ -69,35 +69,37 @@ def all_are_untried(check: AllSizesCheck) -> bool:
 
 def has_last_trace(check: AllSizesCheck) -> bool:
     """The project's last check violated an invariant, and a file has been edited since."""
-    last = last_run(check.spec, check.options, check.command)
-    return last is not None and not last.is_stall and bool(last.bounds)
+    saved = last_run(check.spec, check.options, check.command)
+    return saved is not None and not saved.is_stall and bool(saved.bounds)
 
 
 def bounds_of_last_trace(check: AllSizesCheck) -> Iterator[Spec]:
-    """Give the spec at the bounds of the last check's counterexample."""
-    if last := last_run(check.spec, check.options, check.command):
-        yield check.at({**check.table.SMALL, **last.bounds})
+    """Yield the spec at the bounds of the last check's counterexample."""
+    if saved := last_run(check.spec, check.options, check.command):
+        yield check.at({**check.table.SMALL, **saved.bounds})
 
 
 def narrow(check: MachineCheck) -> Iterator[Spec]:
-    """Give specs with more of one thing than the first bounds have, and less of the others."""
+    """Return specs that raise one kind of bound, and lower the others to keep the state space small."""
     return map(check.searched_at, check.table.NARROW)
 
 
 def more_elections(check: MachineCheck) -> Iterator[Spec]:
-    """Give specs with five and six epochs, if an edited action holds an election. Else none."""
+    """Return specs with five and six epochs if an edited action holds an election, and otherwise no specs."""
     return map(check.searched_at, check.table.more_elections(check.edits))
 
 
 def long_runs(check: MachineCheck) -> Iterator[Spec]:
-    """Give a spec with all bounds raised towards the number of the edit, and then one with the longest logs."""
+    """Return a spec with all bounds raised towards the largest edited constant, and then a spec with the longest
+    logs.
+    """
     return map(check.searched_at, check.table.long_runs(check.edits, check.number_of_edit))
 
 
 def one_larger(check: MachineCheck) -> Iterator[Spec]:
-    """Give specs with longer logs, more crashes and more epochs, one at a time."""
+    """Return specs with longer logs, more crashes and more epochs, one at a time."""
     specs = map(check.searched_at, check.table.one_larger(check.edits, check.number_of_edit))
-    return (each for each in specs if each.all_bounds() != check.spec.all_bounds())
+    return (spec for spec in specs if spec.all_bounds() != check.spec.all_bounds())
 
 
 LAST_TRACE: Final = Row(
@@ -125,14 +127,14 @@ _GROWING_WITH_ALL: Final = Row(
 )
 GROWING: Final[Plan] = [GROWING_WITH_FEWEST, _GROWING_WITH_ALL]
 
-#: A bug may hide behind a number in the code, and the proof would take far longer to fail.
+#: A bug may hide behind a large constant in the code. Sampling finds it far sooner than the proof would fail.
 BEHIND_A_NUMBER: Final = Block([GROWING_WITH_FEWEST], when=[has_large_number])
 #: If the proof fails at some action, its plan looks for a bug there.
 ALL_SIZES_PROOF: Final = Row(
     "proof for all sizes", growth.all_sizes_induction, when=[is_open], budget=work_for_a_step, plan=GROWING
 )
 
-#: With less of everything else, a short sample gets far.
+#: With one kind of bound raised and the others lowered, a short sample gets far.
 NARROW_SIZES: Final = Row("bounds", elsewhere.sample_aside, at=narrow, plan=SIDE_SAMPLING)
 #: Those sizes are often small enough for a breadth-first search, which misses nothing within its budget.
 NARROW_SEARCH: Final = Row(
@@ -142,7 +144,7 @@ NARROW_SEARCH: Final = Row(
     plan=[TRIAL_SEARCH, AFFORDABLE_SEARCH],
 )
 
-#: Where the written lemmas fail at every size, induction cannot say at which bounds a bug may be.
+#: If the handwritten lemmas fail at every size, a CTI does not say at which bounds a bug may be. So try likely bounds.
 WITHOUT_WRITTEN_LEMMAS: Final[Plan] = [
     Row("more elections", elsewhere.with_all_replicas, at=more_elections, plan=LONG_SAMPLING),
     Row("long runs, fewest replicas", elsewhere.sample_with_fewest, at=long_runs, plan=BRIEF_SAMPLING),

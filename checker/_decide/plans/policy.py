@@ -1,8 +1,12 @@
-"""The plans for a truncation policy, or another spec of the full model, that leaves its bounds to the checker.
+"""The order of the searches and proofs for a spec of the full Kafka model that leaves its bounds to the checker.
 
-Read `POLICY` first. It takes a *first look*, a breadth-first search at bounds at which most wrong policies fail. Then
-it proves the invariants at small bounds, and then for all sizes. If that fails, it samples at ever larger bounds.
-A row with `at` and `plan` runs that plan on each spec that `at` gives. `EndOfStage` only shows progress.
+Such a spec usually tests a user's log truncation policy. `chosen_bounds.py` runs `POLICY`, which is the place to start
+reading. It begins with a breadth-first search at bounds at which most wrong policies fail. Then it proves the
+invariants at small bounds, and then for all sizes. If that fails, it samples states at ever larger bounds.
+
+A `Row` has a label for the log, and a function that it calls if all conditions under `when` hold. The function runs the
+nested `plan`, on each spec from `for_specs` if the row has that field. A `Block` shares conditions among rows, and
+`EndOfStage` only shows progress.
 """
 
 from __future__ import annotations
@@ -46,7 +50,7 @@ def liveness_holds(check: AllSizesCheck) -> bool:
 
 
 def may_have_threshold(check: LivenessCheck) -> bool:
-    """An action has a number above 2, which small bounds may not reach."""
+    """An action has a constant above 2, as in `offset > 5`, which small bounds may not reach."""
     return check.largest_number > 2
 
 
@@ -87,10 +91,11 @@ POLICY: Final[Plan] = [
         plan=[ACTIONS, INDUCTION, WITNESSES, Block([REMAINDER], when=[is_proved])],
     ),
     EndOfStage(is_written),
-    # Only written lemmas have a form for all sizes. The announcement tells a gate what is proved so far.
+    # Only handwritten lemmas can be stated for all sizes. First publish the verdicts so far, in case the proof is
+    # stopped.
     Block([Row("announcement", progress.announce), ALL_SIZES_PROOF], when=[is_written]),
     Block([EARLY_STALL_SEARCH, *GROWING], when=[is_open]),
-    # Learned lemmas are for one size, so this only adds to an inconclusive result.
+    # Try to learn the missing lemmas. They hold for one size, so this only adds to an inconclusive result.
     Row(
         "small bounds again",
         elsewhere.again_at_small_bounds,
@@ -100,7 +105,7 @@ POLICY: Final[Plan] = [
     ),
 ]
 
-# These two look for a bug before a verdict within given bounds.
+# If the user gives bounds, one of these two plans looks for a bug before the check at those bounds.
 
 #: For bounds that leave the length of the logs open.
 LONGER_LOGS: Final[Plan] = [_FIRST_LOOK, GROWING_WITH_FEWEST]

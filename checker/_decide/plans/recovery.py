@@ -1,8 +1,12 @@
-"""The plans for `Recoverability`, and the rows that run parts of them early, among those of the invariants.
+"""The order of the searches and proofs for `Recoverability`: once faults stop, the partition can always recover.
 
-A stuck state among sampled ones refutes it. A proof is a checked sketch, and the cheapest source of one is tried first:
-a second worker, the cache, the sketch of the original or of the last edit, and last a new one. The proof also needs the
-lemmas of the invariants, and so their *aids*: guessed lemmas, and the history of epochs.
+A reachable stuck state refutes the property. A proof has lemmas and lists of steps that recover, and is cheaper to
+verify than to find. So `RECOVERY` tries the cheapest source of a proof first: a background process, the cache, the
+proof of an earlier version of the design, and last a new search. The proof also needs the lemmas of the invariants, and
+so their auxiliaries: the guessed lemmas and history variables that the checker adds.
+
+`plans/conclusion.py` runs these plans after the invariants. A `Row` has a label for the log, and a function that it
+calls if all conditions under `when` hold. A machine is a user's edited copy of a shipped state machine.
 """
 
 from __future__ import annotations
@@ -37,12 +41,12 @@ def has_aids(check: RecoveryCheck) -> bool:
 
 
 def has_worker(check: RecoveryCheck) -> bool:
-    """A second worker has begun this plan at the start of the check."""
+    """A background process has begun this plan at the start of the check."""
     return check.workers_proof is not None
 
 
 def samples_qualify(check: RecoveryCheck) -> bool:
-    """Some sampled state meets the premise of each part of `Recoverability`, as a proof from an earlier sketch assumes.
+    """Some sampled state meets the premise of each part of `Recoverability`, as the reuse of an earlier proof assumes.
 
     One part is about recovery while stopped brokers stay down, and applies only where the others can do without them.
     """
@@ -54,27 +58,27 @@ def is_not_searched(check: RecoveryCheck) -> bool:
     return not check.was_fruitless
 
 
-_STORED_PROOF: Final = Row("stored proof", recovery.stored_proof)  # looks in the cache
+_STORED_PROOF: Final = Row("stored proof", recovery.stored_proof)
 _FIRST_SAMPLES: Final = Row("stuck states", recovery.stuck_state, budget=budgets.FIRST_BATCHES)
 _AIDS: Final[Plan] = [WRITTEN_WITH_HISTORY, INDUCTION, GUESSES, MORE_GUESSES]
 _BEFORE_A_NEW_SKETCH: Final[Plan] = [
     Row("second worker", recovery.workers_proof, when=[has_worker]),
     _STORED_PROOF,
     _FIRST_SAMPLES,
-    # The original's sketch usually serves a small edit, and then no later row runs.
+    # The shipped machine's proof usually fits a small edit too, and then no later row runs.
     Row("earlier sketch", recovery.earlier_sketch, when=[samples_qualify]),
     Row("aids", recovery.find_aids, when=[has_additions], plan=_AIDS),
     Row("earlier sketch", recovery.earlier_sketch, when=[has_aids, samples_qualify]),
     Row("stuck states", recovery.stuck_state),
-    Row("coverage", recovery.require_coverage),  # gives up if no sketch could count
+    Row("coverage", recovery.require_coverage),  # gives up if no proof could cover the spec's bounds
 ]
 
 
-def _recovery(new_sketch: Row) -> Plan:
-    """Return a plan that ends at a proof or a stuck state. "With losses" means that messages can be lost."""
-    proof_or_stall = [*_BEFORE_A_NEW_SKETCH, new_sketch]
-    with_losses = Row("with losses", recovery.proof_with_losses, when=[has_unlisted_kinds], plan=proof_or_stall)
-    return [with_losses, *proof_or_stall]
+def _recovery(proof_search: Row) -> Plan:
+    """Return a plan that ends at a proof or a stuck state. It first tries a proof that allows for lost messages."""
+    rows = [*_BEFORE_A_NEW_SKETCH, proof_search]
+    lossy_attempt = Row("with losses", recovery.proof_with_losses, when=[has_unlisted_kinds], plan=rows)
+    return [lossy_attempt, *rows]
 
 
 #: Decides `Recoverability`.
@@ -86,7 +90,7 @@ LISTED_STALL: Final[Plan] = [Row("listed runs", recovery.listed_stall)]
 #: Only looks for a stuck state. That takes seconds, where learning lemmas may take minutes.
 STALL_SEARCH: Final[Plan] = [Row("stuck states", recovery.whole_search, when=[is_not_searched])]
 
-# Rows for the plans of the invariants. "Mined" stalls are stored runs after which mutants of the machine are stuck.
+# The plans of the invariants include these rows, since a stuck state that is found early saves the rest of the check.
 
 EARLY_LAST_STALL: Final = Row(
     "last stall", recovery.early, when=[stall_ends_check, has_last_stall], plan=[Row("last trace", recovery.last_stall)]

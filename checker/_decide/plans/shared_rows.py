@@ -1,8 +1,12 @@
-"""Rows at fixed bounds that several plans have.
+"""The searches and proofs at fixed bounds that several plans in this package use.
 
-A row has a name for the log, a method, and the conditions under which it runs. So `SHORT_SEARCH` always searches
-breadth first, up to `budgets.SHORT` states. The *history* is further variables about past epochs, which only proofs
-have. Lemmas are written in a file, *guessed* from the edit, or *learned* from sampled states, which costs most.
+A plan is a list of rows that a check runs in order. A `Row` has a label for the log, and a function that it calls with
+the `budget` if all conditions under `when` hold. So `SHORT_BFS` always searches breadth first, up to `budgets.SHORT`
+states.
+
+An inductive proof gets its lemmas from three sources, in order of cost. They are handwritten, guessed from templates,
+or learned from sampled states. Guessing applies only to a machine, which is a user's edited copy of a shipped state
+machine. Lemmas may use history variables, which record past epochs and exist only in proofs.
 """
 
 from __future__ import annotations
@@ -29,7 +33,7 @@ AFFORDABLE_SEARCH: Final = Row(
 COMPLETE_SEARCH: Final = Row("complete search", searches.full_search)
 #: Sees which actions run. Induction may then show that the others never do.
 ACTIONS: Final = Row("actions", actions.actions, when=[c.watches_actions], budget=budgets.BRIEFLY)
-#: With the written lemmas. It drops those that fail, and tries other readings of them.
+#: Uses the handwritten lemmas. It drops the lemmas that fail, and tries their variants.
 INDUCTION: Final = Row("induction", induction.induction, when=[c.has_goals])
 #: Looks in the cache for what an earlier run has learned.
 RECALLED_LEMMAS: Final = Row("recalled lemmas", learning.recalled_lemmas, when=[c.needs_lemmas])
@@ -38,7 +42,7 @@ WRITTEN_WITH_HISTORY: Final = Row(
     "induction with history", guessing.written_with_history, when=[c.reads_history, c.is_provable]
 )
 _LACKS_PLAIN_LEMMAS: Final = (c.is_machine, c.needs_lemmas, c.unless(c.reads_history))
-#: Finds easy lemmas about a new message or variable. Only those without the history can cover any cluster.
+#: Finds easy lemmas about a new message or variable. Only a proof without history can cover any number of replicas.
 FEW_GUESSES: Final = Row("few guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.FEW_GUESSES)
 GUESSES_WITH_HISTORY: Final = Row(
     "guesses with history",
@@ -47,12 +51,12 @@ GUESSES_WITH_HISTORY: Final = Row(
     budget=budgets.GUESSES,
 )
 GUESSES: Final = Block([FEW_GUESSES, GUESSES_WITH_HISTORY])
-#: `FEW_GUESSES` with a larger budget. It starts again, but only if those ran out of theirs.
+#: `GUESS_BRIEFLY` with a larger budget. It starts again, but only if the brief attempt ran out of its budget.
 MORE_GUESSES: Final = Row("guesses", guessing.guessing, when=_LACKS_PLAIN_LEMMAS, budget=budgets.GUESSES)
 
 
 def sampling(budget: Fixed) -> Row:
-    """Return a row that continues the width search for a counterexample, up to this budget in all."""
+    """Return a row that continues to sample states for a counterexample, up to this budget in all."""
     return Row("sampling", deep.width, when=[c.can_sample], budget=budget)
 
 
@@ -62,9 +66,11 @@ def learner(budget: Fixed) -> Row:
 
 
 def _search_for_a_bug(budget: Fixed) -> Plan:
-    """Return a plan that samples, for bounds at which induction fails.
+    """Return a plan that samples for a bug, for bounds at which induction fails.
 
-    Sampling gives no trace to a model error, so a breadth-first search follows if it meets one."""
+    Sampling gives no trace to a model error, such as a value out of range. So a breadth-first search follows if the
+    sampling meets such an error.
+    """
     return [
         Row("sampling", deep.width_unless_in_vain, budget=budgets.capped(budget)),
         Row("search for the model error", searches.trial_search, when=[c.has_fault], budget=budgets.FAULT_SEARCH),
