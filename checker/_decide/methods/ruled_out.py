@@ -81,8 +81,8 @@ def _ruled_out(search: BoundedCheck, edits: Edits, state_count: int) -> RuledOut
             missing_events.append(event)
     names = listed(search.spec.invariants)
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
-    if vacuous_names := [verdict.name for verdict in outcome_of(search, QUICK).invariants if verdict.unexercised]:
-        text += f" {listed(vacuous_names)} {agreeing(len(vacuous_names), 'are')} not exercised there, which fails a strict gate."
+    if vacuous := [verdict.name for verdict in outcome_of(search, QUICK).invariants if verdict.unexercised]:
+        text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
     if missing_events:
         return RuledOut(bounds, state_count, f"{text} These do not run there: {listed(missing_events)}.")
     lines = ["[bounds]", *(f"{name} = {value}" for name, value in bounds.items())]

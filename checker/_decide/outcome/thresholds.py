@@ -87,9 +87,8 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
             continue
         # For a known threshold only the advice is open, so it is enough to rebuild the action that has the comparison.
         only_site = site if is_threshold else None
-        ordered_bounds = sorted(
-            bound_names, key=lambda name: name not in partners.values()
-        )  # a partner alone may be enough
+        # Try the partners first, since raising a partner alone may be enough.
+        ordered_bounds = sorted(bound_names, key=lambda name: name not in partners.values())
         bound = next(
             (name for name in ordered_bounds if comparison in (shrinking_comparisons(name, at=only_site) or ())), ""
         )

@@ -37,7 +37,7 @@ MOST_AFFORDABLE: Final = Fixed(30_000_000)
 
 # Sampled states. A check resumes its sampler each time, so these are running totals.
 FIRST_TURN: Final = Fixed(500_000)
-SIDE_TURN: Final = Fixed(1_000_000)  # for a side question, such as a bug with one bound raised
+SIDE_TURN: Final = Fixed(1_000_000)  # for a side question, such as a bug at other bounds
 HUGE_TURN: Final = Fixed(2_000_000)  # the first sample of a huge model
 BRIEFLY: Final = Fixed(3_000_000)  # where the sampler runs only once, as at other bounds
 SHORT_TURN: Final = Fixed(4_000_000)  # after a failed proof, most bugs are found within these

@@ -80,7 +80,7 @@ def bounds_of_last_trace(check: AllSizesCheck) -> Iterator[Spec]:
 
 
 def narrow(check: MachineCheck) -> Iterator[Spec]:
-    """Return specs that raise one kind of bound, and lower the others to keep the state space small."""
+    """Return specs that raise some bounds, and lower the others to keep the state space small."""
     return map(check.searched_at, check.table.NARROW)
 
 
@@ -134,7 +134,7 @@ ALL_SIZES_PROOF: Final = Row(
     "proof for all sizes", growth.all_sizes_induction, when=[is_open], budget=work_for_a_step, plan=GROWING
 )
 
-#: With one kind of bound raised and the others lowered, a short sample gets far.
+#: With some bounds raised and the others lowered, a short sample gets far.
 NARROW_SIZES: Final = Row("bounds", elsewhere.sample_aside, at=narrow, plan=SIDE_SAMPLING)
 #: Those sizes are often small enough for a breadth-first search, which misses nothing within its budget.
 NARROW_SEARCH: Final = Row(
