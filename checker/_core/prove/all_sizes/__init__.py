@@ -1,16 +1,17 @@
-"""Induction with the bounds as unknown integers (docs/proofs.md#proofs-for-all-sizes).
+"""Proves invariants by induction with the bounds as unknown integers (docs/proofs.md#proofs-for-all-sizes).
 
 In reading order:
 
-- `lowering` turns the symbolic form into `formulas`, and `trees` of them. `system` makes steps and claims of those.
-- `finite` and `audit` check that these mean the same as ordinary staging does at small bounds. That is the *audit*.
-- `proof` runs the induction, for one step of each class that `symmetry` finds. `attempt` chooses its lemmas.
-- `goals` proves what one step must preserve. It first tries what was `recorded`, and otherwise lets `finite` pick the
-  premises of each goal at small bounds.
-- `solver` gives z3 the `instances` of these premises that its models call for.
+- `lowering` translates the model to `formulas`, and its containers to `trees` of formulas. `system` assembles a
+  transition system from them.
+- `finite` and `audit` check at concrete bounds that these formulas mean the same as the model that a search explores.
+- `proof` runs the induction, for one step of each class that `symmetry` finds. `attempt` chooses the lemmas.
+- `goals` proves what one step must preserve. It first replays the instantiations that were `recorded` for a similar
+  protocol, and otherwise lets a SAT solver pick the premises of each goal at small bounds.
+- `solver` gives z3 the quantifier `instances` that rule out its models, until z3 answers `unsat`.
 
-In a *crowd*, the number of replicas is unknown too. `naming` then splits the goals, `counting` compares the sizes of
-sets, and `cluster` picks the premises.
+In a parameterized proof, the number of replicas is unknown too. `naming` then splits each goal by which replicas are
+equal, `counting` compares the sizes of sets, and `cluster` picks the premises.
 
-*Advice* is whatever only guides the search for a proof. Wrong advice can make a proof fail, but never succeed.
+The choice of premises and instances only guides the search. A bad choice can make a proof fail, but never succeed.
 """

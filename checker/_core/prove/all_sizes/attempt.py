@@ -1,15 +1,13 @@
-"""A whole proof for all sizes: one at small bounds selects the lemmas, which are then proved without bounds.
+"""Runs a whole proof for all sizes: a proof at small bounds selects the lemmas, which are then proved without bounds.
 
-A *claim* is a lemma or an invariant, and the *goals* are the invariants that the user has selected. Each claim is
-staged twice: as an expression at small bounds (`Staged`), and with unknown bounds (`Predicate`, its *symbolic form*).
+`_decide/methods/sizes/` drives an `AllSizesAttempt`, and gets a certificate if the proof succeeds. Every claim (a lemma
+or an invariant) has two encodings: an expression at small bounds (`Staged`), and a symbolic form in which the bounds
+are unknown (`Predicate`). The goals are the invariants that the user selected.
 
-1. `audit` checks that the two stagings agree at small bounds.
-2. `at_small_bounds` finds by SAT which claims are inductive there. They become the induction hypothesis.
-3. `failed_steps` asks z3 whether each step preserves the hypothesis for all sizes. If one claim fails, it is *given
-   up*, and steps 2 and 3 are repeated without it.
-
-A *reading* is a variant of a lemma, which is tried if that one fails. *History* is further variables that lemmas may
-speak of, and the *plain* protocol is the one without them. In a *crowd*, the number of replicas is unknown too.
+1. `check_encodings` proves that the two encodings agree at concrete bounds.
+2. `prove_at_small_bounds` finds by SAT which claims are inductive there. They become the induction hypothesis.
+3. `failed_steps` asks z3 whether each step preserves the hypothesis for all sizes. If a claim fails, it is dropped, and
+   stages 2 and 3 are repeated without it.
 """
 
 from __future__ import annotations
@@ -40,9 +38,11 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class SizelessCertificate:
-    """The claims that are `proved` for all values of the `unknown` bounds, with no value outside its domain.
+    """Certifies that the `proved` claims hold for all values of the symbolic bounds, and that no value leaves its
+    domain.
 
-    The symbolic form was audited against the protocol with this content hash. Only `Attempt` makes one.
+    The symbolic form was compared with the protocol that has this content hash. Only `AllSizesAttempt` makes a
+    certificate.
     """
 
     model_hash: str
@@ -51,148 +51,154 @@ class SizelessCertificate:
 
 
 def _redundant(
-    protocol: Protocol, first: InductionCertificate, last: InductionCertificate, goals: Sequence[Staged]
+    protocol: Protocol, first_round: InductionCertificate, last: InductionCertificate, goals: Sequence[Staged]
 ) -> set[str]:
-    """Return the names of the claims that `last` adds to `first`, and that would only cost time in the hypothesis.
+    """Return the names of the claims that the last round added, and that would only cost time in the hypothesis.
 
-    These are the goals that the lemmas imply, and each reading (variant) of a lemma that its other readings imply.
+    These are the goals that the lemmas imply, and each variant of a lemma that the lemma's other variants imply.
     """
-    now = arbitrary(protocol.cells)
+    state = arbitrary(protocol.cells)
     redundant: set[str] = set()
-    later = [each for each in last.proved if each.name not in first.names]
-    with SatSolver(now) as solver:
-        solver.assume(now.holds(first.invariant))
-        for claim in later:
-            others = [each for each in later if each is not claim and each.name not in redundant and each not in goals]
-            # A goal may follow from any of the lemmas, but a reading only from those of its own lemma.
+    added_claims = [claim for claim in last.proved if claim.name not in first_round.names]
+    with SatSolver(state) as solver:
+        solver.assume(state.holds(first_round.invariant))
+        for claim in added_claims:
+            other_lemmas = [
+                lemma
+                for lemma in added_claims
+                if lemma is not claim and lemma.name not in redundant and lemma not in goals
+            ]
+            # A goal may follow from any of the lemmas, but a variant only from variants of the same lemma.
             if claim not in goals:
-                others = [each for each in others if _lemma_of(each) == _lemma_of(claim)]
-            premises = (now.holds(each.expr) for each in others)
-            if solver.prove_each(now.holds(claim.expr), premises) == Proved():
+                other_lemmas = [lemma for lemma in other_lemmas if _lemma_of(lemma) == _lemma_of(claim)]
+            premises = (state.holds(lemma.expr) for lemma in other_lemmas)
+            if solver.prove_each(state.holds(claim.expr), premises) == Proved():
                 redundant.add(claim.name)
     return redundant
 
 
-def _lemma_of(reading: Staged) -> str:
-    """Return the name of the lemma that this is a reading of: the first word of its own."""
-    return reading.name.partition(" ")[0]
+def _lemma_of(variant: Staged) -> str:
+    """Return the name of the lemma that this is a variant of, which is the first word of the variant's name."""
+    return variant.name.partition(" ")[0]
 
 
 class Attempt:
-    """One attempt to prove some goals for all sizes. Call `audit`, `at_small_bounds` and `failed_steps`, in that order.
+    """One attempt to prove goals for all sizes. Call `check_encodings`, `prove_at_small_bounds` and `failed_steps`, in
+    order.
 
-    `failures` says for each claim that was given up why it was. After a proof, `steps` has the number of steps that
-    were checked, and the number of all steps.
+    `failures` gives the reason for each dropped claim. After a proof, `step_counts` has the number of steps that were
+    checked, and the number of all steps.
     """
 
-    #: The latest proof at small bounds, and the protocol without the claims that were given up.
+    #: The latest proof at small bounds, and the protocol without the dropped claims.
     small: tuple[InductionCertificate, Protocol]
     advice = Advice()
-    #: The actions of a machine that equal the original's.
+    #: The actions of a user's edited model that equal those of the shipped original.
     unreached: Collection[str] = ()
     #: The latest claim that a step was not shown to preserve.
     failure: Failure
 
     def __init__(
         self,
-        finite: Finite,
-        unknown: tuple[str, ...],
+        encodings: Finite,
+        symbolic_bounds: tuple[str, ...],
         goals: Sequence[str],
         options: Options,
         clock: Clock,
         context: Context,
     ) -> None:
-        self._unknown = unknown
+        self._unknown = symbolic_bounds
         self._options = options
         self._clock = clock
         self._context = context
-        self._finite = finite
-        self._system = finite.system
-        self.protocol = protocol = finite.protocol
+        self._finite = encodings
+        self._system = encodings.system
+        self.protocol = protocol = encodings.protocol
         self._goals = protocol.selecting(goals).invariants
-        # A goal without a symbolic form is an error. Any other claim without one is only given up.
-        self._symbolic: dict[str, Predicate] = {each.name: self._staged(each) for each in self._goals}
+        # A goal without a symbolic form is an error. Any other claim without that form is only dropped.
+        self._symbolic: dict[str, Predicate] = {goal.name: self._staged(goal) for goal in self._goals}
         self.failures: dict[str, str] = {}
         self.steps = (0, 0)
         self.certificate: SizelessCertificate | None = None
-        self._audited: set[str] = set()  # the names of the claims whose two stagings agree
+        self._audited: set[str] = set()  # the claims whose two encodings agree
         self._plain = self  # the attempt whose protocol the certificate is about
-        for each in (*protocol.lemmas, *protocol.invariants):
-            self._has_form(each)
-        self.formless_lemmas = [each.name for each in protocol.lemmas if each.name in self.failures]
+        for claim in (*protocol.lemmas, *protocol.invariants):
+            self._has_form(claim)
+        self.formless_lemmas = [lemma.name for lemma in protocol.lemmas if lemma.name in self.failures]
 
     @property
     def finite(self) -> Finite:
-        """The two stagings that were audited. They have no history."""
+        """The two encodings that were compared. They have no history variables."""
         return self._plain._finite
 
     def _has_form(self, claim: Staged) -> bool:
-        """Stage the claim with unknown bounds, or give it up if that fails. Return whether it can still be used."""
+        """Give the claim a symbolic form, or drop it if that fails. Return whether the claim can still be used."""
         if claim.name not in self._symbolic:
             try:
                 self._symbolic[claim.name] = self._staged(claim)
             except ModelError as error:
-                place = f" at {error.where.portable}" if error.where else ""
-                self.failures[claim.name] = f"needs bounds{place}"
+                location = f" at {error.where.portable}" if error.where else ""
+                self.failures[claim.name] = f"needs bounds{location}"
         return claim.name not in self.failures
 
-    def _staged(self, ordinary: Staged) -> Predicate:
+    def _staged(self, bounded_claim: Staged) -> Predicate:
         """Return the symbolic form of a claim. Raises `ModelError` if it has none."""
         form = self._system.form
-        claims = (each for each in form.functions if each.role is not Role.WITNESS)
-        marked = next((each for each in claims if each.name == ordinary.name), None)
-        if marked is None and ordinary.name in (readings := form.readings()):
-            # A reading, which is a variant of a lemma, comes with the mechanisms to stage it with.
-            marked, mechanisms = readings[ordinary.name]
+        claims = (function for function in form.functions if function.role is not Role.WITNESS)
+        definition = next((claim for claim in claims if claim.name == bounded_claim.name), None)
+        if definition is None and bounded_claim.name in (variants := form.readings()):
+            # A variant of a lemma comes with the model extensions that it must be translated with.
+            definition, mechanisms = variants[bounded_claim.name]
             form = replace(form, mechanisms=mechanisms)
-        if marked is None or isinstance(ordinary, StepInvariant):
-            what = f"{ordinary.name} is about steps, and a proof for all sizes takes only invariants of one state"
-            raise ModelError(what, where=ordinary.place, instead="Select others with --invariant")
-        predicate = replace(form.predicate(marked), name=ordinary.name)
+        if definition is None or isinstance(bounded_claim, StepInvariant):
+            message = (
+                f"{bounded_claim.name} is about steps, and a proof for all sizes takes only invariants of one state"
+            )
+            raise ModelError(message, where=bounded_claim.place, instead="Select others with --invariant")
+        predicate = replace(form.predicate(definition), name=bounded_claim.name)
         self._system.holds(predicate)  # raises now if it has no formula
         return predicate
 
-    def audit(self, above: Audit, has_code: bool, with_lemmas: bool = True) -> None:
-        """Check that the symbolic form agrees with ordinary staging, and for a user's code at larger bounds too.
+    def audit(self, larger_check: Audit, has_code: bool, with_lemmas: bool = True) -> None:
+        """Check that the symbolic form agrees with the bounded encoding, and for a user's code at larger bounds too.
 
-        `above` makes the audits at larger bounds, and `has_code` says that the user has written some of the rules.
-
-        A lemma that differs is given up. Anything else that does raises `ModelError`. A lemma that is not audited still
+        A lemma that differs is dropped. Any other difference raises `ModelError`. A lemma that is not compared still
         serves the proof, since its symbolic form is proved inductive, but the certificate leaves it out.
         """
         if has_code:
-            above.steps()
-        self._finite.audit(without=above.unreached)
-        for each in self._goals:
-            self._audit(each)
-            # Only a machine that was compared with its original has `unreached` actions.
-            is_unedited = above.unreached and is_ours(each.place)
+            larger_check.steps()
+        self._finite.audit(without=larger_check.unreached)
+        for claim in self._goals:
+            self._audit(claim)
+            # Unedited actions are known only for a model that was compared with its shipped original.
+            is_unedited = larger_check.unreached and is_ours(claim.place)
             if has_code and not is_unedited:
-                above.claim(self._symbolic[each.name])
+                larger_check.claim(self._symbolic[claim.name])
         if self._system.has_crowd:
-            above.clusters([self._symbolic[each.name] for each in self._goals if not is_ours(each.place)])
+            larger_check.clusters([self._symbolic[goal.name] for goal in self._goals if not is_ours(goal.place)])
         if not with_lemmas:
             return
-        for each in self.protocol.lemmas:
-            if each.name in self.failures:
+        for claim in self.protocol.lemmas:
+            if claim.name in self.failures:
                 continue
             try:
-                self._audit(each)
-                if not is_ours(each.place):
-                    above.claim(self._symbolic[each.name])
+                self._audit(claim)
+                if not is_ours(claim.place):
+                    larger_check.claim(self._symbolic[claim.name])
             except ModelError:
-                self.failures[each.name] = "differs between the stagings"
+                self.failures[claim.name] = "differs between the stagings"
 
     def take_audit(self, plain: Attempt) -> None:
-        """Take the place of `audit` for a protocol with history. `plain` is the audited attempt without it.
+        """Replace `check_encodings` for a protocol with history variables, which record the past for the lemmas to use.
 
-        The certificate is then about the plain protocol, and has only the goals.
+        The argument is the attempt without those variables, whose encodings are already compared. The certificate is
+        then about that attempt's protocol, and has only the goals.
         """
         align(plain._system, self._system)
         for goal in self._goals:
             if plain._meaning(goal.name) != self._meaning(goal.name):
                 raise ModelError(f"the history that the proof adds changes {goal.name}")
-        self._audited = plain._audited & {each.name for each in self._goals}
+        self._audited = plain._audited & {goal.name for goal in self._goals}
         self._plain = plain
         self.unreached = plain.unreached
 
@@ -207,75 +213,81 @@ class Attempt:
         self._audited.add(claim.name)
 
     def _readings(self) -> list[Staged]:
-        """Return the readings of lemmas that have a symbolic form."""
+        """Return the lemma variants that have a symbolic form. A variant is tried if its lemma fails."""
         names = self._system.form.readings()
-        return [each for each in self.protocol._readings() if each.name in names and self._has_form(each)]
+        return [variant for variant in self.protocol._readings() if variant.name in names and self._has_form(variant)]
 
     def at_small_bounds(self) -> None:
-        """Prove at small bounds the claims that are not given up, and choose the induction hypothesis among them."""
+        """Prove the remaining claims at small bounds, and choose the induction hypothesis among them."""
         protocol = self.protocol
         failures = self.failures
-        remaining = replace(
+        remaining_protocol = replace(
             protocol,
-            lemma_sources=tuple(each for each in protocol.lemma_sources if each().name not in failures),
-            invariants=tuple(each for each in protocol.invariants if each.name not in failures),
+            lemma_sources=tuple(
+                make_lemma for make_lemma in protocol.lemma_sources if make_lemma().name not in failures
+            ),
+            invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in failures),
             _readings=self._readings,
         )
-        goals = [each for each in self._goals if each.name not in failures]
-        rounds = list(certificates(remaining, goals, self._options, self._clock))
-        first = rounds[0]
-        last = rounds[-1]
+        goals = [goal for goal in self._goals if goal.name not in failures]
+        rounds = list(certificates(remaining_protocol, goals, self._options, self._clock))
+        first_round = rounds[0]
+        last_round = rounds[-1]
         # What other claims imply stays out of the hypothesis. `failed_steps` shows that such a goal follows from it.
-        implied = {each.name for each in goals if each.name in first.names}
-        if first.dropped and self._system.form.readings():
-            implied |= _redundant(remaining, first, last, goals)
-        self.small = last, remaining
-        self._hypothesis = [name for name in last.names if name not in implied]
+        implied_names = {goal.name for goal in goals if goal.name in first_round.names}
+        if first_round.dropped and self._system.form.readings():
+            implied_names |= _redundant(remaining_protocol, first_round, last_round, goals)
+        self.small = last_round, remaining_protocol
+        self._hypothesis = [name for name in last_round.names if name not in implied_names]
 
     def failed_steps(self) -> Iterator[str]:
         """Run the proof for all sizes, and yield each step at which it fails.
 
-        The claim that the step is not shown to preserve is given up, and the proof starts again with the others. If
-        that ends in a proof, there is a `certificate`.
+        The claim that the step is not shown to preserve is dropped, and the proof starts again with the other claims.
+        If that ends in a proof, `certificate` is set.
         """
         step = ""  # the step that failed last, which is tried first
-        small = self.small[0]
+        bounded_proof = self.small[0]
         hypothesis = self._hypothesis
-        while small.in_domains and IN_DOMAINS not in self.failures:
+        while bounded_proof.in_domains and IN_DOMAINS not in self.failures:
             with self._clock.phase("proving for all sizes"):
                 claims = [self._symbolic[name] for name in hypothesis]
                 symmetry = self._options.symmetry != "off"
                 self.induction = induction = Induction(self._finite, self._context, claims, symmetry, self.advice)
-                goals = self._covered_goals(small, hypothesis)
+                goals = self._covered_goals(bounded_proof, hypothesis)
                 if not goals:
                     return
                 failure = next(induction.failures(self._clock.observer, step, self._options.workers), None)
                 if failure is None:
                     self.steps = len(induction.steps), len(self._system.steps)
                     names = [name for name in (*hypothesis, *goals) if name not in self.failures]
-                    proved = tuple(each for each in small.proved if each.name in names and each.name in self._audited)
-                    plain = self._plain
-                    self.certificate = SizelessCertificate(plain.protocol.content_hash, plain._unknown, proved)
+                    proved = tuple(
+                        claim for claim in bounded_proof.proved if claim.name in names and claim.name in self._audited
+                    )
+                    without_history = self._plain
+                    self.certificate = SizelessCertificate(
+                        without_history.protocol.content_hash, without_history._unknown, proved
+                    )
                     return
             step = failure.step
             self.failures[failure.name] = f"not shown for all sizes after {step}"
             self.failure = failure
             yield step
-            # Other claims may have needed the one that was given up, so choose the hypothesis again.
+            # Other claims may have needed the dropped claim, so choose the hypothesis again.
             if failure.name != IN_DOMAINS:
                 self.at_small_bounds()
-                small = self.small[0]
+                bounded_proof = self.small[0]
                 hypothesis = self._hypothesis
                 for name in goals:
-                    if name not in small.names:
+                    if name not in bounded_proof.names:
                         self.failures.setdefault(name, f"needs {failure.name}")
 
-    def _covered_goals(self, small: InductionCertificate, hypothesis: Sequence[str]) -> list[str]:
+    def _covered_goals(self, bounded_proof: InductionCertificate, hypothesis: Sequence[str]) -> list[str]:
         """Return the goals that hold for all sizes if the hypothesis is inductive.
 
-        Any other goal that is proved at small bounds is given up.
+        Any other goal that is proved at small bounds is dropped.
         """
-        goals = [each.name for each in self._goals if each.name in small.names]
+        goals = [goal.name for goal in self._goals if goal.name in bounded_proof.names]
         for name in goals:
             if name not in hypothesis and not self.induction.implies(self._symbolic[name]):
                 self.failures[name] = "not shown to follow from the lemmas"

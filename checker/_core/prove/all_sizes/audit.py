@@ -1,10 +1,9 @@
-"""Repeats the audit at bounds above the constants of each function.
+"""Compares the two encodings of a model at bounds above the constants in its code.
 
-The *audit* (`Finite`) proves by SAT that the staging with unknown bounds, `ours`, agrees with ordinary staging,
-`theirs`, at given bounds. If those are small, a condition such as `length >= 4` never holds, and hides what it guards.
-
-A function's `largest` is its largest constant, with the place of that. `CROWD` is the bound on the number of replicas,
-and `QUORUM` is min.insync.replicas.
+A proof for all sizes and the TLA+ export both read a symbolic encoding, in which the bounds are unknown. Before they
+rely on it, `EncodingPair` proves by SAT that it agrees with the bounded encoding that searches use. Small bounds are
+not enough for that comparison: with logs of three records, `length >= 4` never holds, so a mistranslation of the code
+that it guards would go unnoticed. This module therefore repeats the comparison at larger bounds.
 """
 
 from __future__ import annotations
@@ -21,91 +20,99 @@ from tidegauge.model.language._symbolic import Action, Predicate
 from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
 from tidegauge.model.language.protocol import Protocol
 
-#: The time of an audit grows with the cube of the bounds.
+#: The limit on constants. The time of a comparison grows with the cube of the bounds.
 LARGEST_CONSTANT: Final = 30
 #: The most replicas that a machine can be staged with.
 MOST_REPLICAS: Final = 8
 
-#: Gives the ordinary staging with some bounds changed, and all its bounds. It needs the steps of only some actions.
+#: Takes changed bounds and the actions that are needed. Returns the bounded encoding, and all of its bounds.
 Stager: TypeAlias = Callable[[Mapping[str, int], Collection[str]], tuple[Protocol, Mapping[str, int]]]
 
 
 class Audit:
-    """Compares the two stagings at larger bounds. Raises `ModelError` where they differ, or if a constant is too large.
+    """Compares the encodings at larger bounds. Raises `ModelError` where they differ, or if a constant is too large.
 
-    `sizes` has the unknown bounds, other than the cluster's, with the values at which they have been audited already.
+    `sizes` has the symbolic bounds, other than the number of replicas and min ISR, with the values at which the
+    encodings have been compared already.
     """
 
     #: Whether an action with too large a constant is skipped, and is no error. The verdict must then say so.
     stops = False
-    #: The actions that no edit reaches, which need no audit.
+    #: The actions that equal those of the shipped model, and so need no comparison.
     unreached: Collection[str] = ()
 
     def __init__(self, system: System, staged: Stager, sizes: Mapping[str, int]) -> None:
         self._system = system
         self._staged = staged
         self._sizes = sizes
-        self._done = min(sizes.values())  # a size up to this one needs no further audit
+        self._done = min(sizes.values())  # only larger sizes need a comparison
         self._at = cache(self._above)
 
     def _above(self, size: int, actions: tuple[str, ...] = ()) -> Finite:
-        """Stage these actions with every unknown bound raised to at least `size`."""
-        bounds = {name: max(own, size) for name, own in self._sizes.items()}
+        """Encode these actions with every symbolic bound raised to at least `size`."""
+        bounds = {name: max(current_size, size) for name, current_size in self._sizes.items()}
         return Finite(self._system, *self._staged(bounds, actions))
 
     def steps(self, without: Collection[str] = ()) -> None:
-        """Audit each action, other than those `without`, at the size that its constants call for."""
-        skipped = {*without, *self.unreached}
+        """Compare each action, except those in `without`, at the size that its largest constant calls for."""
+        skipped_actions = {*without, *self.unreached}
         if self.stops:
-            skipped.update(each.name for each in self._system.actions if each.largest[0] > LARGEST_CONSTANT)
-        # Actions that need the same size are staged and audited together. Size 0 needs no audit.
-        sizes = {each.name: 0 if each.name in skipped else _size(each) for each in self._system.actions}
-        for size in sorted({each for each in sizes.values() if each > self._done}):
+            skipped_actions.update(
+                action.name for action in self._system.actions if action.largest[0] > LARGEST_CONSTANT
+            )
+        # Actions that need the same size are compared together. Size 0 means no comparison.
+        sizes = {action.name: 0 if action.name in skipped_actions else _size(action) for action in self._system.actions}
+        for size in sorted({size for size in sizes.values() if size > self._done}):
             actions = tuple(name for name in sizes if sizes[name] == size)
             self._at(size, actions).audit(without=sizes.keys() - actions)
 
-    def claim(self, ours: Predicate) -> None:
-        """Audit an invariant or a lemma at the size that its constants call for."""
-        size = _size(ours)
+    def claim(self, symbolic_claim: Predicate) -> None:
+        """Compare an invariant or a lemma at the size that its largest constant calls for."""
+        size = _size(symbolic_claim)
         if size > self._done:
-            self._claim(self._at(size), ours)
+            self._claim(self._at(size), symbolic_claim)
 
-    def _claim(self, finite: Finite, ours: Predicate) -> None:
-        """Audit a claim against the invariant of its name, or else the lemma."""
-        invariants = [each for each in finite.protocol.invariants if each.name == ours.name]
-        theirs = next(each for each in invariants or finite.protocol.lemmas if each.name == ours.name)
-        finite.audit_claim(ours.name, ours.place, self._system.holds(ours), theirs.expr)
+    def _claim(self, encodings: Finite, symbolic_claim: Predicate) -> None:
+        """Compare a symbolic claim with the bounded invariant of the same name, or else with the lemma of that name."""
+        invariants = [claim for claim in encodings.protocol.invariants if claim.name == symbolic_claim.name]
+        bounded_claim = next(
+            claim for claim in invariants or encodings.protocol.lemmas if claim.name == symbolic_claim.name
+        )
+        encodings.audit_claim(
+            symbolic_claim.name, symbolic_claim.place, self._system.holds(symbolic_claim), bounded_claim.expr
+        )
 
     def clusters(self, claims: Sequence[Predicate]) -> None:
-        """Audit the actions and these claims in the smallest cluster, and in a large one.
+        """Compare the actions and these claims in the smallest cluster, and in a large cluster.
 
-        The large one is audited with the least and the most min ISR. It has two replicas more than any number that the
-        code compares with a number of replicas."""
-        actions = [each for each in self._system.actions if each.name not in self.unreached]
-        parts: list[Action | Predicate] = [*actions, *claims]
-        if not parts:
+        The large cluster is tried with the lowest and the highest min ISR. It has two replicas more than any constant
+        that the code compares with a number of replicas.
+        """
+        actions = [action for action in self._system.actions if action.name not in self.unreached]
+        functions: list[Action | Predicate] = [*actions, *claims]
+        if not functions:
             return
-        largest = max(parts, key=lambda each: each.most_members)
-        most = max(largest.most_members, 2) + 2
-        if most > MOST_REPLICAS:
-            what = f"{largest.name} compares a number of replicas with {largest.most_members}"
-            raise ModelError(f"{what}, and the limit is {MOST_REPLICAS - 2}", where=largest.place)
-        for replicas, quorum in ((1, 1), (most, 1), (most, most)):
-            bounds = {**TINY, CROWD: replicas, QUORUM: quorum}
-            finite = Finite(self._system, *self._staged(bounds, [each.name for each in actions]))
-            finite.audit(without=self.unreached)
-            for each in claims:
-                self._claim(finite, each)
+        most_demanding = max(functions, key=lambda function: function.most_members)
+        max_replicas = max(most_demanding.most_members, 2) + 2
+        if max_replicas > MOST_REPLICAS:
+            message = f"{most_demanding.name} compares a number of replicas with {most_demanding.most_members}"
+            raise ModelError(f"{message}, and the limit is {MOST_REPLICAS - 2}", where=most_demanding.place)
+        for replicas, min_isr in ((1, 1), (max_replicas, 1), (max_replicas, max_replicas)):
+            bounds = {**TINY, CROWD: replicas, QUORUM: min_isr}
+            encodings = Finite(self._system, *self._staged(bounds, [action.name for action in actions]))
+            encodings.audit(without=self.unreached)
+            for claim in claims:
+                self._claim(encodings, claim)
 
 
 def _size(function: Action | Predicate) -> int:
-    """Return the bound at which to audit a function. Raises `ModelError` if its largest constant is too large."""
-    number, place = function.largest
-    if number > LARGEST_CONSTANT:
+    """Return the bound at which to compare a function. Raises `ModelError` if its largest constant is too large."""
+    largest_constant, location = function.largest
+    if largest_constant > LARGEST_CONSTANT:
         raise ModelError(
-            f"{function.name} uses the number {number}, and the limit is {LARGEST_CONSTANT}",
-            where=place or function.place,
+            f"{function.name} uses the number {largest_constant}, and the limit is {LARGEST_CONSTANT}",
+            where=location or function.place,
             why="A proof for all sizes first checks custom code at bounds above its numbers",
             instead="Scale the number down, or use a search or a proof with bounds",
         )
-    return number + 2  # `offset > 4` first holds in a log of 6
+    return largest_constant + 2  # `offset > 4` first holds in a log of 6

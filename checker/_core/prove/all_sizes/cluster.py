@@ -1,10 +1,8 @@
-"""Encodes formulas about a crowd as circuits, for one number of replicas and every min ISR.
+"""Encodes the formulas of a parameterized proof as SAT circuits, for one number of replicas and every min ISR.
 
-A *crowd* has an unknown number of replicas, which SAT cannot handle. But the premises that imply a goal with three or
-four replicas are a good guess at those that z3 needs for any number. This only gives such advice, and proves nothing.
-
-`CROWD` is the bound on the number of replicas, and `QUORUM` is min.insync.replicas. Calling a `Cluster` with a formula
-returns its circuit: a literal, or an integer with its possible `values` in ascending order.
+A parameterized proof leaves the number of replicas unknown, which SAT cannot handle. But the premises that imply a goal
+with three or four replicas are a good guess at the premises that z3 needs for any number. The prover uses these
+circuits for that guess, and to find the smallest cluster in which a goal fails. They prove nothing.
 """
 
 from __future__ import annotations
@@ -22,9 +20,10 @@ from tidegauge.model.language._symbolic.terms import CROWD, QUORUM
 
 
 class Cluster(Circuits):
-    """Circuits in which each name stands for the replica of its number, and min ISR (the `QUORUM`) is free.
+    """Encodes formulas with min ISR left free, and with Skolem constant number n standing for replica n.
 
-    There is no ordinary staging to take cells from, so they are made from the `limits` of a `System`.
+    Calling the encoder with a formula returns a literal, or an integer whose possible `values` are in ascending order.
+    The SAT variables are made from `limits`, which has the range of each state variable.
     """
 
     def __init__(self, limits: Mapping[Cell, tuple[Formula, Formula]], sizes: Mapping[str, int]) -> None:
@@ -32,28 +31,28 @@ class Cluster(Circuits):
         self._quorum = self._circuit.integer(1, sizes[CROWD])
         # Each unknown function gets a free integer for each tuple of indices, over the widest range that it can have.
         for cell, (low, high) in limits.items():
-            least = self(low).values[0]
-            most = self(high).values[-1] - 1  # `high` is exclusive
+            lowest = self(low).values[0]
+            highest = self(high).values[-1] - 1  # `high` is exclusive
             # An index ranges up to its bound, or up to the largest one if it has none.
-            keys = (range(sizes.get(up_to, max(sizes.values()))) for up_to in cell.indexed_by)
-            self._cells[cell] = {key: self._circuit.integer(least, most) for key in product(*keys)}
+            index_ranges = (range(sizes.get(bound_name, max(sizes.values()))) for bound_name in cell.indexed_by)
+            self._cells[cell] = {key: self._circuit.integer(lowest, highest) for key in product(*index_ranges)}
 
     def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
-        """Encode a formula that is no quantifier, as `Circuits` does, except for min ISR and names."""
+        """Encode a formula that is no quantifier. Only min ISR and Skolem constants differ from the base class."""
         if formula.kind is f.BOUND and formula.value.name == QUORUM:
             return self._quorum
         if f.is_name(formula):
-            return c.constant(formula.value.path[1])  # the name's number
+            return c.constant(formula.value.path[1])  # the constant's number
         return super()._plain(formula, given)
 
-    def least_quorum(self, assumed: Iterable[Formula], goal: Formula) -> int | None:
+    def least_quorum(self, assumptions: Iterable[Formula], goal: Formula) -> int | None:
         """Return the least min.insync.replicas with which the goal does not follow, if there is one."""
-        with self.solver(*assumed) as solver:
-            claim = self(goal)
-            if not isinstance(solver.prove_each(claim), Refuted):
+        with self.solver(*assumptions) as solver:
+            goal_literal = self(goal)
+            if not isinstance(solver.prove_each(goal_literal), Refuted):
                 return None
-            for quorum in self._quorum.values:
-                at_most = -self._quorum.at_least(quorum + 1)
-                if isinstance(solver.prove_each(claim, [at_most]), Refuted):
-                    return quorum
+            for min_isr in self._quorum.values:
+                at_most = -self._quorum.at_least(min_isr + 1)
+                if isinstance(solver.prove_each(goal_literal, [at_most]), Refuted):
+                    return min_isr
         return None

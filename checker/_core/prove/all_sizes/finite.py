@@ -1,15 +1,15 @@
-"""Encodes formulas at small bounds, as circuits over the cells of ordinary staging.
+"""Turns the formulas of a proof for all sizes into SAT circuits at concrete bounds.
 
-That serves two purposes. The *audit* proves by SAT that the symbolic form means the same as ordinary staging at those
-bounds. And SAT can advise which premises a goal needs.
+A model has two encodings. The symbolic encoding has an unknown function for a variable, such as the id at each offset
+of a log. The bounded encoding, which searches use, has one scalar cell for each offset. This module expresses the first
+in terms of the second. With `log_size = 2`, a read at offset i becomes a choice between two cells, and a quantifier
+over the offsets becomes a conjunction of two parts.
 
-The symbolic form has a function for a variable, such as the id at each offset of a log (`trees.py`). Ordinary staging
-has a cell for each offset. So with `log_size = 2`, a read at offset i becomes a choice between two cells, and a
-quantifier over the offsets a conjunction of two parts.
+That serves two purposes. `goals.py` asks a `CircuitEncoder` which premises a goal needs. `attempt.py` and `audit.py`
+have an `EncodingPair` prove that both encodings mean the same at these bounds, which guards against mistranslation.
 
-In this file, `ours` is from the symbolic form, and `theirs` from ordinary staging. A *binder* is a formula with a bound
-variable, such as a quantifier (`formulas.py`). A state is a `Tree` of dictionaries with formulas for leaves. Keys that
-range up to a bound share one entry, `HOLE`, in which a variable, the *hole*, stands for the key.
+A symbolic state is a `Tree` of dictionaries with formulas for leaves. Keys that range up to a bound share the entry
+`HOLE`, in which a placeholder variable stands for the key.
 """
 
 from __future__ import annotations
@@ -37,9 +37,10 @@ from tidegauge.model.language.protocol import Cell, Protocol
 
 
 def _leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula]:
-    """Find a cell of ordinary staging in a tree.
+    """Find a cell of the bounded encoding in a symbolic state.
 
-    Return its formula, the index for each hole in that, and the condition that the slots on its path are in use.
+    Return the leaf's formula, the index for each placeholder in it, and the condition that every sequence on the path
+    is long enough to have the cell.
     """
     indices = {}
     is_used = f.TRUE
@@ -60,10 +61,9 @@ def _leaf(state: Tree, cell: Cell) -> tuple[Formula, dict[Formula, int], Formula
     return state, indices, is_used
 
 
-def _differs(what: str, place: SourceLocation | None) -> ModelError:
-    """Return the error for a part of the model whose two stagings are not shown to agree."""
+def _differs(model_part: str, place: SourceLocation | None) -> ModelError:
     return ModelError(
-        f"{what} is not shown to mean the same with unknown bounds as with small ones",
+        f"{model_part} is not shown to mean the same with unknown bounds as with small ones",
         where=place,
         why="A proof for all sizes or an export to TLA+ would be about another model",
         instead="Remove Python code that tests the type of a value, or keeps something between calls. If a custom "
@@ -72,9 +72,9 @@ def _differs(what: str, place: SourceLocation | None) -> ModelError:
 
 
 class Circuits:
-    """Encodes formulas about the unknown state `before` as circuits.
-
-    `cells` are the cells of that state in ordinary staging, at the bounds `sizes`."""
+    """Encodes formulas about the symbolic state `before` as circuits, over the `cells` that it has at the bounds
+    `sizes`.
+    """
 
     def __init__(self, before: Tree, cells: Sequence[Cell], sizes: Mapping[str, int]) -> None:
         self.sizes = sizes
@@ -89,14 +89,14 @@ class Circuits:
                 leaf, indices, _ = _leaf(before, cell)
             except KeyError:
                 raise _differs(f"the variable {cell.path}", None) from None
-            unknown = next(each.value for each in f.walk([leaf]) if each.kind is f.CELL)
+            unknown = next(node.value for node in f.walk([leaf]) if node.kind is f.CELL)
             self._cells.setdefault(unknown, {})[tuple(indices.values())] = value
 
     def __call__(self, formula: Formula, given: Mapping[Formula, int] | None = None) -> Any:
-        """Return the literal or the integer of a formula. `given` has the values of its free variables."""
+        """Return the literal or the integer of a formula. `bindings` has the values of its free variables."""
         key: object = formula  # for the memo
         if given and formula.free:
-            key = (formula, *[given[each] for each in formula.free])
+            key = (formula, *[given[variable] for variable in formula.free])
         encoded = self._memo.get(key)
         if encoded is None:
             encode = self._bound if formula.kind >= f.ALL else self._plain  # the kinds from `ALL` on are binders
@@ -104,8 +104,8 @@ class Circuits:
         return encoded
 
     def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
-        """Encode a formula that is no binder."""
-        make = self._circuit
+        """Encode a formula whose root binds no variable."""
+        circuit = self._circuit
         kind = formula.kind
         args = [self(arg, given) for arg in formula.args]
         if kind is f.CONSTANT:
@@ -118,7 +118,7 @@ class Circuits:
             return c.constant(self.sizes[formula.value.name])
         if kind is f.CELL:
             if formula.value not in self._cells:  # no part of the state, but an argument of a step, say
-                return make.integer(-1, max(self.sizes.values()) + 1)
+                return circuit.integer(-1, max(self.sizes.values()) + 1)
             value = self._read(self._cells[formula.value], (), args)
             return value.at_least(1) if formula.sort == BOOL else value
         if kind is f.NOT:
@@ -126,19 +126,21 @@ class Circuits:
         if kind is f.NEGATIVE:
             return args[0].negated()
         if kind is f.AND:
-            return make.all_of(args)
+            return circuit.all_of(args)
         if kind is f.LESS:
-            return -make.at_most(args[1], args[0])
+            return -circuit.at_most(args[1], args[0])
         if kind is f.IF:
-            return make.choose(*args)
+            return circuit.choose(*args)
         if kind is f.ADD:
-            return make.add(*args)
-        return make.equal(*args)
+            return circuit.add(*args)
+        return circuit.equal(*args)
 
     def _read(
         self, entries: Mapping[tuple[int, ...], c.Integer], known: tuple[int, ...], indices: Sequence[c.Integer]
     ) -> c.Integer:
-        """Select the entry at the `known` indices followed by the symbolic ones, or 0 where there is none."""
+        """Select the entry at the `fixed_indices` followed by the symbolic `indices`, or 0 if there is no such
+        entry.
+        """
         if not indices:
             return entries.get(known, c.constant(0))
         value = c.constant(0)
@@ -147,46 +149,48 @@ class Circuits:
         return value
 
     def _bound(self, binder: Formula, given: Mapping[Formula, int]) -> Any:
-        """Encode a binder, by unrolling it over every index that may be in its range."""
-        make = self._circuit
+        """Encode a quantifier, a count or a choice of index, by unrolling it over every index that may be in its
+        range.
+        """
+        circuit = self._circuit
         low = self(binder.args[0], given)
         high = self(binder.args[1], given)
-        inside = {
-            index: make.both(-low.at_least(index + 1), high.at_least(index + 1))  # low <= index < high
+        in_range = {
+            index: circuit.both(-low.at_least(index + 1), high.at_least(index + 1))  # low <= index < high
             for index in reversed(range(low.values[0], high.values[-1]))
         }
-        bodies = {index: self(binder.args[2], {**given, binder.value: index}) for index in inside}
+        bodies = {index: self(binder.args[2], {**given, binder.value: index}) for index in in_range}
         if binder.kind is f.ALL:
-            return make.all_of([make.implies(inside[index], body) for index, body in bodies.items()])
+            return circuit.all_of([circuit.implies(in_range[index], body) for index, body in bodies.items()])
         if binder.kind is f.COUNT:
-            ones = (c.zero_or_one(make.both(inside[index], body)) for index, body in bodies.items())
-            return reduce(make.add, ones)
+            summands = (c.zero_or_one(circuit.both(in_range[index], body)) for index, body in bodies.items())
+            return reduce(circuit.add, summands)
         # The first index at which the body holds (`LEAST`) or is largest (`BEST`). It is low - 1 if there is none.
-        found = make.add(low, c.constant(-1))
+        chosen_index = circuit.add(low, c.constant(-1))
         for index, body in bodies.items():  # descending, so the least index that fits wins
             if binder.kind is f.LEAST:
                 fits = body
             else:
-                fits = make.all_of([make.at_most(each, body) for each in bodies.values()])
-            found = make.choose(make.both(inside[index], fits), c.constant(index), found)
-        return found
+                fits = circuit.all_of([circuit.at_most(other_body, body) for other_body in bodies.values()])
+            chosen_index = circuit.choose(circuit.both(in_range[index], fits), c.constant(index), chosen_index)
+        return chosen_index
 
-    def solver(self, *assumed: Formula) -> SatSolver:
-        """Return a SAT solver that assumes these formulas, and the normal form of sequences."""
+    def solver(self, *assumptions: Formula) -> SatSolver:
+        """Return a SAT solver that assumes these formulas, and that unused slots of sequences hold the lowest value."""
         solver = SatSolver(self.now)
-        solver.assume(self._normal, *map(self, assumed))
+        solver.assume(self._normal, *map(self, assumptions))
         return solver
 
     def premises(self, solver: SatSolver, candidates: Sequence[Formula], goal: Formula) -> list[Formula] | None:
         """Return a minimal set of the candidates that implies the goal at these sizes, or None if there is none."""
         # Reversed, so that of two candidates with the same literal the earlier one is kept.
-        named = {self(each): each for each in reversed(candidates)}
-        needed = solver._fewest(self(goal), list(named)[::-1])
-        return None if needed is None else [named[each] for each in needed]
+        by_literal = {self(candidate): candidate for candidate in reversed(candidates)}
+        needed_literals = solver._fewest(self(goal), list(by_literal)[::-1])
+        return None if needed_literals is None else [by_literal[literal] for literal in needed_literals]
 
 
 class Finite(Circuits):
-    """Audits a system against `protocol`, its ordinary staging at these `sizes`. What passes is stored in the cache."""
+    """Compares a symbolic `system` with `protocol`, its bounded encoding at these `sizes`. Successes are cached."""
 
     def __init__(self, system: System, protocol: Protocol, sizes: Mapping[str, int]) -> None:
         super().__init__(system.before, protocol.cells, sizes)
@@ -194,90 +198,105 @@ class Finite(Circuits):
         self.protocol = protocol
         # The numbers that are tried as members of a set outside its domain. They extend past the bounds on both sides.
         self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
-        # A digest of the state in both stagings, which is part of every cache key.
-        cells = [(str(each.path), each.domain.low, each.domain.high) for each in protocol.cells]
+        # This covers the state in both encodings, and is part of every cache key.
+        cells = [(str(cell.path), cell.domain.low, cell.domain.high) for cell in protocol.cells]
         self._state = system.stored.key(dict(sizes), cells, system.before, system.in_domains(system.before))
 
-    def audit_claim(self, name: str, place: SourceLocation | None, ours: Formula, theirs: Expr) -> None:
-        """Raise `ModelError` unless both stagings of a claim have the same truth in every state."""
-        key = self.system.stored.key(self._state, ours, theirs)
+    def audit_claim(
+        self, name: str, place: SourceLocation | None, symbolic_claim: Formula, bounded_claim: Expr
+    ) -> None:
+        """Raise `ModelError` unless both encodings of a lemma or invariant have the same truth in every state."""
+        key = self.system.stored.key(self._state, symbolic_claim, bounded_claim)
         if key in self.system.stored:
             return
         with self.solver() as solver:
-            if solver.prove_each(self._circuit.iff(self(ours), self.now.holds(theirs))) != Proved():
+            if solver.prove_each(self._circuit.iff(self(symbolic_claim), self.now.holds(bounded_claim))) != Proved():
                 raise _differs(name, place)
         self.system.stored.add(key)
 
     def audit(self, without: Collection[str] = ()) -> None:
-        """Raise `ModelError` unless both stagings have the same initial states and the same steps.
+        """Raise `ModelError` unless both encodings have the same initial states and the same steps.
 
-        A step is compared in every state in which ours has no model error. The induction shows that it never has one.
-        The actions `without` are skipped.
+        Steps are compared in every state in which the symbolic step has no model error, such as a value outside its
+        domain. The induction rules out such errors. The actions in `without` are skipped.
         """
         self._audit_initial_states()
-        theirs = {(step.action, step.arguments): step for step in self.protocol.steps if step.action not in without}
-        wanted = (step for step in self.system.steps if step.action.name not in without)
-        for name, steps in groupby(wanted, lambda step: step.action.name):
+        bounded_steps = {
+            (step.action, step.arguments): step for step in self.protocol.steps if step.action not in without
+        }
+        symbolic_steps = (step for step in self.system.steps if step.action.name not in without)
+        for name, steps in groupby(symbolic_steps, lambda step: step.action.name):
             instances = chain.from_iterable(map(self._instances, steps))
-            self._audit_action([(each, theirs.pop((name, arguments), None)) for arguments, each in instances])
+            self._audit_action([(step, bounded_steps.pop((name, arguments), None)) for arguments, step in instances])
         # The steps that are left have no counterpart in the symbolic form, so they must never be enabled.
         with self.solver() as solver:
-            for other in theirs.values():
-                if solver.prove(-self.now.holds(other.enabled)) != Proved():
-                    raise _differs(f"the action {other.action}", None)
+            for unmatched_step in bounded_steps.values():
+                if solver.prove(-self.now.holds(unmatched_step.enabled)) != Proved():
+                    raise _differs(f"the action {unmatched_step.action}", None)
 
     def _audit_initial_states(self) -> None:
-        """Raise `ModelError` unless our starting steps give exactly the ordinary initial states."""
-        instances = (each for step in self.system.starts for _, each in self._instances(step))
-        starts = [each for each in instances if self(each.guard) != c.FALSE]
+        """Raise `ModelError` unless the symbolic initial steps give exactly the initial states of the bounded
+        encoding.
+        """
+        instances = (instance for step in self.system.starts for _, instance in self._instances(step))
+        initial_steps = [instance for instance in instances if self(instance.guard) != c.FALSE]
         # A cell that is not constant adds several values, so that the tuple matches no state.
-        ours = {tuple(value for each in self._values(step.after) for value in each.values) for step in starts}
-        if ours != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in starts):
+        initial_states = {
+            tuple(value for integer in self._values(step.after) for value in integer.values) for step in initial_steps
+        }
+        if initial_states != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in initial_steps):
             raise _differs("the initial state", None)
 
     def _audit_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
-        """Compare each of our steps of one action with its ordinary step, which is None if staging left that out."""
-        # For the cache key: the guard and updates of each ordinary step, or None.
-        ordinary = [each and [each.enabled, {one.cell: one.value for one in each.updates}] for _, each in pairs]
-        key = self.system.stored.key(self._state, [each.meaning for each, _ in pairs], ordinary)
+        """Compare each symbolic step of one action with its bounded step, which is None if that encoding left it
+        out.
+        """
+        # For the cache key: the guard and updates of each bounded step, or None.
+        bounded_parts = [
+            step and [step.enabled, {update.cell: update.value for update in step.updates}] for _, step in pairs
+        ]
+        key = self.system.stored.key(self._state, [step.meaning for step, _ in pairs], bounded_parts)
         if key in self.system.stored:
             return
         with self.solver() as solver:
-            for ours, theirs in pairs:
-                if not self._agrees(solver, ours, theirs):
-                    raise _differs(f"the action {ours.action.name}", ours.action.place)
+            for symbolic_step, bounded_step in pairs:
+                if not self._agrees(solver, symbolic_step, bounded_step):
+                    raise _differs(f"the action {symbolic_step.action.name}", symbolic_step.action.place)
         self.system.stored.add(key)
 
-    def _agrees(self, solver: SatSolver, ours: Step, theirs: Any) -> bool:
+    def _agrees(self, solver: SatSolver, symbolic_step: Step, bounded_step: Any) -> bool:
         """Whether the two steps are proved to have the same guard and, where it holds, the same effect."""
-        make = self._circuit
-        guard = self(ours.guard)
-        same = [make.iff(guard, self.now.holds(theirs.enabled) if theirs else c.FALSE)]
-        if theirs:
-            pairs = zip(self._values(ours.after), self.now.after(theirs.updates).values, strict=True)
-            same += [make.implies(guard, make.equal(a, b)) for a, b in pairs if a != b]
-        claim = make.all_of(same)
+        circuit = self._circuit
+        guard = self(symbolic_step.guard)
+        equivalences = [circuit.iff(guard, self.now.holds(bounded_step.enabled) if bounded_step else c.FALSE)]
+        if bounded_step:
+            pairs = zip(self._values(symbolic_step.after), self.now.after(bounded_step.updates).values, strict=True)
+            equivalences += [circuit.implies(guard, circuit.equal(a, b)) for a, b in pairs if a != b]
+        claim = circuit.all_of(equivalences)
         # It usually holds even without the assumption that there is no model error, which takes long to encode.
         if solver.prove(claim) == Proved():
             return True
-        in_domains = make.implies(guard, self(self.system.in_domains(ours.after, self._numbers)))
-        return solver.prove(claim, [self(ours.has_no_error), in_domains]) == Proved()
+        in_domains = circuit.implies(guard, self(self.system.in_domains(symbolic_step.after, self._numbers)))
+        return solver.prove(claim, [self(symbolic_step.has_no_error), in_domains]) == Proved()
 
     def _instances(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
         """Yield each choice of arguments that the step has at these sizes, and the step with those arguments."""
         choices: list[Sequence[int]] = []
         for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
             if isinstance(argument, Formula):
-                low, high = (self(each).values[0] for each in limits(parameter.domain))
+                low, high = (self(limit).values[0] for limit in limits(parameter.domain))
                 choices.append(range(low, high))
             else:
                 choices.append([argument])
         for codes in product(*choices):
             pairs = zip(step.arguments, codes, strict=True)
-            yield codes, step.given({each: f.constant(code) for each, code in pairs if isinstance(each, Formula)})
+            yield (
+                codes,
+                step.given({argument: f.constant(code) for argument, code in pairs if isinstance(argument, Formula)}),
+            )
 
     def _values(self, state: Tree) -> Iterator[c.Integer]:
-        """Yield the value that a tree gives each cell of ordinary staging. An unused slot has the lowest value."""
+        """Yield the value that a symbolic state gives each cell. An unused slot of a sequence has the lowest value."""
         for cell in self.protocol.cells:
             leaf, indices, is_used = _leaf(state, cell)
             value = self(f.choose(is_used, leaf, f.constant(cell.domain.low, leaf.sort)), indices)

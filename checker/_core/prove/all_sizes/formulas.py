@@ -1,12 +1,13 @@
-"""Formulas over integers and functions of integers, with four binders over `low <= i < high`.
+"""The formulas of a proof for all sizes: integers, functions of integers, and four binders over `low <= i < high`.
 
-A *binder* has a bound variable: it is a universal quantifier, a count, or a choice of an index. The state is a set of
-unknown functions, the *cells*. For example, this says that no record of a log has an epoch above e:
+`lowering.py` builds these formulas from the model, and `solver.py` passes them to z3. A binder is a universal
+quantifier, a count, or a choice of an index. The state is a set of unknown functions, each identified by a `Cell`. For
+example, this says that no record of a log has an epoch above e:
 
     for_all("log_size", ZERO, length, lambda i: at_most(node(CELL, INT, (i,), epoch), e))
 
-There is no OR and no "exists": both are written with NOT. Formulas are hash-consed: equal ones are one object, and are
-compared with `is`. The functions that build them simplify as they go.
+There is no node for OR or "exists": both are written with NOT. Formulas are hash-consed, so equal formulas are one
+object and are compared with `is`. The functions that build them simplify as they go.
 """
 
 from __future__ import annotations
@@ -44,7 +45,7 @@ class Kind(enum.IntEnum):
 
 
 CONSTANT, BOUND, VARIABLE, CELL, NOT, AND, ADD, NEGATIVE, LESS, EQUAL, IF, ALL, LEAST, BEST, COUNT = Kind
-#: The start of the path of each unknown that `name` makes.
+#: The start of the path of each unknown that `skolem_replica` makes.
 _NAME: Final = "a name"
 
 
@@ -62,12 +63,13 @@ class Cell(NamedTuple):
 
 
 class Formula:
-    """One node, which only `node` makes.
+    """One node of a formula. Only the function `node` makes instances.
 
-    `free` has its free variables. `height` counts nested binders, and `level` is the highest number of their variables.
+    `free` has the free variables. `binder_depth` counts nested binders, and `level` is the highest number of their
+    variables.
 
     The `value` of a binder is its variable. The `value` of a variable is a pair: its number, and the name of the bound
-    that it ranges up to. Bound variables have positive numbers, and `fresh` ones negative numbers.
+    that it ranges up to. Bound variables have positive numbers, and fresh variables have negative numbers.
     """
 
     __slots__ = ("__weakref__", "args", "free", "height", "kind", "level", "sort", "value")
@@ -86,24 +88,22 @@ class Formula:
 
 
 _nodes: WeakValueDictionary[object, Formula] = WeakValueDictionary()
-_results: dict[tuple[Formula, Formula, Formula], Formula] = {}  # of `put`
+_results: dict[tuple[Formula, Formula, Formula], Formula] = {}
 _numbers = count(1)
-#: The free variables of a formula that has none.
 _CLOSED: Final[frozenset[Formula]] = frozenset()
 
 
 def forget() -> None:
-    """Free what has been remembered for speed."""
     _results.clear()
 
 
 def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = None) -> Formula:
     """Return the one formula with these parts, without simplifying it."""
     key = (kind, sort, args, value)
-    if (made := _nodes.get(key)) is None:
-        made = _nodes[key] = Formula()
-        made.kind, made.sort, made.args, made.value = key
-        free = frozenset([made]) if kind is VARIABLE else _CLOSED
+    if (formula := _nodes.get(key)) is None:
+        formula = _nodes[key] = Formula()
+        formula.kind, formula.sort, formula.args, formula.value = key
+        free = frozenset([formula]) if kind is VARIABLE else _CLOSED
         height = level = 0
         for arg in args:
             free = free | arg.free if free else arg.free  # shares the argument's set where it can
@@ -114,10 +114,10 @@ def node(kind: Kind, sort: str, args: tuple[Formula, ...] = (), value: Any = Non
             free = free - {value}
             height += 1
             level = max(level, value.value[0])  # the number of the binder's variable
-        made.free = free
-        made.height = height
-        made.level = level
-    return made
+        formula.free = free
+        formula.height = height
+        formula.level = level
+    return formula
 
 
 def constant(value: int, sort: str = INT) -> Formula:
@@ -131,9 +131,9 @@ ONE = constant(1)
 MINUS_ONE = constant(-1)
 
 
-def fresh(up_to: str = "") -> Formula:
+def fresh(bound_name: str = "") -> Formula:
     """Return a new variable, which ranges up to the bound of that name."""
-    return node(VARIABLE, INT, (), (-next(_numbers), up_to))
+    return node(VARIABLE, INT, (), (-next(_numbers), bound_name))
 
 
 def unknown(cell: Cell) -> Formula:
@@ -142,7 +142,7 @@ def unknown(cell: Cell) -> Formula:
 
 
 def name(number: int) -> Formula:
-    """Return a *name*: an unknown replica that differs from every other name (see `naming`)."""
+    """Return a Skolem constant for a replica. Constants with different numbers stand for different replicas."""
     return unknown(Cell((_NAME, number), up_to=CROWD, distance=0))
 
 
@@ -152,8 +152,8 @@ def is_name(a: Formula) -> bool:
 
 def sort_of(binder: Formula) -> str:
     """Return the name of the bound that the binder's variable ranges up to."""
-    up_to: str = binder.value.value[1]
-    return up_to
+    bound_name: str = binder.value.value[1]
+    return bound_name
 
 
 def negate(a: Formula) -> Formula:
@@ -199,19 +199,19 @@ def split(a: Formula) -> tuple[Formula, int]:
 
 
 def add(a: Formula, b: Formula) -> Formula:
-    """Return the sum, with its constants gathered into one last argument, where `split` finds it."""
-    a, i = split(a)
-    b, j = split(b)
+    """Return the sum, with its constants gathered into one last argument, where `split_offset` finds them."""
+    a, a_offset = split(a)
+    b, b_offset = split(b)
     if a is ZERO:
-        rest = b
+        variable_part = b
     elif b is ZERO:
-        rest = a
+        variable_part = a
     else:
-        rest = node(ADD, INT, (a, b))
-    offset = i + j
-    if rest is ZERO:
+        variable_part = node(ADD, INT, (a, b))
+    offset = a_offset + b_offset
+    if variable_part is ZERO:
         return constant(offset)
-    return node(ADD, INT, (rest, constant(offset))) if offset else rest
+    return node(ADD, INT, (variable_part, constant(offset))) if offset else variable_part
 
 
 def negative(a: Formula) -> Formula:
@@ -220,13 +220,17 @@ def negative(a: Formula) -> Formula:
 
 def less(a: Formula, b: Formula) -> Formula:
     """Return `a < b`. It is decided at once if the two differ by a constant, or by a bound's least value."""
-    x, i = split(a)
-    y, j = split(b)
-    if x is y:  # x + i < x + j
-        return TRUE if i < j else FALSE
-    if x is ZERO and y.kind is BOUND and i < y.value.least + j:  # below the bound, even where that is least
+    a_base, a_offset = split(a)
+    b_base, b_offset = split(b)
+    if a_base is b_base:  # only the offsets differ
+        return TRUE if a_offset < b_offset else FALSE
+    if (
+        a_base is ZERO and b_base.kind is BOUND and a_offset < b_base.value.least + b_offset
+    ):  # below the bound, even where that is least
         return TRUE
-    if y is ZERO and x.kind is BOUND and x.value.least + i >= j:  # even the least bound is not below it
+    if (
+        b_base is ZERO and a_base.kind is BOUND and a_base.value.least + a_offset >= b_offset
+    ):  # even the least bound is not below it
         return FALSE
     return node(LESS, BOOL, (a, b))
 
@@ -243,7 +247,8 @@ def within(a: Formula, low: Formula, high: Formula) -> Formula:
 def equal(a: Formula, b: Formula) -> Formula:
     if a is b:
         return TRUE
-    if a.kind is b.kind is CONSTANT or (is_name(a) and is_name(b)):  # two constants differ, and so do two names
+    # Two distinct constants differ, and so do two distinct Skolem constants for replicas.
+    if a.kind is b.kind is CONSTANT or (is_name(a) and is_name(b)):
         return FALSE
     if a.sort == BOOL:
         return choose(a, b, negate(b))
@@ -252,13 +257,13 @@ def equal(a: Formula, b: Formula) -> Formula:
     return node(EQUAL, BOOL, (a, b))
 
 
-def choose(test: Formula, a: Formula, b: Formula) -> Formula:
-    """Return `a if test else b`. A choice between conditions needs no `IF`."""
-    if test.kind is CONSTANT or a is b:
-        return b if test is FALSE else a
+def choose(condition: Formula, a: Formula, b: Formula) -> Formula:
+    """Return `a if condition else b`. A choice between Booleans needs no `IF` node."""
+    if condition.kind is CONSTANT or a is b:
+        return b if condition is FALSE else a
     if a.sort == BOOL:
-        return both(implies(test, a), either(test, b))
-    return node(IF, a.sort, (test, a, b))
+        return both(implies(condition, a), either(condition, b))
+    return node(IF, a.sort, (condition, a, b))
 
 
 def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formula) -> Formula:
@@ -271,17 +276,17 @@ def bind(kind: Kind, variable: Formula, low: Formula, high: Formula, body: Formu
         return choose(body, add(high, negative(low)), ZERO)
     # The variable gets the first number that is above every binder inside, and that no free variable has. So it
     # captures nothing, and formulas that differ only in the names of bound variables are one object.
-    taken = {each.value[0] for each in low.free | high.free | body.free if each is not variable}
+    used_numbers = {other.value[0] for other in low.free | high.free | body.free if other is not variable}
     level = max(low.level, high.level, body.level) + 1
-    while level in taken:
+    while level in used_numbers:
         level += 1
-    closed = node(VARIABLE, INT, (), (level, variable.value[1]))
-    return node(kind, BOOL if kind is ALL else INT, (low, high, put(body, variable, closed)), closed)
+    bound_variable = node(VARIABLE, INT, (), (level, variable.value[1]))
+    return node(kind, BOOL if kind is ALL else INT, (low, high, put(body, variable, bound_variable)), bound_variable)
 
 
-def for_all(up_to: str, low: Formula, high: Formula, body: Callable[[Formula], Formula]) -> Formula:
+def for_all(bound_name: str, low: Formula, high: Formula, body: Callable[[Formula], Formula]) -> Formula:
     """Return the formula that `body(i)` holds for each `low <= i < high`."""
-    variable = fresh(up_to)
+    variable = fresh(bound_name)
     return bind(ALL, variable, low, high, body(variable))
 
 
@@ -303,19 +308,20 @@ def put(formula: Formula, variable: Formula, value: Formula) -> Formula:
         return formula
     if formula is variable:
         return value
-    if (made := _results.get((formula, variable, value))) is None:
+    if (new_formula := _results.get((formula, variable, value))) is None:
         kind = formula.kind
         args = [put(arg, variable, value) for arg in formula.args]
         if kind >= ALL and (formula.value in value.free or formula.value is variable):
             raise InternalError("a binder would capture a variable")
         if kind in _BUILD:
-            made = _BUILD[kind](*args)
-        elif kind >= ALL and is_name(value):  # a name decides many equations, so inner binders may be gone
-            made = bind(kind, formula.value, *args)
+            new_formula = _BUILD[kind](*args)
+        # A Skolem constant decides many equations, so inner binders may be gone.
+        elif kind >= ALL and is_name(value):
+            new_formula = bind(kind, formula.value, *args)
         else:
-            made = node(kind, formula.sort, tuple(args), formula.value)
-        _results[formula, variable, value] = made
-    return made
+            new_formula = node(kind, formula.sort, tuple(args), formula.value)
+        _results[formula, variable, value] = new_formula
+    return new_formula
 
 
 def body_at(binder: Formula, index: Formula) -> Formula:

@@ -1,19 +1,14 @@
-"""Proves the goals of one step: by what was recorded if that still works, and else by a search for instances.
+"""Proves with z3 that one step preserves the lemmas and invariants (the claims), for all sizes.
 
-A *claim* is a lemma or an invariant, and a *goal* is one part of what a claim says after the step. SAT at small bounds
-advises which premises a goal needs, but only z3's `unsat` proves it.
+`proof.py` makes a `GoalProver` for each step. Each conjunct of a claim after the step is one goal. z3 must be given the
+right instances of the right quantified premises, so `GoalProver.prove_claim` tries these, the cheapest first:
 
-`Goals.follow` tries these for each goal, the cheapest first:
-
-1. the premises and instances that the proof of a similar protocol has recorded (`recorded.py`);
+1. the premises and instances that were recorded in the proof of a similar protocol (`recorded.py`);
 2. what the same claim says before the step;
-3. a search for instances (`solver.py`) of the premises that SAT has picked, which are called `near`;
+3. a search for instances (`solver.py`) of the premises that a SAT solver needed at small bounds;
 4. the same search, with every claim as a further premise.
 
-A *hint* is a small fact about one step, which is proved like a claim and may then serve as a premise. In a *crowd*, the
-number of replicas is unknown too.
-
-A formula's `height` is how deeply its quantifiers nest, so `not each.height` says that it has none.
+The records and the SAT solver only guide the search. Nothing but z3's `unsat` proves a goal.
 """
 
 from __future__ import annotations
@@ -48,10 +43,10 @@ TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
 
 
 class Setting(NamedTuple):
-    """What all steps of a proof have in common. Workers get these audited formulas, and run no custom code.
+    """What all steps of a proof have in common. Worker processes get these formulas, and run no user's code.
 
-    `claims` and `in_domains` are the induction hypothesis. `small` has the state as formulas, and its cells and bounds
-    in ordinary staging, from which SAT gives its advice.
+    `claims` and `in_domains` are the induction hypothesis. `small_model` has the state as formulas, and the scalar
+    variables and small bounds with which SAT selects premises.
     """
 
     claims: Mapping[str, Formula]
@@ -59,15 +54,17 @@ class Setting(NamedTuple):
     scalarsets: Sequence[Scalarset]
     small: tuple[Tree, Sequence[Cell], Mapping[str, int]]
     seed: int
-    limits: Mapping[f.Cell, tuple[Formula, Formula]] | None = None  # only for a crowd
+    # The range of each state variable. It is set only if the number of replicas is unknown.
+    limits: Mapping[f.Cell, tuple[Formula, Formula]] | None = None
     budget: int | None = None
 
 
 class Situation(NamedTuple):
-    """What is known about one step beside the claims, and advice for its proof.
+    """What is known about one step beside the claims, and guidance for its proof.
 
-    `condition` is the step's guard, which mentions the first `named` names. `most_members` is the largest number that
-    its action compares with a number of replicas.
+    `condition` is the step's guard, in which `skolem_count` Skolem constants stand for replicas. `hints` are small
+    facts about the step that may serve as premises once they are proved. `max_replica_constant` is the largest constant
+    that the action compares with a number of replicas.
     """
 
     condition: Formula = f.TRUE
@@ -79,14 +76,14 @@ class Situation(NamedTuple):
 
 
 class Shared:
-    """What consecutive questions share. `premises` are those that each claim has needed."""
+    """The solver context and caches that consecutive steps share. `premises` has what each claim has needed so far."""
 
-    def __init__(self, setting: Setting, context: Context) -> None:
-        self.setting = setting
-        self.claims = setting.claims
-        self.in_domains = setting.in_domains
+    def __init__(self, setup: Setting, context: Context) -> None:
+        self.setting = setup
+        self.claims = setup.claims
+        self.in_domains = setup.in_domains
         self.context = context
-        self.symmetry = Symmetry(setting.scalarsets, [self.in_domains, *self.claims.values()])
+        self.symmetry = Symmetry(setup.scalarsets, [self.in_domains, *self.claims.values()])
         self.premises: dict[str, set[Formula]] = {}
         self.names = Names()
         self.split = Split()
@@ -94,11 +91,13 @@ class Shared:
 
     @cached_property
     def finite(self) -> Circuits:
-        """The circuits that give advice. The audit's are not reused, since their gates depend on what the cache had."""
+        """The encoder for selecting premises. An earlier encoder is not reused, since its gates depend on cache
+        hits.
+        """
         return Circuits(*self.setting.small)
 
     def _cluster(self, replicas: int, is_tiny: bool = False) -> Cluster:
-        """Return circuits for so many replicas, at the small bounds or at the `TINY` ones."""
+        """Return a SAT encoder for this many replicas, at the small bounds or at `TINY_BOUNDS`."""
         sizes = {**self.setting.small[2]}
         if is_tiny:
             sizes |= TINY
@@ -107,10 +106,10 @@ class Shared:
 
 
 class Goals(ExitStack):
-    """Proves consequences of some claims and a condition. Use it in a `with` block, which frees its SAT solvers.
+    """Proves consequences of some claims and a step's guard. Use it in a `with` block, which frees its SAT solvers.
 
-    A premise is *costly* if each of its instances calls for another. The hints are tried once a goal needs such a
-    premise.
+    A premise is costly if each of its instances calls for another instance. The hints are tried once a goal needs such
+    a premise, since a proved hint may replace it.
     """
 
     #: Whether SAT has shown that the latest goal does not follow, so that no other attempt could prove it.
@@ -129,16 +128,16 @@ class Goals(ExitStack):
         # Goals that need no proof. Without claims, as for an initial step, there are none.
         self._known = {*f.conjuncts(self._given), *f.conjuncts(shared.in_domains)} if claims else set()
         self._proved: list[Formula] = []
-        self._lemmas: list[Formula] = []  # those of them that may spare later goals a costly premise
+        self._lemmas: list[Formula] = []  # proved goals that may replace a costly premise
 
     def follow(self, claim: Formula, name: str = "") -> bool:
-        """Whether every goal of the claim is proved. A hint has no `name`."""
+        """Return whether every goal of the claim is proved. For a hint, `name` is empty."""
         for goals in self._groups(claim, name):
             if self._recalled(goals, name):
                 continue
             for goal in goals:
-                is_recalled = len(goals) > 1 and self._recalled([goal], name)  # the record may still fit some
-                if not (is_recalled or self._follows(goal, name)):
+                is_replayed = len(goals) > 1 and self._recalled([goal], name)  # the record may still fit some
+                if not (is_replayed or self._follows(goal, name)):
                     return False
                 self._proved.append(goal)
         return True
@@ -162,12 +161,12 @@ class Goals(ExitStack):
             return False
         record = self._records.get(name, Record())
         names = self._shared.names
-        own = self._before(goals, name)
+        claim_before = self._before(goals, name)
         premises = []
         if record.premises:
-            premises = [each for each in self._available(goals[0]) if names.name(each) in record.premises]
-        question = f.both(self._condition, f.negate(opened(f.both(*goals))), *own, *premises)
-        is_proved = self._solver(goals[0]).refutes_by(question, own, partial(names.moves, record))
+            premises = [premise for premise in self._available(goals[0]) if names.name(premise) in record.premises]
+        question = f.both(self._condition, f.negate(opened(f.both(*goals))), *claim_before, *premises)
+        is_proved = self._solver(goals[0]).refutes_by(question, claim_before, partial(names.moves, record))
         if is_proved:
             self._proved += goals
         return is_proved
@@ -178,36 +177,39 @@ class Goals(ExitStack):
         solver = self._solver(goal)
         question = f.both(self._condition, f.negate(opened(goal)))
         # Most goals follow at once from what the same claim says before the step.
-        before = self._before([goal], name)
-        if name and solver.refutes(f.both(question, *before), before, f.TRUE, rounds=1):
+        matching_premises = self._before([goal], name)
+        if name and solver.refutes(f.both(question, *matching_premises), matching_premises, f.TRUE, rounds=1):
             return True
 
-        own = self._own(goal, name)
+        claim_before = self._own(goal, name)
         # The premises that this claim has needed so far, also in other steps, are tried first.
-        usual = self._shared.premises.setdefault(name, set())
-        usual.update(f.conjuncts(own))
-        near = self._premises(goal, usual)
-        if near is None:
+        preferred_premises = self._shared.premises.setdefault(name, set())
+        preferred_premises.update(f.conjuncts(claim_before))
+        selected_premises = self._premises(goal, preferred_premises)
+        if selected_premises is None:
             return False
-        question = f.both(question, *near)  # each follows from the claims, or was proved under this condition
+        question = f.both(
+            question, *selected_premises
+        )  # each follows from the claims, or was proved under this condition
         # What is enough at small bounds may not be for all sizes. So the second attempt may use every claim.
-        is_proved = solver.refutes(question, near, own, ROUNDS)
-        if not (is_proved or solver.refutes(question, near, self._given, ROUNDS, unfolds=True)):
+        is_proved = solver.refutes(question, selected_premises, claim_before, ROUNDS)
+        if not (is_proved or solver.refutes(question, selected_premises, self._given, ROUNDS, unfolds=True)):
             return False
-        if any(map(self._is_costly, near)):
+        if any(map(self._is_costly, selected_premises)):
             self._lemmas.append(goal)
         return True
 
     def _premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
         """Return premises that imply the goal at small bounds, or None if there are none.
 
-        They come from the first group that is enough: the `usual` ones of this claim, all cheap ones, or all.
+        They come from the first set that is enough: this claim's preferred premises, all cheap premises, or all
+        premises.
         """
-        cheap = [each for each in self._facts(goal) if not self._is_costly(each)]
-        for candidates in ([each for each in cheap if each in usual], cheap):
-            near = self._fewest(goal, candidates, usual)
-            if near is not None:
-                return near
+        cheap_premises = [premise for premise in self._facts(goal) if not self._is_costly(premise)]
+        for candidates in ([premise for premise in cheap_premises if premise in usual], cheap_premises):
+            selected_premises = self._fewest(goal, candidates, usual)
+            if selected_premises is not None:
+                return selected_premises
         hints = self._hints
         if not hints:
             return self._costly_premises(goal, usual)
@@ -216,34 +218,36 @@ class Goals(ExitStack):
             self.follow(hint)
         return self._premises(goal, usual)
 
-    def _costly_premises(self, goal: Formula, usual: set[Formula]) -> list[Formula] | None:
-        """Return premises from among all.
+    def _costly_premises(self, goal: Formula, preferred_premises: set[Formula]) -> list[Formula] | None:
+        """Select among all premises, costly or not.
 
-        Lemmas about the history of epochs nest quantifiers deeply. If the proof has those, what is already proved of
-        this step is preferred to the claims, and shallow premises to deep ones.
+        Lemmas about the history of epochs nest quantifiers deeply. If the proof has such lemmas, what is already proved
+        of this step is preferred to the claims, and shallow premises are preferred to deep premises.
         """
         if not self._situation.has_history:
-            return self._fewest(goal, self._facts(goal), usual)
-        proved = (each for each in self._available(goal) if each.height)
-        facts = [*dict.fromkeys((*proved, *self._facts(goal)))]
-        shallow = self._fewest(goal, [each for each in facts if each.height <= _SHALLOW], usual)
-        return self._fewest(goal, facts, usual) if shallow is None else shallow
+            return self._fewest(goal, self._facts(goal), preferred_premises)
+        proved_premises = (premise for premise in self._available(goal) if premise.height)
+        candidates = [*dict.fromkeys((*proved_premises, *self._facts(goal)))]
+        shallow_premises = self._fewest(
+            goal, [premise for premise in candidates if premise.height <= _SHALLOW], preferred_premises
+        )
+        return self._fewest(goal, candidates, preferred_premises) if shallow_premises is None else shallow_premises
 
-    # The methods below are for a known number of replicas. `CrowdGoals` overrides them.
+    # The methods below are for a known number of replicas. `ParameterizedGoalProver` overrides them.
 
     def _groups(self, claim: Formula, _name: str, /) -> Iterator[list[Formula]]:
         """Yield goals that imply the claim, in groups that can be asked together."""
         goals = [goal for goal in f.conjuncts(claim) if goal not in self._known]
-        distinct = [*self._shared.symmetry.distinct(goals, self._condition)]
-        if distinct:
-            yield distinct
+        distinct_goals = [*self._shared.symmetry.distinct(goals, self._condition)]
+        if distinct_goals:
+            yield distinct_goals
 
     def _own(self, _goal: Formula, name: str, /) -> Formula:
         """Return what the claim of that name says before the step."""
         return self._claims.get(name, f.TRUE)
 
     def _before(self, goals: Sequence[Formula], name: str) -> list[Formula]:
-        """Return the parts of `_own` that are most like these goals."""
+        """Return the parts of the claim before the step that are most like these goals."""
         return [self._own(goals[0], name)]
 
     def _solver(self, _goal: Formula, /) -> Solver:
@@ -260,19 +264,23 @@ class Goals(ExitStack):
     def _facts(self, _goal: Formula, /) -> list[Formula]:
         """Return the formulas that a search may take as premises, the simplest first.
 
-        Those without a binder are left out, since the solver always has them.
+        Formulas without a quantifier are left out, since the solver always assumes them.
         """
-        quantified = (each for each in f.conjuncts(self._given) if each.height)
-        return [*sorted(quantified, key=lambda each: each.height), *self._lemmas]
+        quantified = (premise for premise in f.conjuncts(self._given) if premise.height)
+        return [*sorted(quantified, key=lambda premise: premise.height), *self._lemmas]
 
     @cached_property
     def _adviser(self) -> SatSolver:
         """The SAT solver that selects premises. It assumes what z3 has without any instance."""
-        plain = (each for each in f.conjuncts(self._given) if not each.height)
-        return self.enter_context(self._shared.finite.solver(self._condition, self._shared.in_domains, *plain))
+        ground_premises = (premise for premise in f.conjuncts(self._given) if not premise.height)
+        return self.enter_context(
+            self._shared.finite.solver(self._condition, self._shared.in_domains, *ground_premises)
+        )
 
     def _fewest(self, goal: Formula, candidates: Sequence[Formula], usual: set[Formula]) -> list[Formula] | None:
-        """Return the fewest candidates that imply the goal at small bounds, and add them to the `usual` ones."""
-        near = self._shared.finite.premises(self._adviser, candidates, goal)
-        usual.update(near or ())
-        return near
+        """Return a minimal set of candidates that implies the goal at small bounds, and add it to the preferred
+        premises.
+        """
+        selected_premises = self._shared.finite.premises(self._adviser, candidates, goal)
+        usual.update(selected_premises or ())
+        return selected_premises

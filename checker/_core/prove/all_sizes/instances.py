@@ -1,22 +1,21 @@
-"""Chooses which instances of the quantifiers to give the solver next.
+"""Chooses which instances of the quantifiers `solver.py` gives z3 next (model-based quantifier instantiation).
 
-To z3, `forall i: P(i)` is only a Boolean constant. It learns what that means one *instance* at a time, such as "if the
-quantifier holds, so does P(end - 1)". Until it has the right ones, it finds a model. Any choice of instances is sound,
-and a good one ends in `unsat`.
+To z3, `forall i: P(i)` is only a Boolean constant. z3 learns what it means one instance at a time, such as "if the
+quantifier holds, so does P(end - 1)", and finds models until it has the right instances. Any choice of instances is
+sound, and a good choice ends in `unsat`.
 
-A `Round` looks at one model, and chooses in two passes:
+An `InstanceChooser` looks at one model, in two passes:
 
-1. `justify` walks down the parts of the asserted formulas that give them their values. It collects the true
-   quantifiers, and *offers* the indices that it meets, such as the offset at which a log is read.
-2. `wanted` tries each of those quantifiers at each offered index, and returns instances that the model violates.
+1. `collect_relevant` walks down the parts of the asserted formulas that determine their values. It collects the true
+   quantifiers, and candidate indices, such as the offset at which a log is read.
+2. `choose_facts` tries each of those quantifiers at each candidate index, and returns instances that the model
+   violates.
 
-Both are limited by *cost*, a rough count of the lookups between a formula and the goal, so that the nearest instances
-come first. The small numbers that are added to costs are heuristic.
+Cheap instances come first. The cost is a rough count of the lookups between a formula and the goal that is being
+proved, so `log[i]` is cheaper than `start_of[log[i].epoch]`. The small numbers that are added to costs are heuristic.
 
-The *witness* of a quantifier is its Skolem constant: an index at which its body is false, if there is any. A *fold* is
-the first index with a property (`LEAST`), or one at which a number is largest (`BEST`). Quantifiers, folds and counts
-are *binders*, with the arguments low, high and body. A `sort` is the name of the bound that an index ranges up to, such
-as `epochs`, or `CROWD` for the replicas.
+A binder (a quantifier, a fold or a count) has the arguments low, high and body. Its index ranges up to one of the
+model's bounds, such as `epochs`, and only candidates of the same bound are tried.
 """
 
 from __future__ import annotations
@@ -44,6 +43,7 @@ from tidegauge.checker._core.prove.all_sizes.formulas import (
 from tidegauge.checker._core.prove.all_sizes.trees import LENGTH
 from tidegauge.model.language._symbolic.terms import CROWD
 
+# The binders that pick an index: the first with a property, or an index at which a number is largest.
 _FOLDS: Final = (f.LEAST, f.BEST)
 
 
@@ -54,15 +54,15 @@ class Instance(NamedTuple):
     at: Formula
 
 
-#: A fact that is given to the solver. Each is valid whatever its parts are, so no choice of moves is unsound.
+#: A fact that is given to the solver. It is valid whatever its parts are, so no choice of facts is unsound.
 Move: TypeAlias = Instance | Comparison
 
 
 class Axioms:
     """The facts that the solver is told about binders, which it sees as constants. All results are cached.
 
-    The first five functions state the facts, and are all that is trusted here, with `unknown_for`, which must give each
-    quantifier its own witness. The others only rate formulas.
+    Soundness depends only on the first five functions, which state the facts, and on `witness_for`, which must give
+    each quantifier its own witness. The other functions only rate formulas.
     """
 
     def __init__(self) -> None:
@@ -95,18 +95,18 @@ class Axioms:
         low, high, _ = choice.args
         if choice.kind is f.COUNT:  # 0 <= count <= high - low
             return f.both(f.at_most(f.ZERO, choice), f.at_most(f.add(low, choice), high))
-        inside = f.within(choice, low, high)
-        there = f.body_at(choice, choice)
-        sort = sort_of(choice)
+        in_range = f.within(choice, low, high)
+        body_at_choice = f.body_at(choice, choice)
+        bound_name = sort_of(choice)
         if choice.kind is f.BEST:
-            is_best = f.for_all(sort, low, high, lambda i: f.at_most(f.body_at(choice, i), there))
-            return f.implies(f.less(low, high), f.both(inside, is_best))
+            is_best = f.for_all(bound_name, low, high, lambda i: f.at_most(f.body_at(choice, i), body_at_choice))
+            return f.implies(f.less(low, high), f.both(in_range, is_best))
         # `LEAST`: no index before it has the property, and it has the property itself unless it is low - 1.
         is_first = f.for_all(
-            sort, low, high, lambda i: f.implies(f.body_at(choice, i), f.within(choice, low, f.add(i, f.ONE)))
+            bound_name, low, high, lambda i: f.implies(f.body_at(choice, i), f.within(choice, low, f.add(i, f.ONE)))
         )
         is_none = f.equal(choice, f.add(low, f.MINUS_ONE))
-        return f.both(f.either(is_none, f.both(inside, there)), is_first)
+        return f.both(f.either(is_none, f.both(in_range, body_at_choice)), is_first)
 
     def _nested_instance(self, holds: Formula, indices: tuple[Formula, ...]) -> Formula:
         """Return an instance of quantifiers that stand directly inside each other, with an index for each."""
@@ -116,16 +116,20 @@ class Axioms:
         return f.implies(f.within(indices[0], *holds.args[:2]), inner)
 
     def _unknown_for(self, quantifier: Formula) -> Formula:
-        """Return the quantifier's witness. Its path has the quantifier, so no other shares it."""
-        sort = sort_of(quantifier)
-        if sort == CROWD:
+        """Return the quantifier's witness: a Skolem constant for an index at which the body is false, if there is any.
+
+        The constant's path contains the quantifier, so no other quantifier shares it.
+        """
+        bound_name = sort_of(quantifier)
+        if bound_name == CROWD:
             role = "found"
-            distance = 2 * self.generation(quantifier)  # the first one found is as near to the goal as a named replica
+            # A replica witness of the first generation is as near to the goal as the goal's own replicas.
+            distance = 2 * self.generation(quantifier)
         else:
-            # `_breeds` reads the role. An inner witness is that of a quantifier over epochs with none inside it.
-            role = "inner" if quantifier.height == 1 and sort == "epochs" else "outer"
+            # `_may_start_chain` reads the role. "inner" marks a quantifier over epochs with no binder inside it.
+            role = "inner" if quantifier.height == 1 and bound_name == "epochs" else "outer"
             distance = self.depth(quantifier) + 1
-        return f.unknown(Cell((role, quantifier), up_to=sort, distance=distance))
+        return f.unknown(Cell((role, quantifier), up_to=bound_name, distance=distance))
 
     def _generation(self, formula: Formula) -> int:
         """Count the replicas that had to be found as witnesses, one after the other, to state the formula."""
@@ -137,45 +141,45 @@ class Axioms:
 
     def _rank(self, formula: Formula) -> int:
         """Measure how deeply the formula's quantifiers depend on each other. A step rarely changes that."""
-        inner = max((self.rank(each) for each in formula.args if each.free), default=0)
-        return inner + 1 if formula.kind is ALL else inner
+        inner_rank = max((self.rank(arg) for arg in formula.args if arg.free), default=0)
+        return inner_rank + 1 if formula.kind is ALL else inner_rank
 
     def _depth(self, formula: Formula) -> int:
         """Count the lookups and witnesses that lie between a formula and the goal."""
-        below = max(map(self.depth, formula.args), default=0)
+        argument_depth = max(map(self.depth, formula.args), default=0)
         if formula.kind is CELL:
             if not formula.args:
                 return formula.value.distance or 0  # a variable of the state has no distance, and needs no lookup
-            is_lookup = not formula.free and any(each != CROWD for each in formula.value.indexed_by)
-            return below + 1 if is_lookup else below
+            is_lookup = not formula.free and any(bound_name != CROWD for bound_name in formula.value.indexed_by)
+            return argument_depth + 1 if is_lookup else argument_depth
         if formula.kind in _FOLDS and not formula.free:
             # A fold over epochs usually comes from the step itself, and one over the log from an instance of a lemma.
-            return 0 if sort_of(formula) == "epochs" else below + 1
-        return below
+            return 0 if sort_of(formula) == "epochs" else argument_depth + 1
+        return argument_depth
 
     def _is_costly(self, premise: Formula) -> bool:
         """Whether each instance of the premise calls for another, as those of the lemma about epoch caches do.
 
         That is so if, at every index, it has a fold or uses a value that it has read as a further index.
         """
-        parts = [each for each in f.walk([premise]) if each.free]
-        if any(each.kind in _FOLDS for each in parts):
+        parts = [node for node in f.walk([premise]) if node.free]
+        if any(node.kind in _FOLDS for node in parts):
             return True
-        indices = f.walk(index for each in parts if each.kind is CELL for index in each.args)
-        return any(each.kind is CELL and each.free for each in indices)
+        indices = f.walk(index for node in parts if node.kind is CELL for index in node.args)
+        return any(node.kind is CELL and node.free for node in indices)
 
 
 def _points(quantifier: Formula) -> list[Formula]:
     """Return the indices that the quantifier's body singles out, such as `end - 1` by `end == index + 1`."""
-    points = []
-    for each in f.walk(quantifier.args[2:]):
-        if each.kind is EQUAL and each.free:
-            for one, other in (each.args, each.args[::-1]):
-                rest, shift = f.split(one)
-                is_shifted_index = shift and rest is quantifier.value
-                if is_shifted_index and not other.free:
-                    points.append(f.add(other, f.constant(-shift)))
-    return points
+    indices = []
+    for node in f.walk(quantifier.args[2:]):
+        if node.kind is EQUAL and node.free:
+            for side, other_side in (node.args, node.args[::-1]):
+                base, shift = f.split(side)
+                is_shifted_index = shift and base is quantifier.value
+                if is_shifted_index and not other_side.free:
+                    indices.append(f.add(other_side, f.constant(-shift)))
+    return indices
 
 
 def opened(goal: Formula, level: int = 0) -> Formula:
@@ -192,26 +196,27 @@ def opened(goal: Formula, level: int = 0) -> Formula:
 
 
 def _arbitrary(quantifier: Formula, level: int) -> Formula:
-    """Return the unknown that `opened` puts in place of a quantifier's variable, at this level of nesting."""
+    """Return the unknown that `skolemise_goal` puts in place of a quantifier's variable, at this level of nesting."""
     return f.unknown(Cell(("any", level), up_to=sort_of(quantifier), distance=0))
 
 
 def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[Instance]:
-    """Yield the premise's instances at the indices of the opened goal. Most goals need no others."""
-    for each in f.conjuncts(premise):
-        if each.kind is not ALL:
+    """Yield the premise's instances at the indices of the skolemised goal. Most goals need no other instances."""
+    for conjunct in f.conjuncts(premise):
+        if conjunct.kind is not ALL:
             continue
-        index = _arbitrary(each, level)
+        index = _arbitrary(conjunct, level)
         if index in unknowns:  # the goal has such an index
-            yield Instance(each, index)
-            yield from at_goal(f.body_at(each, index), unknowns, level + 1)
+            yield Instance(conjunct, index)
+            yield from at_goal(f.body_at(conjunct, index), unknowns, level + 1)
 
 
 class Round:
-    """Chooses the next instances from one model. Call `justify` for each asserted formula, and then `wanted`.
+    """Chooses the next instances from one model. Call `collect_relevant` for each asserted formula, then
+    `choose_facts`.
 
-    `model` gives the value of each of the `unknowns`. `used` has the indices at which each quantifier is instantiated
-    already. The definitions of folds are looked into only if it `unfolds`.
+    `model` gives the value of each of the `unknowns`. `instantiated_at` has the indices that each quantifier has had
+    already. The definitions of folds are looked into only with `expands_folds`.
     """
 
     def __init__(
@@ -238,7 +243,6 @@ class Round:
 
     @property
     def work(self) -> int:
-        """How many formulas it has evaluated."""
         return len(self._values)
 
     def _value(self, formula: Formula) -> Any:
@@ -248,61 +252,61 @@ class Round:
             return values[formula]
         kind = formula.kind
         args = formula.args
-        result: Any = None
+        value: Any = None
         if formula in self._unknowns:
-            result = self._model(formula)
+            value = self._model(formula)
         elif kind is AND:  # false if any part is, and otherwise open if any part is
-            result = True
+            value = True
             for arg in args:
                 if (part := self._value(arg)) is False:
-                    result = False
+                    value = False
                     break
-                result = result and part  # None, once a part is open
+                value = value and part  # None, once a part is open
         elif kind is CONSTANT:
-            result = formula is f.TRUE if formula.sort == "bool" else formula.value
+            value = formula is f.TRUE if formula.sort == "bool" else formula.value
         elif kind is ALL:  # one that the solver has not seen can only be found false
-            result = False if self._has_exception(formula) else None
+            value = False if self._has_exception(formula) else None
         elif kind < ALL and args and (a := self._value(args[0])) is not None:  # the others need their first argument
             if kind is NOT:
-                result = not a
+                value = not a
             elif kind is IF:
-                result = self._value(args[1] if a else args[2])
+                value = self._value(args[1] if a else args[2])
             elif kind is CELL:
-                result = self._applied(formula.value, tuple(map(self._value, args)))
+                value = self._applied(formula.value, tuple(map(self._value, args)))
             elif kind is f.NEGATIVE:
-                result = -a
+                value = -a
             elif (b := self._value(args[1])) is None:
-                result = None
+                value = None
             elif kind is LESS:
-                result = a < b
+                value = a < b
             elif kind is EQUAL:
-                result = a == b
+                value = a == b
             else:
-                result = a + b
-        values[formula] = result
-        return result
+                value = a + b
+        values[formula] = value
+        return value
 
     def _has_exception(self, quantifier: Formula) -> bool:
-        """Whether the model makes the quantifier false at one of the indices that are on offer."""
+        """Return whether the model makes the quantifier false at one of the candidate indices."""
         instances = (self._axioms.instance(quantifier, index) for _, index in self._candidates(quantifier))
-        return any(self._value(each) is False for each in instances)
+        return any(self._value(instance) is False for instance in instances)
 
     def _applied(self, cell: Cell, index: tuple[int, ...]) -> Any:
         """Return an unknown function's value at an index, if the solver has seen a read at an equal index."""
         if cell not in self._tables:
-            reads = (each for each in self._unknowns if each.value == cell)
-            self._tables[cell] = {tuple(map(self._value, each.args)): each for each in reads}
+            reads = (read for read in self._unknowns if read.value == cell)
+            self._tables[cell] = {tuple(map(self._value, read.args)): read for read in reads}
         read = self._tables[cell].get(index)
         return None if read is None else self._value(read)
 
-    def _offer(self, sort: str, index: Formula, cost: int) -> None:
-        """Offer an index for quantifiers up to this bound, unless a cheaper one has the same value."""
-        known = self._indices[sort]
+    def _offer(self, bound_name: str, index: Formula, cost: int) -> None:
+        """Add a candidate index for quantifiers up to this bound, unless a cheaper candidate has the same value."""
+        by_value = self._indices[bound_name]
         value = self._value(index)
         if value is None:
             return
-        if value not in known or cost < known[value][0]:
-            known[value] = cost, index
+        if value not in by_value or cost < by_value[value][0]:
+            by_value[value] = cost, index
 
     def justify(self, formula: Formula, distance: int) -> None:
         """Collect the quantifiers and indices that the formula's value rests on. It is `distance` from the goal."""
@@ -312,16 +316,16 @@ class Round:
         kind = formula.kind
         parts: Sequence[Formula] = formula.args
         if kind is AND and not self._value(formula):  # one false part is reason enough, so take the simplest
-            false = (arg for arg in parts if not self._value(arg))
-            parts = [min(false, key=lambda arg: arg.height)]
+            false_parts = (arg for arg in parts if not self._value(arg))
+            parts = [min(false_parts, key=lambda arg: arg.height)]
         elif kind is IF:
             test, then, otherwise = parts
             parts = test, (then if self._value(test) else otherwise)
         elif kind is ALL and self._value(formula):
             # Reversed, so that of two indices with the same value the earlier one is kept.
-            done = {self._value(index): index for index in reversed(self._used.get(formula, ()))}
-            self._active[formula] = distance, done
-            parts = [self._axioms.instance(formula, each) for each in done.values()]
+            used_indices = {self._value(index): index for index in reversed(self._used.get(formula, ()))}
+            self._active[formula] = distance, used_indices
+            parts = [self._axioms.instance(formula, index) for index in used_indices.values()]
             for index in self._axioms.points(formula):
                 self._offer(sort_of(formula), index, distance + 1)
         elif kind >= ALL:
@@ -340,11 +344,11 @@ class Round:
         return []
 
     def _offer_from(self, read: Formula, distance: int) -> None:
-        """Offer as indices the arguments of a read, its own value, and for a length the last offset."""
+        """Add as candidates the arguments of a read, its own value, and for a length the last offset."""
         cell = read.value
         depth = self._axioms.depth
-        for sort, index in zip(cell.indexed_by, read.args, strict=True):
-            self._offer(sort, index, distance + depth(index))
+        for bound_name, index in zip(cell.indexed_by, read.args, strict=True):
+            self._offer(bound_name, index, distance + depth(index))
         if cell.distance is not None:
             self._offer(cell.up_to, read, distance + cell.distance)
         elif cell.up_to:
@@ -352,13 +356,13 @@ class Round:
         if cell.path[-1] == LENGTH:
             self._offer(cell.up_to, f.add(read, f.MINUS_ONE), distance + 2)
 
-    def _candidates(self, quantifier: Formula, done: Container[int] = ()) -> list[tuple[int, Formula]]:
-        """Return the offered indices in the quantifier's range, with their costs, except the values that are `done`."""
+    def _candidates(self, quantifier: Formula, used_indices: Container[int] = ()) -> list[tuple[int, Formula]]:
+        """Return the unused candidate indices in the quantifier's range, with their costs."""
         low, high = map(self._value, quantifier.args[:2])
         if low is None or high is None:
             return []
-        offered = self._indices[sort_of(quantifier)]
-        return [each for value, each in offered.items() if low <= value < high and value not in done]
+        by_value = self._indices[sort_of(quantifier)]
+        return [candidate for value, candidate in by_value.items() if low <= value < high and value not in used_indices]
 
     def _priced(self, quantifier: Formula, done: Mapping[int, Formula]) -> Iterator[tuple[int, Formula]]:
         """Yield the candidates, each with the cost of instantiating this quantifier at it."""
@@ -378,31 +382,33 @@ class Round:
     def wanted(self) -> list[Move]:
         """Return the instances nearest to the goal that are false in this model, or else those that are open in it."""
         by_cost = defaultdict(list)
-        for quantifier, (distance, done) in self._active.items():
-            for price, index in self._priced(quantifier, done):
+        for quantifier, (distance, used_indices) in self._active.items():
+            for price, index in self._priced(quantifier, used_indices):
                 by_cost[price + distance].append((quantifier, index))
-        false: list[Move] = []  # the instances that the model violates
+        violated: list[Move] = []  # the instances that the model violates
         undecided: dict[int, list[Move]] = {}  # by cost
         for cost, pairs in sorted(by_cost.items()):
             # Costs up to 1 are always tried. Beyond them, stop once one is false, or well past the first open one.
-            has_enough = false and cost > 1
+            has_enough = violated and cost > 1
             is_too_far = cost > min(undecided, default=cost) + 1
             if has_enough or is_too_far:
                 break
             for quantifier, index in pairs:
                 value = self._value(self._axioms.instance(quantifier, index))
                 if value is False:
-                    false.append(Instance(quantifier, index))
+                    violated.append(Instance(quantifier, index))
                 elif value is None:
                     # If the body is another quantifier, the instance only leads to more.
                     nests = quantifier.args[2].kind is ALL and sort_of(quantifier) != CROWD
                     price = cost + 2 if nests else cost
                     undecided.setdefault(max(0, price), []).append(Instance(quantifier, index))
-        if false:
-            return false + undecided.get(0, [])
+        if violated:
+            return violated + undecided.get(0, [])
         cheapest = min(undecided, default=0)
         return self._with_counts(undecided.get(cheapest, []))
 
     def _with_counts(self, instances: list[Move]) -> list[Move]:
-        """Add the comparisons of sets that this model needs. Only a crowd has any."""
+        """Add the comparisons of set sizes that this model needs. Only the subclass for any number of replicas has
+        any.
+        """
         return instances

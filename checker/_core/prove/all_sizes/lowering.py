@@ -1,18 +1,18 @@
-"""Translates terms of the symbolic form to formulas, and containers to `trees` of formulas. Read `trees.py` first.
+"""Translates the terms of a model with unknown bounds to formulas that z3 can be given.
 
-A term may be a record, a map, a set or a sequence, but a formula is only a number or a condition. So a container
-becomes a tree with a formula at each leaf, in which the variable `HOLE` stands for any key:
+`system.py` calls `Lowering` for each guard, update and invariant. A term may be a record, a map, a set or a sequence,
+but a formula is only a number or a condition. So a container becomes a tree of dictionaries with a formula at each
+leaf, in which the placeholder variable `HOLE` stands for any key:
 
     log                 {LENGTH: n, HOLE: {"id": id(HOLE)}}
     log[i].id           id(i) if 0 <= i < n, and else the lowest value
     log with r added    {LENGTH: n + 1, HOLE: {"id": r.id if HOLE == n else id(HOLE)}}
 
-A quantifier or a loop over a fixed number of members is unrolled. One that ranges up to a bound becomes a binder. What
-cannot be translated exactly is refused with a `ModelError`.
+In a nested container, `key_placeholder` gives each outer level its own variable. If the number of replicas is unknown
+(parameterized), replicas are integers below that number, and a set of replicas also has a `LENGTH`.
 
-A *binder* is a formula with a bound variable, such as a quantifier. A *crowd* is the replicas when their number is
-unknown: its members are integers below the bound `CROWD`, and a set of them also has a `LENGTH`. In a nested container,
-`hole_above` gives the variable for the key of each outer level.
+A quantifier or a loop over a fixed number of members is unrolled. If it ranges up to an unknown bound, it becomes a
+binder: a formula with a bound variable. What cannot be translated exactly is refused with a `ModelError`.
 """
 
 from __future__ import annotations
@@ -43,10 +43,10 @@ from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Record, Sca
 _LARGEST_FACTOR: Final = 64
 
 
-def unsupported(what: str) -> ModelError:
+def unsupported(construct: str) -> ModelError:
     """Return the error for a term that has no exact translation."""
     instead = "Use a proof with bounds or, if this is custom code, write it differently"
-    return ModelError(f"a proof for all sizes cannot handle {what}", instead=instead)
+    return ModelError(f"a proof for all sizes cannot handle {construct}", instead=instead)
 
 
 def number(limit: Any) -> Formula:
@@ -56,8 +56,8 @@ def number(limit: Any) -> Formula:
 
 @lru_cache(maxsize=1_000)
 def _limit(term: Term) -> Formula:
-    made: Formula = Lowering({})(term)
-    return made
+    formula: Formula = Lowering({})(term)
+    return formula
 
 
 def limits(domain: Scalar) -> tuple[Formula, Formula]:
@@ -66,13 +66,13 @@ def limits(domain: Scalar) -> tuple[Formula, Formula]:
 
 
 def sort_in(domain: Scalar) -> str:
-    """Return the sort of the domain's values in formulas, where the members of a crowd are integers."""
+    """Return the sort of the domain's values in formulas, where parameterized replicas are integers."""
     return INT if domain._is_crowd else domain.sort
 
 
 def bound_on(limit: Any) -> str:
     """Return the name of a bound that a limit depends on, or an empty string."""
-    return next((each.value.name for each in f.walk([number(limit)]) if each.kind is f.BOUND), "")
+    return next((node.value.name for node in f.walk([number(limit)]) if node.kind is f.BOUND), "")
 
 
 def _bound_behind(end: Formula) -> str:
@@ -81,10 +81,10 @@ def _bound_behind(end: Formula) -> str:
     The search for instances offers a quantifier only the numbers of its own bound. A number of replicas does not count,
     since a variable that ranges up to it is taken for a replica.
     """
-    parts = [*f.walk([end])]
-    names = [each.value.name for each in parts if each.kind is f.BOUND]
-    names += [each.value.up_to for each in parts if each.kind is f.CELL]
-    names += [each.value[1] for each in parts if each.kind is f.VARIABLE]  # its value is (number, bound)
+    nodes = [*f.walk([end])]
+    names = [node.value.name for node in nodes if node.kind is f.BOUND]
+    names += [node.value.up_to for node in nodes if node.kind is f.CELL]
+    names += [node.value[1] for node in nodes if node.kind is f.VARIABLE]  # its value is (number, bound)
     return next((name for name in names if name not in ("", CROWD, QUORUM)), "")
 
 
@@ -102,24 +102,24 @@ def members_of(element: Scalar) -> list[Any]:
     """
     if sort_in(element) == INT:
         return [HOLE]
-    first = 0 if element.sort == BOOL else -1
-    return [Key(element.sort, code) for code in range(first, element.high + 1)]
+    first_code = 0 if element.sort == BOOL else -1
+    return [Key(element.sort, code) for code in range(first_code, element.high + 1)]
 
 
 def set_of(element: Scalar, is_member: Formula) -> Tree:
-    """Return the set of the numbers, or members of a crowd, that make a formula true in the place of `HOLE`."""
+    """Return the set of the numbers, or parameterized replicas, that make a formula true in the place of `HOLE`."""
     if not element._is_crowd:
         return {HOLE: is_member}
     index = f.fresh(CROWD)
     low, high = limits(element)
-    counted = _given_range(f.put(is_member, HOLE, index), index, low, high)
-    return {HOLE: is_member, LENGTH: f.bind(f.COUNT, index, low, high, counted)}
+    counted_condition = _given_range(f.put(is_member, HOLE, index), index, low, high)
+    return {HOLE: is_member, LENGTH: f.bind(f.COUNT, index, low, high, counted_condition)}
 
 
 def _given_range(holds: Formula, index: Formula, low: Formula, high: Formula) -> Formula:
     """Simplify a formula for an index that is known to be in this range."""
-    known = f.conjuncts(f.within(index, low, high))
-    return f.both(*(each for each in f.conjuncts(holds) if each not in known))
+    range_conditions = f.conjuncts(f.within(index, low, high))
+    return f.both(*(conjunct for conjunct in f.conjuncts(holds) if conjunct not in range_conditions))
 
 
 def lowest(domain: Domain) -> Tree:
@@ -144,42 +144,43 @@ def has(members: Tree, item: Formula) -> Formula:
     """Return the formula that a set has the item."""
     if HOLE in members:
         return f.put(members[HOLE], HOLE, item)
-    return f.either(*(f.both(f.equal(item, key.formula), flag) for key, flag in members.items()))
+    return f.either(*(f.both(f.equal(item, key.formula), is_member) for key, is_member in members.items()))
 
 
-def equal(domain: Domain, one: Tree, other: Tree) -> Formula:
+def equal(domain: Domain, first: Tree, other: Tree) -> Formula:
     """Return the formula that two values of a domain are equal."""
     if isinstance(domain, Scalar):
-        return f.equal(one, other)
+        return f.equal(first, other)
     if isinstance(domain, Record):
-        return f.both(*(equal(part, one[name], other[name]) for name, part in domain.fields.items()))
+        return f.both(*(equal(part, first[name], other[name]) for name, part in domain.fields.items()))
     if isinstance(domain, Sequence):  # slots beyond the length do not count
-        same_slot = equal(domain.slot, one[HOLE], other[HOLE])
-        same_slots = each_key(one, bound_on(domain.capacity), f.ZERO, one[LENGTH], same_slot)
-        return f.both(f.equal(one[LENGTH], other[LENGTH]), same_slots)
+        same_slot = equal(domain.slot, first[HOLE], other[HOLE])
+        same_slots = each_key(first, bound_on(domain.capacity), f.ZERO, first[LENGTH], same_slot)
+        return f.both(f.equal(first[LENGTH], other[LENGTH]), same_slots)
     if isinstance(domain, Set):
-        if HOLE not in one:
-            return f.both(*(f.equal(one[key], other[key]) for key in one))
-        return each_key(one, bound_on(domain.element.high), *limits(domain.element), f.equal(one[HOLE], other[HOLE]))
-    same_entries = f.both(*(equal(domain.value, one[key], other[key]) for key in one))
-    if HOLE not in one:
+        if HOLE not in first:
+            return f.both(*(f.equal(first[key], other[key]) for key in first))
+        return each_key(
+            first, bound_on(domain.element.high), *limits(domain.element), f.equal(first[HOLE], other[HOLE])
+        )
+    same_entries = f.both(*(equal(domain.value, first[key], other[key]) for key in first))
+    if HOLE not in first:
         return same_entries
-    return each_key(one, bound_on(domain.key.high), *limits(domain.key), same_entries)
+    return each_key(first, bound_on(domain.key.high), *limits(domain.key), same_entries)
 
 
-def each_key(whole: Tree, up_to: str, low: Formula, high: Formula, holds: Formula) -> Formula:
-    """Quantify a formula about the hole of `whole` over the keys in `low <= key < high`."""
-    return f.for_all(up_to, low, high, lambda index: f.put(holds, hole_above(whole[HOLE]), index))
+def each_key(whole: Tree, bound_name: str, low: Formula, high: Formula, holds: Formula) -> Formula:
+    """Quantify a formula about the container's placeholder over the keys in `low <= key < high`."""
+    return f.for_all(bound_name, low, high, lambda index: f.put(holds, hole_above(whole[HOLE]), index))
 
 
 def _total(flags: Iterator[Formula]) -> Formula:
-    """Count the flags that are true."""
-    return reduce(f.add, (f.choose(each, f.ONE, f.ZERO) for each in flags), f.ZERO)
+    return reduce(f.add, (f.choose(flag, f.ONE, f.ZERO) for flag in flags), f.ZERO)
 
 
 @lru_cache(maxsize=10_000)
 def _want_no_strays(term: Term) -> None:
-    """Refuse a term with a set of numbers that may have a *stray* member: one outside its domain.
+    """Refuse a term with a set of numbers that may have a member outside its domain.
 
     A comparison or quantifier looks at such a set only within its domain, and would miss that member.
     """
@@ -198,7 +199,7 @@ def _is_of_numbers(term: Term) -> bool:
 
 
 def _is_entry_of_crowd(term: Term) -> bool:
-    """Whether the term reads a map whose keys are the members of a crowd."""
+    """Return whether the term reads a map whose keys are parameterized replicas."""
     return term.op is Op.ENTRY and term.args[0].domain.key._is_crowd
 
 
@@ -217,14 +218,14 @@ class Lowering:
     def __call__(self, term: Term, given: Mapping[Any, Tree] | None = None) -> Tree:
         """Translate a term.
 
-        `given` has the value of each free variable. Under the key `(variable,)`, it has a fold's result so far.
+        `bindings` has the value of each free variable. Under the key `(variable,)`, it has a loop's result so far.
         """
         given = given or {}
-        values = [(given[each], given.get((each,))) for each in term.free]
+        values = [(given[variable], given.get((variable,))) for variable in term.free]
         key = (term, *((id(value), id(so_far)) for value, so_far in values))  # a tree cannot be hashed
         if key not in self._memo:
-            made = self._bound(term, given) if term.op in BINDERS else self._plain(term, given)
-            self._memo[key] = made, values  # the values are kept alive, since the key has their addresses
+            tree = self._bound(term, given) if term.op in BINDERS else self._plain(term, given)
+            self._memo[key] = tree, values  # the values are kept alive, since the key has their addresses
         return self._memo[key][0]
 
     def _inside(self, index: Formula, low: Formula, high: Formula) -> Formula:
@@ -276,29 +277,29 @@ class Lowering:
         return _container(term, args)
 
     def _membership(self, term: Term, args: list[Tree]) -> Formula:
-        """Return the formula that `HOLE` is in a set of a crowd's members.
+        """Return the formula that `HOLE` is in a set of parameterized replicas.
 
-        Such a set must have no member outside the crowd, since a count or a quantifier would miss it.
+        Such a set must hold nothing but replicas, since a count or a quantifier would miss any other member.
         """
         if term.op is Op.RANGE:
             return f.within(HOLE, *args)
         if term.op is not Op.SET:
-            combined: Formula = _SCALAR[term.op](*(each[HOLE] for each in args))
+            combined: Formula = _SCALAR[term.op](*(arg[HOLE] for arg in args))
             return combined
-        if any(self._inside(each, *limits(term.domain.element)) is not f.TRUE for each in args):
+        if any(self._inside(arg, *limits(term.domain.element)) is not f.TRUE for arg in args):
             raise unsupported("a set of replicas that may hold None, unless their number is known")
-        return f.either(*(f.equal(each, HOLE) for each in args))
+        return f.either(*(f.equal(arg, HOLE) for arg in args))
 
     def _field(self, name: str, read: Term, given: Mapping[Any, Tree]) -> Tree:
         """Translate one field of a map's entry. To substitute the key in all fields would take ten times as long."""
         table, key = read.args
         record = self(table, given)[HOLE]
-        at = self(key, given)
-        found = put(record[name], hole_above(record), at)
-        is_inside = self._inside(at, *limits(table.domain.key))
+        key_formula = self(key, given)
+        field_value = put(record[name], hole_above(record), key_formula)
+        is_inside = self._inside(key_formula, *limits(table.domain.key))
         if is_inside is f.TRUE:
-            return found
-        return choose(is_inside, found, lowest(table.domain.value.fields[name]))
+            return field_value
+        return choose(is_inside, field_value, lowest(table.domain.value.fields[name]))
 
     def _part(self, domain: Map | Sequence, whole: Tree, key: Formula) -> Tree:
         """Return an element of a sequence or an entry of a map, or the lowest value if there is none for the key."""
@@ -308,23 +309,25 @@ class Lowering:
             return choose(self._inside(key, *limits(domain.key)), entry(whole, key), lowest(domain.value))
         if key.kind is f.CONSTANT and (key.sort, key.value) in whole:
             return whole[key.sort, key.value]
-        found = lowest(domain.value)
-        for each, value in whole.items():
-            found = choose(f.equal(key, each.formula), value, found)
-        return found
+        selected_value = lowest(domain.value)
+        for fixed_key, value in whole.items():
+            selected_value = choose(f.equal(key, fixed_key.formula), value, selected_value)
+        return selected_value
 
     def _bound(self, term: Term, given: Mapping[Any, Tree]) -> Tree:
         """Translate a binder. It is unrolled if its set has a fixed number of possible members."""
-        over = term.args[0]
-        element = over.domain.element
-        members = self(over, given)
+        collection = term.args[0]
+        element = collection.domain.element
+        members = self(collection, given)
         if HOLE not in members:
-            return self._unrolled(term, given, {key: flag for key, flag in members.items() if flag is not f.FALSE})
-        if over.op is Op.RANGE:
-            low, high = (self(each, given) for each in over.args)
+            return self._unrolled(
+                term, given, {key: is_member for key, is_member in members.items() if is_member is not f.FALSE}
+            )
+        if collection.op is Op.RANGE:
+            low, high = (self(arg, given) for arg in collection.args)
             members = {HOLE: f.TRUE}  # the limits say it all
         else:
-            _want_no_strays(over)
+            _want_no_strays(collection)
             low, high = limits(element)
         has_fixed_limits = low.kind is high.kind is f.CONSTANT
         # A map must have the shape of its domain, which may ask for a hole.
@@ -343,8 +346,8 @@ class Lowering:
         element = term.args[0].domain.element
         index = f.fresh(bound_on(element.high) or _bound_behind(high))
         self.ranges[index] = low, high
-        inner = {**given, term.value: index}
-        body = self(term.args[1], inner)
+        body_bindings = {**given, term.value: index}
+        body = self(term.args[1], body_bindings)
         is_member = has(members, index)
         if element._is_crowd:
             is_member = _given_range(is_member, index, low, high)
@@ -359,9 +362,9 @@ class Lowering:
             is_kept = f.both(f.within(index, low, high), is_member, body)
             return set_of(element, f.put(is_kept, index, HOLE))
         if op is Op.FIRST:
-            at = f.bind(f.LEAST, index, low, high, body)  # below `low` if there is none
-            value = put(self(term.args[2], inner), index, at)
-            return choose(f.at_most(low, at), value, self(term.args[3], given))
+            first_index = f.bind(f.LEAST, index, low, high, body)  # below `low` if there is none
+            value = put(self(term.args[2], body_bindings), index, first_index)
+            return choose(f.at_most(low, first_index), value, self(term.args[3], given))
         # LARGEST or SMALLEST
         score = body if op is Op.LARGEST else f.negative(body)
         return f.put(body, index, f.bind(f.BEST, index, low, high, score))
@@ -371,38 +374,40 @@ class Lowering:
         op = term.op
         variable = term.value
 
-        def at(key: Key, arg: int = 1, so_far: Tree = None) -> Tree:
+        def lower_at(key: Key, arg: int = 1, so_far: Tree = None) -> Tree:
             """Translate one argument of the binder, by default its body, with the key as the variable's value."""
             return self(term.args[arg], {**given, variable: key.formula, (variable,): so_far})
 
         if op is Op.FOLD:  # a loop, with the arguments set, turn and starting value
             result = self(term.args[2], given)
             for key in members:
-                result = at(key, so_far=result)
+                result = lower_at(key, so_far=result)
             return result
         if op is Op.FIRST:  # its arguments are range, condition, value and default
             result = self(term.args[3], given)
             for key in reversed([*members]):  # the first key ends up outermost, and so wins
-                result = choose(at(key), at(key, arg=2), result)
+                result = choose(lower_at(key), lower_at(key, arg=2), result)
             return result
         if op is Op.ALL:
-            return f.both(*(f.implies(flag, at(key)) for key, flag in members.items()))
+            return f.both(*(f.implies(is_member, lower_at(key)) for key, is_member in members.items()))
         if op is Op.ANY:
-            return f.either(*(f.both(flag, at(key)) for key, flag in members.items()))
+            return f.either(*(f.both(is_member, lower_at(key)) for key, is_member in members.items()))
         if op is Op.FILTER:
-            return _set(term.domain, [(key.formula, f.both(flag, at(key))) for key, flag in members.items()])
+            return _set(
+                term.domain, [(key.formula, f.both(is_member, lower_at(key))) for key, is_member in members.items()]
+            )
         if op is Op.MAPPED:
-            return {key: at(key) for key in keys_of(term.domain.key)}
+            return {key: lower_at(key) for key in keys_of(term.domain.key)}
         pick = _SCALAR[Op.MAXIMUM if op is Op.LARGEST else Op.MINIMUM]
-        return reduce(pick, map(at, members))
+        return reduce(pick, map(lower_at, members))
 
 
-def _product(one: Formula, other: Formula) -> Formula:
+def _product(first: Formula, other: Formula) -> Formula:
     """Return a product as a repeated sum, since the solver knows only linear arithmetic."""
-    factor, rest = (one, other) if one.kind is f.CONSTANT else (other, one)
+    factor, multiplicand = (first, other) if first.kind is f.CONSTANT else (other, first)
     if factor.kind is not f.CONSTANT or abs(factor.value) > _LARGEST_FACTOR:
         raise unsupported("a product, unless one factor is a small constant")
-    summand = rest if factor.value > 0 else f.negative(rest)
+    summand = multiplicand if factor.value > 0 else f.negative(multiplicand)
     return reduce(f.add, [summand] * abs(factor.value), f.ZERO)
 
 
@@ -411,7 +416,7 @@ def _set(domain: Set, items: list[tuple[Formula, Formula]]) -> Tree:
     members = {}
     for key in members_of(domain.element):
         value = key if key is HOLE else key.formula
-        members[key] = f.either(*(f.both(flag, f.equal(item, value)) for item, flag in items))
+        members[key] = f.either(*(f.both(is_member, f.equal(item, value)) for item, is_member in items))
     return members
 
 
@@ -445,18 +450,18 @@ def _appended(sequence: Tree, element: Tree) -> Tree:
     return {LENGTH: f.add(length, f.ONE), HOLE: choose(is_new_slot, element, sequence[HOLE])}
 
 
-def _with_entry(domain: Map, table: Tree, at: Formula, new: Tree) -> Tree:
-    """Return the map with a new value for the key `at`."""
+def _with_entry(domain: Map, table: Tree, at: Formula, new_value: Tree) -> Tree:
+    """Return the map with a new value for one key."""
     if HOLE not in table:
-        return {key: choose(f.equal(key.formula, at), new, table[key]) for key in table}
-    hole = hole_above(new)
+        return {key: choose(f.equal(key.formula, at), new_value, table[key]) for key in table}
+    hole = hole_above(new_value)
 
-    def leaf(now: Formula, old: Formula) -> Formula:
+    def update_leaf(now: Formula, old_leaf: Formula) -> Formula:
         # A field that is assigned its own value keeps its formula, so that lemmas about it need no proof.
-        is_kept = domain.key._is_crowd and f.put(old, hole, at) is now
-        return old if is_kept else f.choose(f.equal(hole, at), now, old)
+        is_unchanged = domain.key._is_crowd and f.put(old_leaf, hole, at) is now
+        return old_leaf if is_unchanged else f.choose(f.equal(hole, at), now, old_leaf)
 
-    return {HOLE: mapped(leaf, new, table[HOLE])}
+    return {HOLE: mapped(update_leaf, new_value, table[HOLE])}
 
 
 def _container(term: Term, args: list[Tree]) -> Tree:
@@ -483,8 +488,8 @@ def _container(term: Term, args: list[Tree]) -> Tree:
             return {**args[0], LENGTH: _SCALAR[Op.MINIMUM](args[0][LENGTH], args[1])}
         case Op.DROP:
             sequence, count = args
-            at = f.add(hole_above(sequence[HOLE]), count)
-            slots = choose(f.less(at, sequence[LENGTH]), entry(sequence, at), lowest(domain.slot))
-            left = f.add(sequence[LENGTH], f.negative(count))
-            return {LENGTH: _SCALAR[Op.MAXIMUM](left, f.ZERO), HOLE: slots}
+            old_index = f.add(hole_above(sequence[HOLE]), count)
+            slots = choose(f.less(old_index, sequence[LENGTH]), entry(sequence, old_index), lowest(domain.slot))
+            remaining_length = f.add(sequence[LENGTH], f.negative(count))
+            return {LENGTH: _SCALAR[Op.MAXIMUM](remaining_length, f.ZERO), HOLE: slots}
     raise unsupported(term.op.name)

@@ -1,12 +1,13 @@
-"""Splits a goal about any number of replicas into cases, by which of its replicas are equal. This code is trusted.
+"""Splits a lemma or invariant about any number of replicas into cases, by which of its replicas are equal.
 
-Each case is as simple as a goal about three replicas. It calls its replicas by *names*.
-A step's replicas get the first names. Each replica that a claim is about is then one of those, one that the claim has
-named before, or a new one. Names are unknown integers that differ from each other, and no more is assumed of them: not
-their order, not that they are in the cluster, and no symmetry.
+`parameterized_goals.py` proves the cases one by one, so soundness depends on their covering the whole claim. Each case
+is as simple as a goal about three replicas, since numbered Skolem constants replace the quantified replicas.
 
-For example, a step is taken by the replica with name 0, and a claim is about every replica r. That gives two cases: r
-is name 0, or r is the new name 1, which stands for any other. A quantifier is over replicas if it ranges up to `CROWD`.
+For example, a step is taken by the replica with constant 0, and a claim is about every replica r. That gives two cases:
+r is constant 0, or r is the new constant 1, which stands for any other replica.
+
+A step's replicas get the first constants. The constants are unknown integers that differ from each other, and no more
+is assumed of them: not their order, not that they are in the cluster, and no symmetry.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from tidegauge.checker._core.prove.all_sizes import formulas as f
 from tidegauge.checker._core.prove.all_sizes.formulas import ALL, Formula
 from tidegauge.model.language._symbolic.terms import CROWD
 
-#: For each replica of a case, the number of its name. (0, 0, 1) says that only the first two are equal.
+#: For each replica of a case, the number of its constant. (0, 0, 1) says that only the first two are equal.
 Numbers = tuple[int, ...]
 
 
@@ -34,19 +35,20 @@ class Part(NamedTuple):
     body: Formula
 
 
-def namings(replicas: int, named: int) -> Iterator[Numbers]:
-    """Yield each way to give so many replicas the numbers of names, when `named` names are in use already.
+def namings(replicas: int, skolem_count: int) -> Iterator[Numbers]:
+    """Yield each way to give this many replicas Skolem constants, when `skolem_count` constants are in use already.
 
-    Each replica gets a name that is in use, or the next new one. That covers every way in which they may be equal.
+    Each replica gets a constant that is in use, or the next new constant. That covers every way in which replicas may
+    be equal.
 
-        >>> list(namings(2, 0))
+        >>> list(equality_patterns(2, 0))
         [(0, 0), (0, 1)]
     """
     if replicas == 0:
         yield ()
         return
-    for number in range(named + 1):
-        for rest in namings(replicas - 1, max(named, number + 1)):
+    for number in range(skolem_count + 1):
+        for rest in namings(replicas - 1, max(skolem_count, number + 1)):
             yield number, *rest
 
 
@@ -55,22 +57,24 @@ def _parts(claim: Formula, guard: Formula = f.TRUE) -> Iterator[Part]:
 
     Quantifiers over replicas become the variables of a part, and so move out past the other quantifiers.
     """
-    for each in f.conjuncts(claim):
-        if each.kind is ALL:
-            yield from _quantified_parts(each, guard)
+    for conjunct in f.conjuncts(claim):
+        if conjunct.kind is ALL:
+            yield from _quantified_parts(conjunct, guard)
             continue
         # In `x != y implies rest`, the inequality joins the guard, so that the quantifiers in `rest` are reached.
-        cases = f.conjuncts(f.negate(each))
-        unequal = [case for case in cases if _tells_apart(case)]
-        if unequal:
-            rest = f.negate(f.both(*(case for case in cases if case not in unequal)))
-            yield from _parts(rest, f.both(guard, *unequal))
+        cases = f.conjuncts(f.negate(conjunct))
+        inequalities = [case for case in cases if _tells_apart(case)]
+        if inequalities:
+            rest = f.negate(f.both(*(case for case in cases if case not in inequalities)))
+            yield from _parts(rest, f.both(guard, *inequalities))
         else:
-            yield Part((), f.implies(guard, each))
+            yield Part((), f.implies(guard, conjunct))
 
 
 def _quantified_parts(quantifier: Formula, guard: Formula) -> Iterator[Part]:
-    """Yield the parts of a quantifier. One over replicas gives each a variable, and any other stays in its body."""
+    """Yield the parts of a quantifier. A quantifier over replicas becomes a variable of each part, and others stay
+    in the body.
+    """
     low, high, _ = quantifier.args
     index = f.fresh(f.sort_of(quantifier))
     body = f.body_at(quantifier, index)
@@ -87,17 +91,19 @@ def _tells_apart(test: Formula) -> bool:
     """Whether the test is `x != y`, for two variables that range over replicas."""
     if test.kind is not f.NOT or test.args[0].kind is not f.EQUAL:
         return False
-    return all(each.kind is f.VARIABLE and each.value[1] == CROWD for each in test.args[0].args)
+    return all(operand.kind is f.VARIABLE and operand.value[1] == CROWD for operand in test.args[0].args)
 
 
 def _case(part: Part, numbers: Sequence[int | None]) -> tuple[Formula, ...]:
-    """Return the conjuncts of a part with these names for its variables. Those without a name stay quantified."""
+    """Return the conjuncts of a part with these Skolem constants for its variables. None leaves a variable
+    quantified.
+    """
     body = part.body
-    assigned = [*zip(part.variables, numbers, strict=True)]
-    for (variable, _, _), number in assigned:
+    assignments = [*zip(part.variables, numbers, strict=True)]
+    for (variable, _, _), number in assignments:
         if number is not None:
             body = f.put(body, variable, f.name(number))
-    for (variable, low, high), number in reversed(assigned):
+    for (variable, low, high), number in reversed(assignments):
         if number is None:
             body = f.bind(ALL, variable, low, high, body)
     return f.conjuncts(body)
@@ -116,27 +122,27 @@ class Split:
         for conjunct in f.conjuncts(claim):
             yield from self._parts(conjunct)
 
-    def _goals(self, claim: Formula, named: int) -> dict[Formula, Numbers]:
-        """Return the cases of a claim that is to be proved, each with the numbers of its names.
+    def _goals(self, claim: Formula, skolem_count: int) -> dict[Formula, Numbers]:
+        """Return the cases of a claim that is to be proved, each with the numbers of its Skolem constants.
 
-        They imply the claim, if they hold whatever the names after the first `named` are.
+        The cases imply the claim, if they hold for all values of the constants after the first `skolem_count`.
         """
         cases: dict[Formula, Numbers] = {}
         for part in self._parts_of(claim):
-            for numbers in namings(len(part.variables), named):
+            for numbers in namings(len(part.variables), skolem_count):
                 cases |= dict.fromkeys(self._case(part, numbers), numbers)
         return cases
 
-    def _premises(self, claim: Formula, named: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
-        """Return what a claim that is assumed says of the names of so many `replicas`.
+    def _premises(self, claim: Formula, skolem_count: int, replicas: int) -> dict[Formula, tuple[Formula, ...]]:
+        """Return what an assumed claim says about the Skolem constants of this many `replicas`.
 
-        A proof has only the first `named` names. So each consequence maps to its general form, in which the other names
-        are quantified again.
+        A proof has only the first `skolem_count` constants. So each case maps to its general form, in which the other
+        replicas are quantified again.
         """
         cases: dict[Formula, tuple[Formula, ...]] = {}
         for part in self._parts_of(claim):
             for numbers in product(range(replicas), repeat=len(part.variables)):
-                general = tuple(each if each < named else None for each in numbers)
-                for each in self._case(part, numbers):
-                    cases.setdefault(each, (each,) if general == numbers else self._case(part, general))
+                general_numbers = tuple(number if number < skolem_count else None for number in numbers)
+                for case in self._case(part, numbers):
+                    cases.setdefault(case, (case,) if general_numbers == numbers else self._case(part, general_numbers))
         return cases

@@ -1,7 +1,8 @@
-"""Digests by which the symbolic forms of two protocols are compared. This code is trusted.
+"""Digests by which two protocols with unknown bounds are compared, without a solver.
 
-`sizes/reach.py` compares a user's machine with its original, to find the actions that need no audit of their own.
-`erasure.py` compares the variables of a machine with and without history.
+`_decide/methods/sizes/` compares a user's edited model with the shipped original. An action with the same digest is
+unedited, so its translation to formulas need not be checked again. `erasure.py` checks that adding history variables
+leaves the other variables as they were. A digest that missed a difference would make those steps unsound.
 """
 
 from __future__ import annotations
@@ -23,25 +24,26 @@ class Outline(NamedTuple):
 
     @classmethod
     def of(cls, system: System) -> Outline:
-        """Return the outline of a system. `types` covers each unknown of its state, and the domain of each."""
+        """Digest a transition system. `types` covers each state variable and its domain."""
         actions = {action.name: _digest(system, action) for action in system.actions}
         types = [leaf for _, leaf in leaves(system.before)]
         types += f.conjuncts(system.in_domains(system.before))
-        return cls([system.stored.of(each) for each in types], actions)
+        return cls([system.stored.of(formula) for formula in types], actions)
 
 
 def _digest(system: System, action: Action) -> str:
-    """Return a digest of the action's parameters, its steps, and the numbers that set the size of its audit.
+    """Return a digest of the action's parameters, its steps, and its largest constants.
 
-    The `starts` are the steps that make an initial state. A *case* is a step with an unknown for each argument.
-    `has_no_error` rules out a model error in it, and `is_safe` also covers what the symbolic form presumes."""
+    A step contributes its guard, its conditions for running without an error, and its updates. The constants matter
+    because they set the bounds at which the action's translation is checked.
+    """
     steps = (step for step in (*system.starts, *system.steps) if step.action is action)
-    meanings = [
+    step_formulas = [
         [str(case), case.guard, case.is_safe, case.has_no_error, system.changes(case)]
         for step in steps
         for case in step.cases()
     ]
-    parameters = [[each.domain.sort, *limits(each.domain)] for each in action.parameters]
+    parameters = [[parameter.domain.sort, *limits(parameter.domain)] for parameter in action.parameters]
     # The largest constants that it compares with an offset or an epoch, and with a number of replicas
     largest_number, _line = action.largest
-    return system.stored.of(parameters, meanings, largest_number, action.most_members)
+    return system.stored.of(parameters, step_formulas, largest_number, action.most_members)

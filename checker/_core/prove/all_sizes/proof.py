@@ -1,7 +1,8 @@
-"""Proves by induction that every step preserves every claim, for all values of the bounds.
+"""Proves by induction that every step preserves every claim (lemma or invariant), for all values of the bounds.
 
-A *claim* is a lemma or an invariant. A *task* is what must be proved of one step. The tasks are cut into a few
-consecutive *batches*, which workers can prove side by side. A task's *records* say what a similar proof has needed.
+`attempt.py` makes an `Induction` and asks for its failures. If there are none, the claims hold in every reachable
+state. This module states one task for each step, skips tasks that are cached, and cuts the rest into a few consecutive
+batches that workers can prove side by side. `goals.py` does the proving.
 
 Whether z3 succeeds can depend on the questions that it was asked before. So a task that fails after all earlier tasks
 is tried again in its batch, and then alone. A proof from any of these attempts counts.
@@ -63,7 +64,10 @@ _NO_ADVICE: Final = Advice()
 
 
 class _Task(NamedTuple):
-    """What must be proved of one step, or of one that makes an initial state. `after` has its claims, by name."""
+    """What must be proved of one step, which may be a step that makes an initial state.
+
+    `is_safe` says that the step has no model error, such as a read of a missing key.
+    """
 
     step: str
     is_start: bool
@@ -84,75 +88,83 @@ def _can_send(cells: object) -> bool:
 class _Prover(Shared):
     """Proves one task after another, with the same z3 context."""
 
-    def goals(self, claims: Mapping[str, Formula], situation: Situation) -> Goals:
+    def goals(self, claims: Mapping[str, Formula], step_context: Situation) -> Goals:
         if self.setting.limits is None:
-            return Goals(self, claims, situation)
-        return CrowdGoals(self, claims, situation)
+            return Goals(self, claims, step_context)
+        return CrowdGoals(self, claims, step_context)
 
     def failures(self, task: _Task) -> Iterator[Failure]:
         """Yield each claim that the task's step is not shown to preserve."""
-        assumed = {} if task.is_start else self.claims
+        hypothesis = {} if task.is_start else self.claims
         self.context.spent = 0
         if task.is_safe is not f.TRUE:
             # A model error can occur in the guard itself, so the guard is not assumed here.
-            with self.goals(assumed, task.situation._replace(condition=f.TRUE, hints=())) as goals:
-                if not goals.follow(task.is_safe, IN_DOMAINS):
+            with self.goals(hypothesis, task.situation._replace(condition=f.TRUE, hints=())) as goal_prover:
+                if not goal_prover.follow(task.is_safe, IN_DOMAINS):
                     yield Failure(IN_DOMAINS, task.step, is_over_budget=self.context.is_over_budget)
-        with self.goals(assumed, task.situation) as goals:
-            goals.recall_hints()
+        with self.goals(hypothesis, task.situation) as goal_prover:
+            goal_prover.recall_hints()
             for name, claim in task.after:
-                if not goals.follow(claim, name):
-                    yield Failure(name, task.step, goals.is_refuted, self.context.is_over_budget)
+                if not goal_prover.follow(claim, name):
+                    yield Failure(name, task.step, goal_prover.is_refuted, self.context.is_over_budget)
 
 
-def _count_proved(setting: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
+def _count_proved(setup: Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
     """Prove a batch with a new prover, and return how many of its tasks are proved before the first that fails.
 
-    A task that fails after others, or with its records, is tried again alone and without them. That is not done if it
-    has used up its budget.
+    A task that fails after other tasks, or with recorded instantiations, is tried again alone and without the records.
+    That is not done if the task has used up its budget.
     """
-    prover = _Prover(setting, Context(setting.seed, on_refuted, setting.budget))
-    for done, task in enumerate(batch):
+    prover = _Prover(setup, Context(setup.seed, on_refuted, setup.budget))
+    for proved_count, task in enumerate(batch):
         if any(prover.failures(task)):
-            has_company = done > 0 or task.situation.records is not None  # else it has just been tried alone
-            may_differ = has_company and not prover.context.is_over_budget
-            alone = task._replace(situation=task.situation._replace(records=None))
-            if not (may_differ and _count_proved(setting, [alone], on_refuted)):
-                return done
+            had_prior_context = (
+                proved_count > 0 or task.situation.records is not None
+            )  # else it has just been tried alone
+            retry_may_help = had_prior_context and not prover.context.is_over_budget
+            isolated_task = task._replace(situation=task.situation._replace(records=None))
+            if not (retry_may_help and _count_proved(setup, [isolated_task], on_refuted)):
+                return proved_count
     return len(batch)
 
 
-def _count_proved_in_worker(setting: Setting, batch: Sequence[_Task], most_memory: int | None) -> int:
+def _count_proved_in_worker(setup: Setting, batch: Sequence[_Task], most_memory: int | None) -> int:
     with tuned(), room_for_depth(), limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
-        return _count_proved(setting, batch)
+        return _count_proved(setup, batch)
 
 
 def _paths_read(claim: Formula) -> set[tuple[Any, ...]]:
     """Return the paths of the state's unknowns that a claim reads."""
-    return {each.value.path for each in f.walk([claim]) if each.kind is f.CELL}
+    return {node.value.path for node in f.walk([claim]) if node.kind is f.CELL}
 
 
 class Induction:
     """The inductive proof of some claims. They are assumed together, with every value in its domain."""
 
     def __init__(
-        self, finite: Finite, context: Context, claims: Sequence[Predicate], symmetry: bool, advice: Advice = _NO_ADVICE
+        self,
+        encodings: Finite,
+        context: Context,
+        claims: Sequence[Predicate],
+        symmetry: bool,
+        guidance: Advice = _NO_ADVICE,
     ) -> None:
-        system = finite.system
+        system = encodings.system
         self._system = system
         self._predicates = claims
         self._on_refuted = context.on_refuted
-        self._advice = advice
-        self._claims = {each.name: system.holds(each) for each in claims}
+        self._advice = guidance
+        self._claims = {claim.name: system.holds(claim) for claim in claims}
         self._read = cache(_paths_read)
         scalarsets: Sequence[Scalarset] = ()
-        if symmetry and not system.has_crowd:  # in a crowd, names take the place of symmetry
-            scalarsets = finite.protocol.scalarsets
+        # With an unknown number of replicas, Skolem constants take the place of symmetry.
+        if symmetry and not system.has_crowd:
+            scalarsets = encodings.protocol.scalarsets
         self._setting = Setting(
             claims=self._claims,
             in_domains=system.assumed(),
             scalarsets=scalarsets,
-            small=(system.before, finite.protocol.cells, finite.sizes),
+            small=(system.before, encodings.protocol.cells, encodings.sizes),
             seed=context.seed,
             limits=system.limits if system.has_crowd else None,
             budget=context.budget,
@@ -163,7 +175,7 @@ class Induction:
 
     def _representatives(self, steps: Sequence[Step]) -> list[Step]:
         """Return the cases of the steps, without those that symmetry turns into an earlier one."""
-        return self._prover.symmetry.representatives([case for each in steps for case in each.cases()])
+        return self._prover.symmetry.representatives([case for step in steps for case in step.cases()])
 
     def implies(self, goal: Predicate) -> bool:
         """Whether the claims are shown to imply the goal."""
@@ -171,28 +183,28 @@ class Induction:
 
     def defines(self, *predicates: Predicate) -> bool:
         """Whether the claims rule out that these predicates read a missing key, or an offset that cannot exist."""
-        conditions = (replace(each, term=each.is_defined) for each in predicates)
-        return all(self._follows(self._system.holds(each), IN_DOMAINS) for each in conditions)
+        conditions = (replace(predicate, term=predicate.is_defined) for predicate in predicates)
+        return all(self._follows(self._system.holds(predicate), IN_DOMAINS) for predicate in conditions)
 
     def allows(self, step: Step, guard: Formula) -> bool:
         """Whether the guard is shown to hold wherever this case of a step is enabled, whatever the claims say."""
         self._prover.context.spent = 0
-        with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goals:
-            return goals.follow(guard, str(step))
+        with self._prover.goals({}, Situation(condition=step.guard, named=step.named)) as goal_prover:
+            return goal_prover.follow(guard, str(step))
 
     def _follows(self, claim: Formula, name: str) -> bool:
         """Whether the claims are shown to imply a formula about the same state."""
         self._prover.context.spent = 0
-        with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goals:
-            return goals.follow(claim, name)
+        with self._prover.goals(self._claims, Situation(records=self._advice.records.get(CONSEQUENCES))) as goal_prover:
+            return goal_prover.follow(claim, name)
 
     def smallest_cluster(self, failure: Failure, most: int) -> tuple[int, int] | None:
-        """Find the smallest cluster in which SAT confirms the failure, if there is one with up to `most` replicas.
+        """Find the smallest cluster in which SAT confirms the failure, among those with up to `max_replicas` replicas.
 
         Return its number of replicas, and the least min.insync.replicas.
         """
-        cases = [each for each in (*self._starts, *self.steps) if str(each) == failure.step]
-        tasks = [self._task(each, each in self._starts) for each in cases]
+        cases = [step for step in (*self._starts, *self.steps) if str(step) == failure.step]
+        tasks = [self._task(step, step in self._starts) for step in cases]
         goals = [
             f.implies(task.situation.condition, claim)
             for task in tasks
@@ -202,46 +214,50 @@ class Induction:
         if failure.name == IN_DOMAINS:
             goals += [task.is_safe for task in tasks]
         goal = f.both(*goals)
-        assumed = [self._setting.in_domains]
+        assumptions = [self._setting.in_domains]
         if not tasks[0].is_start:
-            assumed += self._claims.values()
+            assumptions += self._claims.values()
         for replicas in range(1, most + 1):
-            quorum = self._prover.cluster(replicas, is_tiny=True).least_quorum(assumed, goal)
-            if quorum:
-                return replicas, quorum
+            min_isr = self._prover.cluster(replicas, is_tiny=True).least_quorum(assumptions, goal)
+            if min_isr:
+                return replicas, min_isr
         return None
 
-    def failures(self, observer: Observer, first: str = "", workers: int = 1) -> Iterator[Failure]:
+    def failures(self, observer: Observer, first_step: str = "", workers: int = 1) -> Iterator[Failure]:
         """Yield what is not proved: nothing, if the claims hold initially and every step preserves them.
 
-        The step named `first` is tried first, and then those of the suspected actions.
+        `first_step` is tried first, and then the steps of the suspect actions.
         """
-        starts = self._starts
+        initial_steps = self._starts
         suspects = self._advice.suspects
-        steps = sorted([*starts, *self.steps], key=lambda each: (str(each) != first, each.action.name not in suspects))
-        stored = self._system.stored
-        setting = self._setting
+        steps = sorted(
+            [*initial_steps, *self.steps], key=lambda step: (str(step) != first_step, step.action.name not in suspects)
+        )
+        proof_cache = self._system.stored
+        setup = self._setting
         # The cache has an entry for each step that an earlier run has proved from the same claims, in the same way.
-        method = setting.seed, bool(setting.scalarsets)
-        given = stored.key([*self._claims.values()], method)
-        keys = {step: stored.key(given, step in starts, self._stated(step)) for step in steps}
-        domains = {stored.of(each) for each in f.conjuncts(setting.in_domains)}
+        method = setup.seed, bool(setup.scalarsets)
+        hypothesis_key = proof_cache.key([*self._claims.values()], method)
+        keys = {step: proof_cache.key(hypothesis_key, step in initial_steps, self._stated(step)) for step in steps}
+        domain_digests = {proof_cache.of(conjunct) for conjunct in f.conjuncts(setup.in_domains)}
         # `on_refuted` exports z3's questions, and needs them all.
-        new = [step for step in steps if self._on_refuted or not stored.covers(keys[step], domains)]
+        uncached_steps = [
+            step for step in steps if self._on_refuted or not proof_cache.covers(keys[step], domain_digests)
+        ]
 
-        attempt = partial(self._failures, starts=starts, observer=observer, workers=workers)
+        find_failures = partial(self._failures, starts=initial_steps, observer=observer, workers=workers)
         failure = None
         # Stored steps are skipped only if a separate prover proves all the others. So the failures are always those of
         # a run without a cache.
-        needs_all = new == steps
-        if new and not needs_all:
-            needs_all = any(attempt(_Prover(setting, Context(setting.seed, None, setting.budget)), new))
+        needs_all = uncached_steps == steps
+        if uncached_steps and not needs_all:
+            needs_all = any(find_failures(_Prover(setup, Context(setup.seed, None, setup.budget)), uncached_steps))
         if needs_all:
-            for failure in attempt(self._prover, steps):
+            for failure in find_failures(self._prover, steps):
                 yield failure
         if failure is None:
-            for step in new:
-                stored.add_from(keys[step], domains)
+            for step in uncached_steps:
+                proof_cache.add_from(keys[step], domain_digests)
 
     def _stated(self, step: Step) -> list[Tree]:
         """Return all that a step's obligation says beside the claims and the assumed domains.
@@ -251,13 +267,15 @@ class Induction:
         assumed domains, and a proof stays valid if more is assumed. So such a variable spares the other steps.
         """
         system = self._system
-        assumed = {*f.conjuncts(self._setting.in_domains)}
-        limits = [each for each in f.conjuncts(system.in_domains(step.after)) if each not in assumed]
+        assumed_domains = {*f.conjuncts(self._setting.in_domains)}
+        domain_goals = [
+            conjunct for conjunct in f.conjuncts(system.in_domains(step.after)) if conjunct not in assumed_domains
+        ]
         changes = system.changes(step)
-        # A hole is named by how deeply the containers below it nest, which a new field can change. So only the old
-        # value, which has a hole for each key, says which keys the holes of a new value stand for.
-        replaced = [system.unknown_at[path] for path in changes]
-        return [step.guard, step.is_safe, changes, replaced, limits]
+        # The placeholder for a container's key is named by how deeply containers nest below it, which a new field can
+        # change. So only the old value, which has a placeholder for each key, says which keys a new value is about.
+        old_values = [system.unknown_at[path] for path in changes]
+        return [step.guard, step.is_safe, changes, old_values, domain_goals]
 
     def _failures(
         self, prover: _Prover, steps: Sequence[Step], starts: Sequence[Step], observer: Observer, workers: int
@@ -268,37 +286,41 @@ class Induction:
         result.
         """
         tasks = [self._task(step, step in starts) for step in steps]
-        size = ceil(len(steps) / _BATCHES)
-        batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
-        can_share = not self._on_refuted and _can_send(cells=self._setting.small[1])
-        is_recorded = all(each.situation.records is not None for each in tasks)  # then it is done before workers start
-        proved_in = {}  # for each batch that has been tried, how many of its tasks are proved
-        if can_share and not is_recorded and processes_for(len(batches), workers) > 1:
-            proved_in = self._from_workers(batches, observer, workers)
-        # The task `at` is at the place `at % size` in the batch `at // size`.
-        left = [at for at in range(len(tasks)) if at % size >= proved_in.get(at // size, 0)]
+        batch_size = ceil(len(steps) / _BATCHES)
+        batches = [tasks[index : index + batch_size] for index in range(0, len(tasks), batch_size)]
+        can_use_workers = not self._on_refuted and _can_send(cells=self._setting.small[1])
+        is_recorded = all(task.situation.records is not None for task in tasks)  # then it is done before workers start
+        proved_counts = {}  # for each batch that has been tried, how many of its tasks are proved
+        if can_use_workers and not is_recorded and processes_for(len(batches), workers) > 1:
+            proved_counts = self._from_workers(batches, observer, workers)
+        # A task is at position `index % batch_size` in the batch `index // batch_size`.
+        unproved_indices = [
+            index for index in range(len(tasks)) if index % batch_size >= proved_counts.get(index // batch_size, 0)
+        ]
         # Every task up to the last one left is asked, even if it is proved, so that z3 has the same earlier questions.
-        for done, task in enumerate(tasks[: max(left, default=-1) + 1]):
-            observer.done(done, len(tasks), "steps")
+        for index, task in enumerate(tasks[: max(unproved_indices, default=-1) + 1]):
+            observer.done(index, len(tasks), "steps")
             if observer.interrupted():
                 raise KeyboardInterrupt
-            number, place = divmod(done, size)
+            batch_number, position = divmod(index, batch_size)
             for failure in prover.failures(task):
-                if number not in proved_in and not failure.is_certain:
-                    proved_in[number] = _count_proved(self._setting, batches[number], self._on_refuted)
-                if place < proved_in.get(number, 0):  # its batch has proved it
+                if batch_number not in proved_counts and not failure.is_certain:
+                    proved_counts[batch_number] = _count_proved(self._setting, batches[batch_number], self._on_refuted)
+                if position < proved_counts.get(batch_number, 0):  # its batch has proved it
                     break
                 yield failure
 
-    def _task(self, step: Step, is_start: bool) -> _Task:
+    def _task(self, step: Step, is_initial: bool) -> _Task:
         """State what must hold after the step. A claim that reads nothing which the step changes needs no proof."""
         system = self._system
         after = Lowering(step.after)
-        changed = system.changes(step).keys()
-        touched = (each for each in self._predicates if is_start or changed & self._read(self._claims[each.name]))
-        claims = [(each.name, system.holds(each, after)) for each in touched]
+        changed_paths = system.changes(step).keys()
+        affected_claims = (
+            claim for claim in self._predicates if is_initial or changed_paths & self._read(self._claims[claim.name])
+        )
+        claims = [(claim.name, system.holds(claim, after)) for claim in affected_claims]
         goals = [(IN_DOMAINS, system.in_domains(step.after)), *claims]
-        situation = Situation(
+        step_context = Situation(
             condition=step.guard,
             hints=list(system.hints(step)),
             records=self._advice.records.get(str(step)),
@@ -306,26 +328,28 @@ class Induction:
             most_members=step.action.most_members,
             has_history=self._advice.has_history,
         )
-        return _Task(str(step), is_start, step.is_safe, situation, goals)
+        return _Task(str(step), is_initial, step.is_safe, step_context, goals)
 
     def _from_workers(self, batches: Sequence[Sequence[_Task]], observer: Observer, workers: int) -> dict[int, int]:
         """Run `_count_proved` for each batch in a worker, and return the results by the batches' numbers.
 
         A batch has none if its worker died, exceeded its share of memory, or was stopped because another batch failed.
         """
-        proved_in: dict[int, int] = {}
+        proved_counts: dict[int, int] = {}
         limit = Lookout.current.most_memory if Lookout.current else None
-        share = None if limit is None else (limit - resident_memory()) // min(workers, len(batches))
+        memory_share = None if limit is None else (limit - resident_memory()) // min(workers, len(batches))
 
-        def note(number: int, result: WorkResult) -> None:
+        def record_result(number: int, result: WorkResult) -> None:
             if result.value is not None:
-                proved_in[number] = result.value
-            observer.done(len(proved_in), len(batches), "batches of steps")
+                proved_counts[number] = result.value
+            observer.done(len(proved_counts), len(batches), "batches of steps")
 
-        def is_over() -> bool:
-            return observer.interrupted() or any(count < len(batches[number]) for number, count in proved_in.items())
+        def should_stop() -> bool:
+            return observer.interrupted() or any(
+                count < len(batches[number]) for number, count in proved_counts.items()
+            )
 
-        pieces = [(self._setting, batch, share) for batch in batches]
+        worker_arguments = [(self._setting, batch, memory_share) for batch in batches]
         with room_for_depth():  # pickling recurses through formulas
-            side_by_side(_count_proved_in_worker, pieces, is_over, note, limit=workers)
-        return proved_in
+            side_by_side(_count_proved_in_worker, worker_arguments, should_stop, record_result, limit=workers)
+        return proved_counts

@@ -1,9 +1,12 @@
-"""Records of what the proof of a similar protocol needed, which the prover tries first.
+"""Reads the quantifier instantiations that the proof of a shipped model needed, so that a similar proof can replay
+them.
 
-A record lists *moves*: the instances of quantifiers, and the comparisons of sets, that the solver was given. It names
-their formulas by digest. It is only advice, since those names can only pick among the prover's own formulas.
+A user's edited model mostly needs the same instantiations as its original, so `goals.py` tries the recorded ones before
+it searches. A record lists the facts that z3 was given: instances of quantifiers, and comparisons of set sizes. It
+names each formula by a short digest.
 
-A formula is *closed* if it has no free variable. The `unknowns` are those that the solver has met so far.
+Records are not trusted. A digest can only pick among the prover's own formulas, and every such fact is valid. If an
+edit has changed a formula, its digest matches nothing and the fact is skipped.
 """
 
 from __future__ import annotations
@@ -28,17 +31,17 @@ CONSEQUENCES: Final = "consequences"
 
 
 class Record(NamedTuple):
-    """What one proof needed: the names of further premises, and the moves.
+    """What one proof needed: the names of further premises, and the facts.
 
-    An instance is written `[quantifier, index, what to add]`. A comparison is written
-    `[[count, count], [is complement, is complement], listed indices]`, with "" for the empty set.
+    An instance is written `[quantifier, index, offset to add]`. A comparison is written `[[count, count], [is
+    complement, is complement], exceptions]`, with "" for the empty set.
     """
 
     premises: Sequence[str] = ()
     moves: Sequence[Any] = ()
 
 
-#: The records of one step, by the name of a claim, or of a goal if that is a hint.
+#: The records of one step, by the name of the lemma or invariant. A hint about the step goes by its digest.
 Records: TypeAlias = Mapping[str, Record]
 
 _Move: TypeAlias = tuple[str, str, int] | tuple[tuple[str, str], tuple[bool, bool], list[str]]
@@ -51,11 +54,11 @@ def read_records(path: Path) -> dict[str, Records]:
     steps = read_object(path)
     if not has_shape(steps, _File):
         return {}
-    return {step: {name: Record(*each) for name, each in records.items()} for step, records in steps.items()}
+    return {step: {name: Record(*fields) for name, fields in records.items()} for step, records in steps.items()}
 
 
 class Names(Digests):
-    """Names closed formulas by short digests, and finds again each that it has seen."""
+    """Names formulas without free variables by short digests, and finds them again by those names."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -71,34 +74,35 @@ class Names(Digests):
         return self._text(formula)[:_LETTERS]
 
     def moves(self, record: Record, unknowns: Collection[Formula]) -> Iterator[Move]:
-        """Yield the moves of a record whose formulas still exist.
+        """Yield the facts of a record whose formulas still exist.
 
-        As the caller makes a move, it may add to the `unknowns`. A later move may be about those.
+        `unknowns` are the terms that the solver has met so far. As the caller asserts a fact, it may add unknowns that
+        a later fact is about.
         """
-        named = 0  # how many of the unknowns have a name
+        named_count = 0  # how many of the unknowns have a name
 
         def find(name: str) -> Formula | None:
-            nonlocal named
+            nonlocal named_count
             if name not in self._formulas:
-                for each in islice(unknowns, named, None):
-                    self.name(each)
-                named = len(unknowns)
+                for unknown in islice(unknowns, named_count, None):
+                    self.name(unknown)
+                named_count = len(unknowns)
             return self._formulas.get(name)
 
-        # Go through the remaining moves again, for as long as a pass finds one.
-        waiting = [*record.moves]
-        while waiting:
-            left = []
-            for each in waiting:
-                is_instance = isinstance(each[-1], int)  # a comparison ends in a list
-                move = _instance(find, *each) if is_instance else _comparison(find, *each)
-                if move:
-                    yield move
+        # Go through the pending facts again, for as long as a pass resolves any.
+        pending_facts = [*record.moves]
+        while pending_facts:
+            unresolved_facts = []
+            for stored_fact in pending_facts:
+                is_instance = isinstance(stored_fact[-1], int)  # a comparison ends in a list
+                fact = _instance(find, *stored_fact) if is_instance else _comparison(find, *stored_fact)
+                if fact:
+                    yield fact
                 else:
-                    left.append(each)
-            if len(left) == len(waiting):
+                    unresolved_facts.append(stored_fact)
+            if len(unresolved_facts) == len(pending_facts):
                 return
-            waiting = left
+            pending_facts = unresolved_facts
 
 
 def _instance(find: _Find, quantifier_name: str, index_name: str, offset: int) -> Instance | None:
@@ -116,15 +120,18 @@ def _comparison(
     find: _Find, counts: Sequence[str], complements: Sequence[bool], indices: Sequence[str]
 ) -> Comparison | None:
     """Return the comparison with these names, unless one is unknown or names a formula of the wrong sort."""
-    found = {name: find(name) for name in counts if name}
-    tallies = {name: each for name, each in found.items() if each and each.kind is f.COUNT}
-    listed = tuple(each for each in map(find, indices) if each and each.sort == INT)
-    is_complete = len(tallies) == len(found) and len(listed) == len(indices)
-    if not (tallies and is_complete):
+    by_name = {name: find(name) for name in counts if name}
+    count_formulas = {name: formula for name, formula in by_name.items() if formula and formula.kind is f.COUNT}
+    exceptions = tuple(formula for formula in map(find, indices) if formula and formula.sort == INT)
+    is_complete = len(count_formulas) == len(by_name) and len(exceptions) == len(indices)
+    if not (count_formulas and is_complete):
         return None
     # Both sets must be subsets of the same range.
-    low, high, _ = next(iter(tallies.values())).args
-    if any(each.args[:2] != (low, high) for each in tallies.values()):
+    low, high, _ = next(iter(count_formulas.values())).args
+    if any(formula.args[:2] != (low, high) for formula in count_formulas.values()):
         return None
-    sets = [Counted(low, high, tallies.get(name), bool(flag)) for name, flag in zip(counts, complements, strict=True)]
-    return Comparison(sets[0], sets[1], listed)
+    sets = [
+        Counted(low, high, count_formulas.get(name), bool(is_complement))
+        for name, is_complement in zip(counts, complements, strict=True)
+    ]
+    return Comparison(sets[0], sets[1], exceptions)

@@ -1,17 +1,15 @@
-"""Refutes quantified formulas with z3's solver for linear integers and functions, which sees no quantifier.
+"""Refutes quantified formulas with z3's quantifier-free solver for linear integers and uninterpreted functions.
 
-A *binder* is a quantifier (`ALL`), a count, or a *fold*, which picks an index, such as the first with some property.
-To z3 a binder is a constant. Besides the given formulas it gets only the `Axioms` and comparisons of sets, so
-`unsat` is sound whichever are picked. z3 is called through its C interface, several times faster than its classes.
-
-A *question* is a step's guard with the negation of a goal, so to refute it is to prove the goal. `Solver.refutes`
-loops:
+`goals.py` asks the questions. Each is a step's guard with the negation of a goal, so to refute the question is to prove
+the goal. `Solver.refutes` loops:
 
 1. Ask z3. If the answer is `unsat`, the question is refuted.
 2. Otherwise, find instances of the quantifiers that z3's model violates (`instances.py`), and assert them.
 
-Such an instance, or a comparison of two sets, is called a *move*. The *witness* of a false quantifier is an index at
-which its body is false. A premise is *costly* if each of its instances calls for another.
+z3 sees each binder as an opaque constant. That covers quantifiers (`ALL`), counts, and folds, which pick an index such
+as the first with some property. Beside the caller's formulas, z3 gets only valid axioms about binders, so `unsat` is
+sound whichever instances are picked. z3 is called through its C interface, which is several times faster than its
+Python classes.
 """
 
 from __future__ import annotations
@@ -35,7 +33,6 @@ from tidegauge.model.language.domains import BOOL
 UNITS: Final = 20_000_000
 INSTANCES: Final = 700
 _NO_TIMEOUT: Final = 2**32 - 1  # milliseconds
-#: The operations with a fixed number of arguments.
 _FIXED: Final = {
     f.NOT: z3.Z3_mk_not,
     f.NEGATIVE: z3.Z3_mk_unary_minus,
@@ -88,11 +85,11 @@ class Context:
 
     def lowered(self, formula: Formula) -> Any:
         """Return z3's term for a formula without free variables."""
-        made = self._made.get(formula)
-        if made is None:
-            made = self._made[formula] = self._lowered(formula)
-            z3.Z3_inc_ref(self.ref, made)
-        return made
+        term = self._made.get(formula)
+        if term is None:
+            term = self._made[formula] = self._lowered(formula)
+            z3.Z3_inc_ref(self.ref, term)
+        return term
 
     def _lowered(self, formula: Formula) -> Any:
         kind = formula.kind
@@ -107,17 +104,17 @@ class Context:
             args = [self.lowered(arg) for arg in formula.args]
         if kind in _FIXED:
             return _FIXED[kind](ref, *args)
-        listed = len(args), (z3.Ast * len(args))(*args)
+        count_and_array = len(args), (z3.Ast * len(args))(*args)
         if kind is f.AND:
-            return z3.Z3_mk_and(ref, *listed)
+            return z3.Z3_mk_and(ref, *count_and_array)
         if kind is f.ADD:
-            return z3.Z3_mk_add(ref, *listed)
+            return z3.Z3_mk_add(ref, *count_and_array)
         # A binder, a bound or a cell is an uninterpreted constant or function.
         key = formula if kind >= ALL else formula.value
         if key not in self._functions:
-            result = self._bool if formula.sort == BOOL else self._int
-            self._functions[key] = z3.Function(f"u{len(self._functions)}", *[self._int] * len(args), result)
-        return z3.Z3_mk_app(ref, self._functions[key].ast, *listed)
+            result_sort = self._bool if formula.sort == BOOL else self._int
+            self._functions[key] = z3.Function(f"u{len(self._functions)}", *[self._int] * len(args), result_sort)
+        return z3.Z3_mk_app(ref, self._functions[key].ast, *count_and_array)
 
 
 def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
@@ -128,15 +125,15 @@ def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
     ranges: dict[object, list[Formula]] = defaultdict(list)
     for part in f.conjuncts(in_domains):
         if part.kind is ALL:
-            reads = (each for each in f.walk([part]) if each.kind is CELL)
-            read = max(reads, key=lambda each: len(each.args))
+            reads = (node for node in f.walk([part]) if node.kind is CELL)
+            read = max(reads, key=lambda node: len(node.args))
             if len(read.args) == part.height:
                 ranges[read.value].append(part)
     return ranges
 
 
 class Solver:
-    """Refutes one question after another. `given` and `in_domains` are assumed in all of them."""
+    """Refutes one question after another. `hypothesis` and `in_domains` are assumed in every question."""
 
     def __init__(self, context: Context, given: Formula, in_domains: Formula) -> None:
         self._context = context
@@ -145,13 +142,13 @@ class Solver:
         # The arguments are pairs of a name and a value. Solver 2 is z3's older one for arithmetic, based on simplex.
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
-        self._plain = f.both(*(each for each in f.conjuncts(given) if not each.height))
-        # What `_note` has visited, with its sign, and the parts whose values z3 chooses. These two are ordered sets, so
-        # that what a question has added can be removed from their ends.
+        self._plain = f.both(*(conjunct for conjunct in f.conjuncts(given) if not conjunct.height))
+        # What `_assert_axioms` has visited, with its polarity, and the terms whose values z3 chooses. Both are ordered
+        # sets, so that what a question has added can be removed from their ends.
         self._seen: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
         self._ranges = _ranges_of_cells(in_domains)
-        #: The moves of the latest question. `_used` has the indices of its instances, by quantifier.
+        #: The quantifier instances and set-size comparisons of the latest question.
         self.moves: dict[Move, None] = {}
         self._used: dict[Formula, list[Formula]] = defaultdict(list)
         self._state(f.both(given, in_domains))
@@ -162,9 +159,10 @@ class Solver:
         self._note(formula, True)
 
     def _note(self, formula: Formula, sign: bool) -> None:
-        """Assert the axioms of what is new in a formula, which occurs negated unless `sign` is true.
+        """Assert the axioms of what is new in a formula, which occurs negated unless `is_positive`.
 
-        A quantifier needs a witness only where it occurs negated. A missing axiom can lose a proof, but not make one.
+        Only a negated quantifier needs a witness, which is an index at which its body is false. A missing axiom can
+        lose a proof, but cannot make a wrong proof.
         """
         if (formula, sign) in self._seen:
             return
@@ -196,10 +194,11 @@ class Solver:
     def refutes(
         self, question: Formula, near: Sequence[Formula], far: Formula, rounds: int, unfolds: bool = False
     ) -> bool:
-        """Whether the question is shown to contradict what is given, in at most so many calls of z3.
+        """Return whether the question is shown to contradict the hypothesis, in at most `rounds` calls of z3.
 
-        After each model, further instances are added: of the premises `near` first, and then of `far`. The definitions
-        of folds are instantiated only if a premise is costly, or if it `unfolds`.
+        After each model, instances are added: of the selected premises first, and then of the further premises. The
+        definitions of folds are instantiated only with `expands_folds`, or if each instance of some premise calls for
+        another.
         """
         needs_folds = unfolds or any(map(self._axioms.is_costly, [*near, far]))
         instances_left = INSTANCES
@@ -215,31 +214,34 @@ class Solver:
                     chooser.justify(root, distance=0)
                 chooser.justify(far, distance=1)
                 chooser.justify(self._plain, distance=2)
-                wanted = chooser.wanted()
+                new_facts = chooser.wanted()
                 self._context.spent += chooser.work
-                if not wanted:
+                if not new_facts:
                     break
-                instances_left -= len(wanted)
-                self._make(wanted)
+                instances_left -= len(new_facts)
+                self._make(new_facts)
             return self._is_refuted(answer)
 
     def refutes_by(
-        self, question: Formula, near: Sequence[Formula], moves: Callable[[Collection[Formula]], Iterable[Move]]
+        self,
+        question: Formula,
+        selected_premises: Sequence[Formula],
+        choose_facts: Callable[[Collection[Formula]], Iterable[Move]],
     ) -> bool:
-        """Like `refutes`, in one call of z3. The function `moves` chooses the instances, given the unknowns so far."""
-        with self._asking(question, near):
-            self._make(moves(self._unknowns))
+        """Like `refutes`, in one call of z3. `choose_facts` supplies the instances, given the unknowns so far."""
+        with self._asking(question, selected_premises):
+            self._make(choose_facts(self._unknowns))
             return self._is_refuted(self._check())
 
     @contextmanager
-    def _asking(self, question: Formula, near: Sequence[Formula]) -> Iterator[None]:
-        """Assert the question, with the instances of `near` at the goal, and retract everything afterwards."""
+    def _asking(self, question: Formula, selected_premises: Sequence[Formula]) -> Iterator[None]:
+        """Assert the question and the premises' instances at the goal's indices, and retract everything afterwards."""
         self._sizes = len(self._seen), len(self._unknowns)
         self.moves = {}
         self._used = defaultdict(list)
         self._z3.push()
         self._state(question)
-        self._make(at_goal(f.both(*near), self._unknowns))
+        self._make(at_goal(f.both(*selected_premises), self._unknowns))
         yield
         self._z3.pop()
         # z3 has forgotten the axioms of what was new, so they must be asserted again if it comes up again.
@@ -251,9 +253,9 @@ class Solver:
     def _prepare(self, far: Formula, rounds: int) -> None:
         """Let a subclass add facts before the first round of a search."""
 
-    def _round(self, unfolds: bool, _is_deep: bool, /) -> Round:
-        """Return what chooses the next moves from z3's latest model."""
-        return Round(self._axioms, self._unknowns, self._model(), self._used, unfolds)
+    def _round(self, expands_folds: bool, _compares_complements: bool, /) -> Round:
+        """Return the object that chooses the next facts from z3's latest model."""
+        return Round(self._axioms, self._unknowns, self._model(), self._used, expands_folds)
 
     def _is_refuted(self, answer: int) -> bool:
         """Whether z3 has answered `unsat`. If so, the question is also passed to `on_refuted`."""
@@ -262,15 +264,15 @@ class Solver:
         return bool(answer == z3.Z3_L_FALSE)
 
     def _make(self, moves: Iterable[Move]) -> None:
-        """Assert the fact of each move. An instance holds only provided that its quantifier does."""
-        for move in moves:
-            self.moves[move] = None
-            if isinstance(move, Instance):
-                self._used[move.quantifier].append(move.at)
-                self._state(self._axioms.instance(*move), provided=move.quantifier)
-                self._note(move.at, True)
+        """Assert each fact. An instance holds only provided that its quantifier does."""
+        for fact in moves:
+            self.moves[fact] = None
+            if isinstance(fact, Instance):
+                self._used[fact.quantifier].append(fact.at)
+                self._state(self._axioms.instance(*fact), provided=fact.quantifier)
+                self._note(fact.at, True)
             else:
-                self._state(self._axioms.counted(move))
+                self._state(self._axioms.counted(fact))
 
     def _check(self) -> int:
         """Ask z3, unless the step's budget is spent. The answer is true for `sat`, false for `unsat`, or undefined."""
@@ -278,8 +280,8 @@ class Solver:
         self._context.spent += len(self._seen)
         if self._context.is_over_budget:
             return int(z3.Z3_L_UNDEF)
-        if (left := seconds_left()) is not None:
-            self._z3.set("timeout", min(_NO_TIMEOUT, max(1, round(left * 1000))))
+        if (remaining_seconds := seconds_left()) is not None:
+            self._z3.set("timeout", min(_NO_TIMEOUT, max(1, round(remaining_seconds * 1000))))
         answer: int = z3.Z3_solver_check(self._context.ref, self._z3.solver)
         if answer == z3.Z3_L_UNDEF:
             want_time()
@@ -288,14 +290,14 @@ class Solver:
     def _model(self) -> Callable[[Formula], Any]:
         """Return a function that gives the value of an unknown in z3's latest model."""
         ref = self._context.ref
-        lowered = self._context.lowered
+        to_z3 = self._context.lowered
         model = self._z3.model()
         result = (z3.Ast * 1)()  # where z3 writes its result
 
         def value(unknown: Formula) -> Any:
-            z3.Z3_model_eval(ref, model.model, lowered(unknown), True, result)
+            z3.Z3_model_eval(ref, model.model, to_z3(unknown), True, result)
             if unknown.sort == BOOL:
-                return result[0].value == lowered(f.TRUE).value  # z3 shares equal terms
+                return result[0].value == to_z3(f.TRUE).value  # z3 shares equal terms
             return int(z3.Z3_get_numeral_string(ref, result[0]))
 
         return value

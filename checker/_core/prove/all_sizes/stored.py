@@ -1,7 +1,9 @@
-"""Obligations that earlier runs have proved, named by a digest of all that they state. This code is trusted.
+"""Caches the obligations of proofs for all sizes, each under a digest of all that it states.
 
-A digest is built from the bottom up: that of a node covers its operation, sort and value, and the digests of its
-arguments. So an edit changes only the keys of the obligations that it reaches, and the others need no new proof.
+`proof.py` and `finite.py` skip an obligation that is in the cache, so soundness depends on the digest missing nothing.
+It is built from the bottom up, as in a Merkle tree: the digest of a node covers its operation, sort and value, and the
+digests of its arguments. So an edit of one action changes only the keys of the obligations that mention the action, and
+the other obligations need no new proof.
 """
 
 from __future__ import annotations
@@ -31,7 +33,8 @@ class Digests:
         """Return a text that identifies a part, with a digest in place of each formula or expression."""
         if isinstance(part, Formula | Expr):
             return self._digests.get(part) or self._digest(part)
-        if isinstance(part, Cell):  # the cell of a witness has a formula in its path, so `repr` would not do
+        # The path of a Skolem constant may contain a formula, so `repr` would not do.
+        if isinstance(part, Cell):
             part = [[*part.path], *part[1:]]
         if isinstance(part, dict):
             part = [*part, *part.values()]
@@ -68,14 +71,14 @@ class Stored(Digests):
     def add(self, key: str) -> None:
         self._cache.store(_KIND, key, key.encode())
 
-    def covers(self, key: str, assumed: Set[str]) -> bool:
+    def covers(self, key: str, premise_digests: Set[str]) -> bool:
         """Whether the obligation was proved from some of the premises that have these digests, and no others."""
         entry = self._cache.load(_KIND, key)
-        return entry is not None and assumed >= {*entry.decode().split()}
+        return entry is not None and premise_digests >= {*entry.decode().split()}
 
-    def add_from(self, key: str, assumed: Set[str]) -> None:
+    def add_from(self, key: str, premise_digests: Set[str]) -> None:
         """Store that the obligation follows from the premises that have these digests."""
-        self._cache.store(_KIND, key, " ".join(sorted(assumed)).encode())
+        self._cache.store(_KIND, key, " ".join(sorted(premise_digests)).encode())
 
     def key(self, *parts: object) -> str:
         """Return the key of an obligation, which also covers the prover's code and the solvers' versions."""

@@ -1,10 +1,11 @@
-"""Finds steps that differ only in the names of individuals, by comparing normal forms of their formulas.
-
-An *individual* is a member of a scalarset, such as a replica. No solver is needed, and a symmetry that is missed only
-costs time.
+"""Finds steps that differ only in the names of replicas, so that a proof for all sizes need check only one of them.
 
 For example, `fetch(follower=B, leader=A)` with B and C swapped has the formulas of `fetch(follower=C, leader=A)`, up to
-the order of operands. If that swap also leaves every claim as it is, only one of the two steps needs a proof.
+the order of operands. If that swap also leaves every lemma and invariant as it is, only one of the two steps needs a
+proof. The same goes for the members of any other scalarset (a set of interchangeable values).
+
+`proof.py` uses this to skip steps, and `goals.py` to skip goals. Formulas are compared by their normal forms, so no
+solver is needed. A symmetry that is missed only costs time.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from tidegauge.model.language.domains import Scalarset
 
 
 class _Renaming:
-    """Renames the individuals in a formula, and returns a number for the normal form of the result.
+    """Renames the scalarset members in a formula, and returns a number for the normal form of the result.
 
     Two formulas get the same number only if they differ at most in the order of operands, and of cases that exclude
     each other. Renamings whose numbers are compared must share the table `numbers`.
@@ -33,8 +34,7 @@ class _Renaming:
         self._memo: dict[Formula, int] = {}
 
     def _moved(self, path: Iterable[Any]) -> tuple[Any, ...]:
-        """Return the path to a part of the state, with the individuals in it renamed."""
-        return tuple(self._image.get(each, each) for each in path)
+        return tuple(self._image.get(key, key) for key in path)
 
     def __call__(self, formula: Formula) -> int:
         if formula not in self._memo:
@@ -53,21 +53,21 @@ class _Renaming:
         if kind in (f.AND, f.EQUAL, f.ADD):  # the order of operands does not matter
             operands = _summands(formula) if kind is f.ADD else args
             return tuple(sorted(map(self, operands)))
-        if pick := _extremum(formula):
-            return pick, frozenset(map(self, _operands(formula, pick)))
+        if min_or_max := _extremum(formula):
+            return min_or_max, frozenset(map(self, _operands(formula, min_or_max)))
         if kind is f.IF:
-            subject = _compared(args[0])
-            if subject is not None:
-                return self._cases(formula, subject)
+            compared_term = _compared(args[0])
+            if compared_term is not None:
+                return self._cases(formula, compared_term)
         return formula.value, *map(self, args)
 
-    def _cases(self, formula: Formula, subject: Formula) -> object:
-        """Return the cases and the default of a chain of choices that compare one subject with constants.
+    def _cases(self, formula: Formula, compared_term: Formula) -> object:
+        """Return the cases and the default of an if-else chain that compares one term with constants.
 
         Cases for different constants exclude each other, so their order does not matter.
         """
         cases: dict[int, int] = {}
-        while formula.kind is f.IF and _compared(formula.args[0]) is subject:
+        while formula.kind is f.IF and _compared(formula.args[0]) is compared_term:
             condition, value, formula = formula.args
             cases.setdefault(self(condition), self(value))  # if a test repeats, the first one wins
         default = self(formula)
@@ -87,7 +87,7 @@ def _compared(test: Formula) -> Formula | None:
 
 
 def _extremum(formula: Formula) -> str:
-    """Return "min" or "max" if the formula is that of two numbers, and else an empty string."""
+    """Return "min" or "max" if the formula is the minimum or maximum of two numbers, and else an empty string."""
     if formula.kind is not f.IF or formula.args[0].kind is not f.LESS:
         return ""
     compared = formula.args[0].args
@@ -99,11 +99,11 @@ def _extremum(formula: Formula) -> str:
     return ""
 
 
-def _operands(formula: Formula, pick: str) -> Iterator[Formula]:
+def _operands(formula: Formula, min_or_max: str) -> Iterator[Formula]:
     """Yield the operands of nested minima, or of nested maxima."""
     for arg in formula.args[1:]:
-        if _extremum(arg) == pick:
-            yield from _operands(arg, pick)
+        if _extremum(arg) == min_or_max:
+            yield from _operands(arg, min_or_max)
         else:
             yield arg
 
@@ -118,7 +118,7 @@ def _summands(formula: Formula) -> Iterator[Formula]:
 
 
 class Symmetry:
-    """The swaps of two individuals that leave every claim as it is.
+    """The swaps of two scalarset members that leave every claim (lemma or invariant) as it is.
 
     If a step preserves the claims, so does its image under such a swap.
     """
@@ -137,19 +137,19 @@ class Symmetry:
     def representatives(self, steps: Sequence[Step]) -> list[Step]:
         """Return the first step of each class of steps that the swaps turn into each other."""
         by_form = {self._plain.of_step(step): step for step in steps}
-        chosen = []
-        covered = set()
+        first_steps = []
+        covered_steps = set()
         for step in steps:
-            if step in covered:
+            if step in covered_steps:
                 continue
-            chosen.append(step)
+            first_steps.append(step)
             stack = [step]  # cover every step that swaps lead to from this one
             while stack:
-                if (each := stack.pop()) not in covered:
-                    covered.add(each)
-                    images = (by_form.get(swap.of_step(each)) for swap in self._swaps)
+                if (equivalent_step := stack.pop()) not in covered_steps:
+                    covered_steps.add(equivalent_step)
+                    images = (by_form.get(swap.of_step(equivalent_step)) for swap in self._swaps)
                     stack += filter(None, images)
-        return chosen
+        return first_steps
 
     def distinct(self, goals: Sequence[Formula], condition: Formula) -> Iterator[Formula]:
         """Yield the goals, without those that are the image of an earlier one under a swap that keeps the condition.
@@ -157,8 +157,8 @@ class Symmetry:
         Such a swap keeps all the premises, so it turns a proof of one goal into a proof of the other.
         """
         swaps = [swap for swap in self._swaps if swap(condition) == self._plain(condition)]
-        seen: set[int] = set()
+        covered_forms: set[int] = set()
         for goal in goals:
-            if not swaps or self._plain(goal) not in seen:
+            if not swaps or self._plain(goal) not in covered_forms:
                 yield goal
-            seen.update(swap(goal) for swap in swaps)
+            covered_forms.update(swap(goal) for swap in swaps)

@@ -1,14 +1,13 @@
-"""A symbolic form as a transition system over formulas: an unknown state, steps from it, and claims about states.
+"""Builds the transition system on which a proof for all sizes does induction.
 
-It is the usual form for induction. `before` is any state, as a tree of unknown functions (`trees.py`). Each `Step` has
-a guard and the state `after` it, both in terms of `before`. `lowering.py` makes the formulas.
+The input is a `Form`: the model's actions and invariants with the bounds left unknown. In the resulting `System`,
+`before` is an arbitrary state, and each `Step` has a guard and the state `after` it, both as formulas about `before`. A
+parameter with a fixed number of values, such as one of three replicas, gives a step for each value. A parameter that
+ranges up to a bound, such as an offset, stays a variable. The number of replicas may be such a bound too.
 
-A parameter with a fixed number of values, such as one of three replicas, gives a step for each. One that ranges up to a
-bound, such as an offset, stays a variable.
-
-In a tree, keys that range up to a bound share the entry `HOLE`, in which a variable, the *hole*, stands for the key. In
-a *crowd*, the number of replicas is such a bound too, `CROWD`, and `QUORUM` is min.insync.replicas. The `value` of a
-variable is a pair: its number, and the name of its bound.
+A state is a tree of dictionaries with formulas for leaves. Keys that range up to a bound share the entry `HOLE`, in
+which a placeholder variable stands for the key. So a log is `{LENGTH: n, HOLE: {"id": id(HOLE)}}`, where `id` is an
+unknown function.
 """
 
 from __future__ import annotations
@@ -45,11 +44,11 @@ _STRAY: Final = f.unknown(Cell(("any number",)))
 class Step:
     """An action with its arguments, as formulas about the unknown state before it.
 
-    - `arguments` has a code for each parameter, or a variable if the parameter ranges up to a bound.
-    - `has_no_error` rules out model errors, other than a value outside its domain.
-    - `is_safe` says the same, and also what the symbolic form presumes. A proof must show it.
+    - `arguments` has an integer code for each parameter, or a variable if the parameter ranges up to a bound.
+    - `has_no_error` rules out model errors such as a read of a missing key, but not a value outside its domain.
+    - `is_safe` says the same, and also what the translation to unknown bounds has presumed. A proof must show it.
     - `after` is the state after the step.
-    - `named` is how many names its arguments use (see `naming`).
+    - `skolem_count` is how many distinct Skolem constants for replicas the arguments use.
     """
 
     action: Action
@@ -61,11 +60,11 @@ class Step:
     named: int = 0
 
     def __str__(self) -> str:
-        shown = []
+        argument_texts = []
         for parameter, argument in zip(self.action.parameters, self.arguments, strict=True):
             value = parameter.domain.show(argument) if isinstance(argument, int) else "any"
-            shown.append(f"{parameter.name}={value}")
-        return f"{self.action.name}({', '.join(shown)})"
+            argument_texts.append(f"{parameter.name}={value}")
+        return f"{self.action.name}({', '.join(argument_texts)})"
 
     @property
     def needs_proof(self) -> bool:
@@ -74,7 +73,7 @@ class Step:
 
     @property
     def meaning(self) -> list[Tree]:
-        """Everything about the step that an audit depends on, for its cache key."""
+        """Everything that a comparison of this step with its bounded encoding depends on."""
         return [self.guard, self.is_safe, self.after, self.has_no_error]
 
     def given(self, values: Mapping[Formula, Formula]) -> Step:
@@ -82,36 +81,39 @@ class Step:
         parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
         for variable, value in values.items():
             parts = put(parts, variable, value)
-        arguments = (values.get(each, each) if isinstance(each, Formula) else each for each in self.arguments)
+        arguments = (
+            values.get(argument, argument) if isinstance(argument, Formula) else argument for argument in self.arguments
+        )
         return Step(self.action, (*arguments,), **parts)
 
     def cases(self) -> list[Step]:
-        """Return the step with an unknown in place of each variable.
+        """Return the step with an unknown constant in place of each variable.
 
-        Members of a crowd get names, so there is one case for each way in which they may be equal.
+        Replicas get distinct Skolem constants, so there is one case for each way in which the replicas may be equal.
         """
         return self._cases
 
     @cached_property
     def _cases(self) -> list[Step]:
-        found = []
+        cases = []
+        # A variable's `value[1]` is the name of the bound that it ranges up to.
         unknowns = {
-            each: f.unknown(Cell(("argument", at), up_to=each.value[1], distance=0))
-            for at, each in enumerate(self.arguments)
-            if isinstance(each, Formula)
+            argument: f.unknown(Cell(("argument", position), up_to=argument.value[1], distance=0))
+            for position, argument in enumerate(self.arguments)
+            if isinstance(argument, Formula)
         }
-        members = [each for each in unknowns if each.value[1] == CROWD]
-        for numbers in namings(len(members), 0):
-            names = dict(zip(members, map(f.name, numbers), strict=True))
-            case = self.given(unknowns | names)
-            if not members or case.needs_proof:
-                found.append(replace(case, named=len({*numbers})))
-        return found
+        replica_variables = [argument for argument in unknowns if argument.value[1] == CROWD]
+        for numbers in namings(len(replica_variables), 0):
+            skolems = dict(zip(replica_variables, map(f.name, numbers), strict=True))
+            case = self.given(unknowns | skolems)
+            if not replica_variables or case.needs_proof:
+                cases.append(replace(case, named=len({*numbers})))
+        return cases
 
 
 @contextmanager
 def _located(place: SourceLocation | None) -> Iterator[None]:
-    """Give this place to a `ModelError` that has none."""
+    """Give this source location to a `ModelError` that has none."""
     try:
         yield
     except ModelError as error:
@@ -120,9 +122,9 @@ def _located(place: SourceLocation | None) -> Iterator[None]:
 
 
 class System:
-    """The transition system of a symbolic form. Raises `ModelError` for what has no symbolic form, or no formula.
+    """The transition system of a model with unknown bounds. Raises `ModelError` for code that cannot be translated.
 
-    `before` is the unknown state. `starts` are the steps that make an initial state, and `steps` are all others.
+    `before` is the unknown state. `initial_steps` make an initial state, and `steps` are all other steps.
     """
 
     def __init__(self, form: Form, cache: Cache = NO_CACHE) -> None:
@@ -134,7 +136,8 @@ class System:
         self.before = _unknown(self.record, (), (), self.limits)
         #: The leaves of `before`, by the paths that `changes` has.
         self.unknown_at = {_path(path): leaf for path, leaf in leaves(self.before)}
-        self.has_crowd = any(each._is_crowd for each in scalars_of(self.record))
+        # Whether the number of replicas is unknown too
+        self.has_crowd = any(domain._is_crowd for domain in scalars_of(self.record))
         self._now = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}
         self._hints = form.hints()
@@ -145,7 +148,7 @@ class System:
     def _steps(self, action: Action) -> Iterator[Step]:
         """Yield the action's steps that need a proof, for each of its staged cases and each choice of arguments."""
         for case in action.cases:
-            choices = [self._choices(action, case, at) for at in range(len(case.arguments))]
+            choices = [self._choices(action, case, position) for position in range(len(case.arguments))]
             for arguments in product(*choices):
                 with _located(action.place):
                     step = self._step(action, case, arguments)
@@ -164,28 +167,30 @@ class System:
 
     def _step(self, action: Action, case: Case, arguments: tuple[int | Formula, ...]) -> Step:
         """Translate one case of an action, with these arguments, to formulas."""
-        now = self._now
-        given = {}
+        lower = self._now
+        bindings = {}
         for parameter, term, value in zip(action.parameters, case.arguments, arguments, strict=True):
-            given[term] = value if isinstance(value, Formula) else now(member(parameter.domain, value))
-        in_range = f.both(*(f.within(each, *now.ranges[each]) for each in arguments if isinstance(each, Formula)))
-        guard = f.both(in_range, *(now(each, given) for each in case.guard))
+            bindings[term] = value if isinstance(value, Formula) else lower(member(parameter.domain, value))
+        in_range = f.both(
+            *(f.within(argument, *lower.ranges[argument]) for argument in arguments if isinstance(argument, Formula))
+        )
+        guard = f.both(in_range, *(lower(condition, bindings) for condition in case.guard))
 
-        def passes(checks: Iterable[Check]) -> Formula:
+        def checks_hold(checks: Iterable[Check]) -> Formula:
             """Return the formula that these checks hold if the arguments are in their ranges."""
-            return f.implies(in_range, f.both(*(now(each.holds, given) for each in checks)))
+            return f.implies(in_range, f.both(*(lower(check.holds, bindings) for check in checks)))
 
-        is_safe = passes(case.checks)
-        has_no_error = passes(each for each in case.checks if not isinstance(each.what, Presumed))
+        is_safe = checks_hold(case.checks)
+        has_no_error = checks_hold(check for check in case.checks if not isinstance(check.what, Presumed))
         updates = {}
         if guard is not f.FALSE:
-            updates = {name: now(value, given) for name, value in case.updates.items()}
+            updates = {name: lower(value, bindings) for name, value in case.updates.items()}
         return Step(action, arguments, guard, is_safe, self.before | updates, has_no_error)
 
-    def holds(self, predicate: Predicate, lowered: Lowering | None = None) -> Formula:
-        """Return the formula of a predicate in the unknown state, or in the state of `lowered`."""
+    def holds(self, predicate: Predicate, lower: Lowering | None = None) -> Formula:
+        """Return the formula of a predicate in the unknown state, or in the state of `lower`."""
         with _located(predicate.place):
-            formula: Formula = (lowered or self._now)(predicate.term)
+            formula: Formula = (lower or self._now)(predicate.term)
         return formula
 
     def hints(self, step: Step) -> Iterator[Formula]:
@@ -193,7 +198,7 @@ class System:
 
         A hint is a small fact about one step. It is used only once it is proved.
         """
-        lowered = Lowering(self.before, step.after)
+        lower = Lowering(self.before, step.after)
         arguments = {}
         for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
             domain = parameter.domain
@@ -201,29 +206,29 @@ class System:
                 arguments[parameter.name, domain.sort] = f.constant(argument, domain.sort)
             elif domain._is_crowd:
                 arguments[parameter.name, domain.sort] = argument
-                lowered.ranges[argument] = limits(domain)
+                lower.ranges[argument] = limits(domain)
         for parameters, term in self._hints:
-            wanted = {each: (each.value.text, each.domain.sort) for each in parameters}
-            if arguments.keys() >= set(wanted.values()):
-                yield lowered(term, {each: arguments[key] for each, key in wanted.items()})
+            argument_keys = {variable: (variable.value.text, variable.domain.sort) for variable in parameters}
+            if arguments.keys() >= set(argument_keys.values()):
+                yield lower(term, {variable: arguments[key] for variable, key in argument_keys.items()})
 
-    def in_domains(self, state: Tree, strays: tuple[Formula, ...] = (_STRAY,)) -> Formula:
+    def in_domains(self, state: Tree, tested_numbers: tuple[Formula, ...] = (_STRAY,)) -> Formula:
         """Return the formula that every value of the state is in its domain.
 
-        Of a set of numbers, it says only that none of the `strays` is a member outside the domain. The default is an
-        arbitrary number, so a proof about it covers them all.
+        Of a set of numbers, it says only that none of the `tested_numbers` is a member outside the domain. The default
+        is an arbitrary number, so a proof about it covers all numbers.
         """
-        return _fits(self.record, state, strays)
+        return _fits(self.record, state, tested_numbers)
 
     def assumed(self) -> Formula:
         """Return what is assumed of every state that a step starts from.
 
-        Its values are in their domains. In a crowd, min.insync.replicas is also at most the number of replicas.
+        Its values are in their domains. If the number of replicas is unknown, min ISR is also at most that number.
         """
         if not self.has_crowd:
             return self.in_domains(self.before)
-        quorum, crowd = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (QUORUM, CROWD))
-        return f.both(self.in_domains(self.before), f.at_most(quorum, crowd))
+        min_isr, replica_count = (f.node(f.BOUND, INT, (), Bound(name, 1)) for name in (QUORUM, CROWD))
+        return f.both(self.in_domains(self.before), f.at_most(min_isr, replica_count))
 
     def changes(self, step: Step) -> dict[tuple[Any, ...], Formula]:
         """Return the leaves that may differ after the step, by the paths of their unknowns."""
@@ -233,75 +238,77 @@ class System:
 
 def _path(keys: tuple[Any, ...]) -> tuple[Any, ...]:
     """Return the path of the unknown at these keys of a tree, with "*" for each hole."""
-    return tuple("*" if each is HOLE else each for each in keys)
+    return tuple("*" if key is HOLE else key for key in keys)
 
 
 def _unknown(
     domain: Domain,
     path: tuple[Any, ...],
     indices: tuple[tuple[Formula, str], ...],
-    noted: dict[Cell, tuple[Formula, Formula]],
+    cell_limits: dict[Cell, tuple[Formula, Formula]],
 ) -> Tree:
-    """Return an unknown value of the domain, and enter the limits of each of its cells in `noted`.
+    """Return an unknown value of the domain, and enter the limits of each of its leaves in `cell_limits`.
 
-    `indices` has the hole of each container around it, with the bound on its keys. A cell is a function of those holes.
+    `indices` has the placeholder of each enclosing container, with the bound on its keys. A leaf is an unknown function
+    of those placeholders.
     """
 
-    def inner(part: Domain, key: Any, limit: Any = None) -> Tree:
+    def make_part(part: Domain, key: Any, limit: Any = None) -> Tree:
         """Return the unknown `part` at this key. For a `HOLE`, `limit` is the end of the keys' range."""
         if key is not HOLE:
-            return _unknown(part, (*path, key), indices, noted)
+            return _unknown(part, (*path, key), indices, cell_limits)
         index = hole_above(lowering.lowest(part)), bound_on(limit)
-        return _unknown(part, (*path, key), (*indices, index), noted)
+        return _unknown(part, (*path, key), (*indices, index), cell_limits)
 
     match domain:
         case Record(fields=fields):
             with _located(domain._place if isinstance(domain, Messages) else None):
-                return {name: inner(part, name) for name, part in fields.items()}
+                return {name: make_part(part, name) for name, part in fields.items()}
         case Map(key, value):
-            return {each: inner(value, each, key.high) for each in keys_of(key)}
+            return {tree_key: make_part(value, tree_key, key.high) for tree_key in keys_of(key)}
         case Set(element) if sort_in(element) == INT:
-            is_member = f.both(f.within(HOLE, *limits(element)), inner(Bool(), HOLE, element.high))
+            is_member = f.both(f.within(HOLE, *limits(element)), make_part(Bool(), HOLE, element.high))
             return lowering.set_of(element, is_member)
         case Set(element):  # None has a key in every set, but is a member only if the domain allows it
             return {
-                each: inner(Bool(), each) if each.code >= element.low else f.FALSE
-                for each in lowering.members_of(element)
+                tree_key: make_part(Bool(), tree_key) if tree_key.code >= element.low else f.FALSE
+                for tree_key in lowering.members_of(element)
             }
         case Sequence(capacity=capacity, slot=slot):
-            return {LENGTH: inner(Range(0, capacity), LENGTH), HOLE: inner(slot, HOLE, capacity)}
-    cell = Cell(_path(path), tuple(up_to for _, up_to in indices), bound_on(domain.high))
-    noted[cell] = limits(domain)
+            return {LENGTH: make_part(Range(0, capacity), LENGTH), HOLE: make_part(slot, HOLE, capacity)}
+    cell = Cell(_path(path), tuple(bound_name for _, bound_name in indices), bound_on(domain.high))
+    cell_limits[cell] = limits(domain)
     return f.node(f.CELL, sort_in(domain), tuple(hole for hole, _ in indices), cell)
 
 
-def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
+def _fits(domain: Domain, value: Tree, tested_numbers: tuple[Formula, ...]) -> Formula:
     """Return the formula that the value is in the domain."""
 
     def every_entry(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
         """Return the formula that the entry for each of the keys, or each below `end`, is in the domain `part`."""
-        fits = _fits(part, value[HOLE], strays)
+        fits = _fits(part, value[HOLE], tested_numbers)
         low, high = limits(keys)
         return lowering.each_key(value, bound_on(keys.high), low, end or high, fits)
 
     match domain:
         case Record(fields=fields):
-            return f.both(*(_fits(part, value[name], strays) for name, part in fields.items()))
+            return f.both(*(_fits(part, value[name], tested_numbers) for name, part in fields.items()))
         case Map(key, part) if HOLE in value:
             return every_entry(key, part)
         case Map(_, part):
-            return f.both(*(_fits(part, one, strays) for one in value.values()))
-        case Set(element) if element._is_crowd:  # lowering refuses one that may have a stray member
+            return f.both(*(_fits(part, entry, tested_numbers) for entry in value.values()))
+        # Lowering refuses a set of replicas that may hold anything else.
+        case Set(element) if element._is_crowd:
             return f.TRUE
         case Set(element) if element.sort == INT:
-            return f.both(*(f.implies(lowering.has(value, n), f.within(n, *limits(element))) for n in strays))
+            return f.both(*(f.implies(lowering.has(value, n), f.within(n, *limits(element))) for n in tested_numbers))
         case Set(element):
             return f.both(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
         case Sequence(element=element, capacity=capacity, slot=slot):
             offsets = Range(0, capacity - 1)
             # If a slot can also hold None, that is only for the unused ones.
             used = f.TRUE if slot == element else every_entry(offsets, element, value[LENGTH])
-            return f.both(_fits(Range(0, capacity), value[LENGTH], strays), every_entry(offsets, slot), used)
+            return f.both(_fits(Range(0, capacity), value[LENGTH], tested_numbers), every_entry(offsets, slot), used)
     if domain.sort == BOOL:
         return f.TRUE
     if sort_in(domain) == INT:

@@ -1,10 +1,11 @@
-"""Represents containers as trees of dictionaries, with formulas for leaves.
+"""Represents containers of unknown size as trees of dictionaries, with formulas for leaves.
 
-Fields, and keys of which there is a fixed number, have an entry each. Keys that range up to a bound share the entry
-`HOLE`, in which a variable, the *hole*, stands for the key. So a log of unknown length is `{LENGTH: n, HOLE: record}`,
-where `record` is a tree that mentions the hole.
+A proof for all sizes needs this because a formula is only a number or a condition. `lowering.py` and `system.py` build
+the trees. Fields, and keys of which there is a fixed number, have an entry each. Keys that range up to an unknown bound
+share the entry `HOLE`, in which a placeholder variable stands for the key. So a log of unknown length is `{LENGTH: n,
+HOLE: {"id": id(HOLE)}}`, and to read offset 3 is to substitute 3 for the placeholder.
 
-The members of a crowd are such keys too, and a set of them also has a `LENGTH`.
+If the number of replicas is unknown, replicas are such keys too, and a set of replicas also has a `LENGTH`.
 """
 
 from __future__ import annotations
@@ -44,7 +45,6 @@ def hole_above(part: Tree) -> Formula:
 
 
 def _levels(tree: Tree) -> int:
-    """Count the holes that are nested in the tree."""
     if isinstance(tree, Formula):
         return 0
     depths = (_levels(part) + 1 if key is HOLE else _levels(part) for key, part in tree.items())
@@ -55,7 +55,7 @@ def mapped(function: Callable[..., Formula], *trees: Tree) -> Tree:
     """Apply a function to the corresponding leaves of trees that have the same shape."""
     if isinstance(trees[0], Formula):
         return function(*trees)
-    return {key: mapped(function, *(each[key] for each in trees)) for key in trees[0]}
+    return {key: mapped(function, *(tree[key] for tree in trees)) for key in trees[0]}
 
 
 def leaves(tree: Tree, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Formula]]:
@@ -67,11 +67,11 @@ def leaves(tree: Tree, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, 
             yield from leaves(part, (*path, key))
 
 
-def choose(test: Formula, then: Tree, otherwise: Tree) -> Tree:
-    """Return `then if test else otherwise`, leaf by leaf."""
-    if test.kind is f.CONSTANT or then is otherwise:
-        return otherwise if test is f.FALSE else then
-    return mapped(lambda a, b: f.choose(test, a, b), then, otherwise)
+def choose(condition: Formula, then: Tree, otherwise: Tree) -> Tree:
+    """Return `then if condition else otherwise`, leaf by leaf."""
+    if condition.kind is f.CONSTANT or then is otherwise:
+        return otherwise if condition is f.FALSE else then
+    return mapped(lambda a, b: f.choose(condition, a, b), then, otherwise)
 
 
 def put(tree: Tree, variable: Formula, value: Formula) -> Tree:
