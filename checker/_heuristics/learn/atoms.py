@@ -24,15 +24,26 @@ from tidegauge.model.language.protocol import Protocol
 #: The numbers of some atoms, ascending. Atom `2n + 1` is the negation of atom `2n`.
 Cube: TypeAlias = tuple[int, ...]
 
-_LARGEST: Final = 150  # operations in an atom
-_MOST_PAIRS: Final = 10_000  # of cells that are compared
+_LARGEST: Final = 150  # in nodes of the expression
+_MOST_PAIRS: Final = 10_000
+_NO_ATOM: Final = -1
+
+#: The cost of testing one cell against a constant. No atom is cheaper.
+BASE_COST: Final = 1000
+#: The cost of each sign of overfitting, such as a large constant or a doubling of the size.
+_PENALTY: Final = 140
+_CONJUNCT_COST: Final = 350
+_CELLS_EQUAL_COST: Final = 1600
+_CELLS_DIFFER_COST: Final = 1550
+_CELLS_LESS_COST: Final = 1500
 
 
 class Kinds:
     """Cells between which values flow are of one kind, such as offsets, records or epochs."""
 
     def __init__(self, protocol: Protocol, nodes: Sequence[Expr]) -> None:
-        self._cells, self._at = protocol.cells, {cell.path: cell for cell in protocol.cells}
+        self._cells = protocol.cells
+        self._at = {cell.path: cell for cell in protocol.cells}
         self._parents = list(range(len(protocol.cells)))
         self._source = {cell.read(): cell.number for cell in protocol.cells if cell.domain.size > 1}
         for node in nodes:
@@ -56,7 +67,7 @@ class Kinds:
         return kind
 
     def _join(self, *exprs: Expr) -> int | None:
-        kinds = [kind for each in exprs if each.sort != BOOL and (kind := self.of(each)) is not None]
+        kinds = [kind for kind in map(self.of, exprs) if kind is not None]
         for kind in kinds:
             self._parents[kind] = min(kinds)
         return kinds[0] if kinds else None
@@ -74,7 +85,8 @@ class Kinds:
             for at, part in enumerate(parts):
                 if self._keys[expr.value][at] == kind and isinstance(part, Slot | Key):
                     parts[at] = Slot(part.index + by) if isinstance(part, Slot) else replace(part, code=part.code + by)
-            return cell.read() if (cell := self._at.get(Path(tuple(parts)))) else None
+            shifted_cell = self._at.get(Path(tuple(parts)))
+            return shifted_cell.read() if shifted_cell else None
         args = [self.shifted(arg, kind, by) for arg in expr.args]
         if expr.op in (Op.EQUAL, Op.LESS) and kind in map(self.of, expr.args):
             for at, arg in enumerate(expr.args):
@@ -82,7 +94,9 @@ class Kinds:
                 if arg.is_constant and arg.value >= least:
                     args[at] = ex.constant(arg.value + by) if arg.value + by >= least else None
         moved = tuple(filter(None, args))
-        return None if None in args else expr if moved == expr.args else rebuilt(expr, moved)
+        if None in args:
+            return None
+        return expr if moved == expr.args else rebuilt(expr, moved)
 
 
 def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator[tuple[Expr, int, int]]:
@@ -90,33 +104,44 @@ def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator
     for cell in protocol.cells:
         for code in cell.domain.codes():
             is_number = cell.domain.sort == INT
-            cost = 1140 if is_number and code > max(cell.domain.low, 0) + 1 else 1000
-            yield (ex.less if is_number else ex.equal)(cell.read(), ex.constant(code, cell.domain.sort)), cost, cost
+            is_large = is_number and code > max(cell.domain.low, 0) + 1
+            cost = BASE_COST + _PENALTY if is_large else BASE_COST
+            compare = ex.less if is_number else ex.equal
+            yield compare(cell.read(), ex.constant(code, cell.domain.sort)), cost, cost
     sizes: dict[Expr, int] = {}
     for node in nodes:
         size = sizes[node] = 1 + sum(sizes[arg] for arg in node.args)
         if node.sort == BOOL and node.op is not Op.NOT and size <= _LARGEST:
-            cost = 1000 + round(140 * math.log2(max(size / 3, 1)))
-            if node.op in (Op.AND, Op.OR):  # a conjunction hides several atoms
-                yield node if node.op is Op.AND else ex.negate(node), cost + 350 * len(node.args[1:3]), cost + 140
+            doublings = math.log2(max(size / 3, 1))  # A plain comparison has three nodes.
+            cost = BASE_COST + round(_PENALTY * doublings)
+            if node.op in (Op.AND, Op.OR):
+                # In a cube, a conjunction does the work of several atoms, so it pays for up to two more.
+                conjunction = node if node.op is Op.AND else ex.negate(node)
+                yield conjunction, cost + _CONJUNCT_COST * len(node.args[1:3]), cost + _PENALTY
             else:
                 if node.op is Op.EQUAL and node.args[1].is_constant:
-                    cost += 140
+                    cost += _PENALTY
                 yield node, cost, cost
-    reads = [(cell.read(), kind) for cell in protocol.cells if (kind := kinds.of(cell.read())) is not None]
-    for one, other in islice(((a, b) for (a, kind), (b, same) in combinations(reads, 2) if kind == same), _MOST_PAIRS):
-        yield ex.equal(one, other), 1600, 1550
+    all_reads = [(cell.read(), kinds.of(cell.read())) for cell in protocol.cells]
+    reads = [(read, kind) for read, kind in all_reads if kind is not None]
+    comparable_pairs = ((a, b) for (a, kind_a), (b, kind_b) in combinations(reads, 2) if kind_a == kind_b)
+    for one, other in islice(comparable_pairs, _MOST_PAIRS):
+        yield ex.equal(one, other), _CELLS_EQUAL_COST, _CELLS_DIFFER_COST
         if one.sort == INT:
-            yield from ((ex.less(one, other), 1500, 1500), (ex.less(other, one), 1500, 1500))
+            comparisons = ex.less(one, other), ex.less(other, one)
+            for comparison in comparisons:
+                yield comparison, _CELLS_LESS_COST, _CELLS_LESS_COST
 
 
 class Atoms:
     """The atoms of a protocol's steps and of some claims. The `cone` evaluates those with even numbers."""
 
     def __init__(self, system: System, claims: Sequence[Expr]) -> None:
-        protocol, self._system = system.protocol, system
+        protocol = system.protocol
+        self._system = system
         nodes = list(ex.walk([*(each for step in protocol.steps for each in step.expressions()), *claims]))
-        self._kinds, cheapest = Kinds(protocol, nodes), dict[int, tuple[Expr, int, int]]()
+        self._kinds = Kinds(protocol, nodes)
+        cheapest = dict[int, tuple[Expr, int, int]]()
         for atom in sorted(_priced(protocol, nodes, self._kinds), key=lambda each: each[1] + each[2]):
             cheapest.setdefault(abs(system.now.holds(atom[0])), atom)
         cheapest.pop(TRUE, None)
@@ -125,8 +150,9 @@ class Atoms:
         self._numbers = {literal: number for number, literal in enumerate(self.literals)}
         self.costs = np.array([cost for atom in cheapest.values() for cost in atom[1:]], np.int64)
         self.cone = Cone(system.net, self.literals[::2])
-        #: Whether each is neither almost always true nor almost always false in arbitrary states.
-        self.varies = np.repeat(abs(counts(self.cone.on(system.noise)) / system.noise.shape[1] - 32) < 30, 2)
+        true_per_word = counts(self.cone.on(system.noise)) / system.noise.shape[1]
+        #: Whether the atom is true in more than 2 and fewer than 62 of 64 random states, and so is far from constant.
+        self.varies = np.repeat(abs(true_per_word - 32) < 30, 2)
         self._shifts = cache(self._shifted)
 
     def _expr(self, atom: int) -> Expr:
@@ -138,12 +164,13 @@ class Atoms:
     def siblings(self, cube: Cube) -> list[Cube]:
         """The cube with all its offsets, or all its records, or all its epochs, moved by one."""
         moved = zip(*map(self._shifts, cube), strict=True)
-        return [tuple(sorted(each)) for each in moved if -1 not in each and each != cube]
+        return [tuple(sorted(each)) for each in moved if _NO_ATOM not in each and each != cube]
 
     def _shifted(self, atom: int) -> list[int]:
         found = []
         for kind in self._kinds.indexing:
             exprs = [self._kinds.shifted(self._expr(atom), kind, by) for by in (-1, 1)]
-            pair = [self._numbers.get(self._system.now.holds(each), -1) if each else -1 for each in exprs]
-            found += [atom, atom] if pair == [-1, -1] else pair  # what moves neither way usually speaks of all values
+            pair = [self._numbers.get(self._system.now.holds(each), _NO_ATOM) if each else _NO_ATOM for each in exprs]
+            # An atom that can move neither way usually speaks of all values of the kind, so it stays as it is.
+            found += [atom, atom] if pair == [_NO_ATOM, _NO_ATOM] else pair
         return found

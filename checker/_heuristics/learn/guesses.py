@@ -20,7 +20,8 @@ class Guesses:
 
     def __init__(self, system: System, subject: Subject, samples: Array) -> None:
         roots = [system.now.holds(each) for premise, atoms in subject.instances for each in (premise, *atoms)]
-        self._subject, self._cone = subject, Cone(system.net, roots)
+        self._subject = subject
+        self._cone = Cone(system.net, roots)
         self.all = [*self._unrefuted(self._truths(samples))]
         # Each has three literals, of which some repeat.
         literals = [[2 * at + (not sign) for at, sign in (each.clause * 3)[:3]] for each in self.all]
@@ -28,8 +29,10 @@ class Guesses:
 
     def false_in(self, state: Array) -> list[Guess]:
         values = self._cone.at(state).reshape(len(self._subject.instances), -1)
-        false = _failing(values[values[:, 0], 1:])[:, self._literals].all(axis=2).any(axis=0)
-        return [self.all[at] for at in np.flatnonzero(false)]
+        valuations = values[values[:, 0], 1:]  # Column 0 is the premise, which says whether the instance applies.
+        false_literals = _failing(valuations)[:, self._literals]
+        is_violated = false_literals.all(axis=2).any(axis=0)
+        return [self.all[at] for at in np.flatnonzero(is_violated)]
 
     def _truths(self, samples: Array) -> Array:
         """A row for each valuation of the atoms that some instance has."""
@@ -43,7 +46,9 @@ class Guesses:
 
     def _unrefuted(self, truths: Array) -> Iterator[Guess]:
         """The shortest clauses, each without a context if it needs none."""
-        subject, fails, general = self._subject, _failing(truths), set[tuple[int, ...]]()
+        subject = self._subject
+        fails = _failing(truths)
+        general = set[tuple[int, ...]]()
         for context in (None, *subject.contexts):
             within = (fails if context is None else fails[truths[:, context]]).astype(np.float32)
             together = within.T @ within  # in how many rows both literals are false
@@ -51,7 +56,8 @@ class Guesses:
             varying = [at for at, count in enumerate(counts) if 0 < count < len(within) and subject.has_pairs]
             clauses: set[tuple[int, ...]] = {(at,) for at, count in enumerate(counts) if not count}
             clauses |= {(a, b) for a, b in combinations(varying, 2) if not together[a, b] and a // 2 != b // 2}
-            for clause in sorted(clauses - general) if len(within) else ():
+            new_clauses = sorted(clauses - general) if len(within) else []
+            for clause in new_clauses:
                 guess = Guess(subject, context, tuple((at // 2, at % 2 == 0) for at in clause))
                 if guess.is_of_use:
                     yield guess

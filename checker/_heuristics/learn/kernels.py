@@ -7,6 +7,14 @@ from typing import Any
 from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
 from tidegauge.checker._heuristics.learn.intrinsics import flags, load, ones, population, repeated, store, words
 
+_ROW_BYTES = 32
+_STEP_BYTES = 48
+# These must agree with `atoms.py` and `cubes.py`.
+_MIN_ATOM_COST = 1000
+_CTI_WORDS = 8  # one block for each of the two sets of counterexamples
+_SOLVER_CTI_LANES = 255  # the eight counterexamples that were not varied
+_PENALTIES_PER_SET = 257  # for 0 to 256 covered states
+
 
 @part
 def _value(values: int, literal: int) -> Any:
@@ -21,16 +29,19 @@ def _where(condition: Any, then: Any, otherwise: Any) -> Any:
 @part
 def _run(values: int, code: int, begin: int, end: int) -> None:
     for at in range(begin, end):
-        row = words(code + 32 * at)
+        row = words(code + _ROW_BYTES * at)
         store(values, row[0], _where(_value(values, row[1]), _value(values, row[2]), _value(values, row[3])))
 
 
 @kernel
 def below(code: int, first_rows: int, roots: int, count: int, seen: int, found: int) -> int:
     """Lists the rows on which the roots depend, and counts them. `seen` has a flag for each gate, and is left clear."""
-    size, done = 0, -count
-    while done < 4 * size:  # first the roots, then the four literals of each row that was found
-        gate = abs(words(roots)[~done] if done < 0 else words(code)[4 * words(found)[done >> 2] + (done & 3)])
+    size = 0
+    done = -count
+    while done < 4 * size:
+        # A negative cursor runs over the roots. After that, it runs over the four literals of each listed row.
+        literal = words(roots)[~done] if done < 0 else words(code)[4 * words(found)[done >> 2] + (done & 3)]
+        gate = abs(literal)
         done += 1
         if not flags(seen)[gate]:
             flags(seen)[gate] = 1
@@ -70,14 +81,18 @@ def sweep(values: int, code: int, steps: int, order: int, count: int, willing: i
     """Offers each step to the lanes that are `willing`, which is left with those that took it. Only `lavish` lanes
     spend a budget. A step is its guard, whether it spends, and where its tests, updates and writes are in the code."""
     for at in range(count):
-        step = words(steps + 48 * words(order)[at])
+        step = words(steps + _STEP_BYTES * words(order)[at])
+        guard = step[0]
+        spends_resource = step[1]
+        # The other four words delimit three ranges of code: the step's tests, its new values and its writes.
         _run(values, code, step[2], step[3])
-        taking = load(willing, at) & _value(values, step[0]) & (load(lavish, at) | _value(values, -step[1]))
+        affordable_lanes = load(lavish, at) | _value(values, -spends_resource)
+        taking = load(willing, at) & _value(values, guard) & affordable_lanes
         store(willing, at, taking)
         if population(taking):
             _run(values, code, step[3], step[4])
             for each in range(step[4], step[5]):
-                row = words(code + 32 * each)
+                row = words(code + _ROW_BYTES * each)
                 store(after, row[0], _where(taking, _value(values, row[2]), load(values, row[0])))
             for each in range(step[4], step[5]):
                 store(values, words(code)[4 * each], load(after, words(code)[4 * each]))
@@ -88,17 +103,19 @@ def sweep(values: int, code: int, steps: int, order: int, count: int, willing: i
 def scatter(values: int, cone: Any, cells: int, count: int, noise: int, free: int, reads: int) -> int:
     """Gives each of up to 60 cells its value from `noise`, in the `free` lanes in which all roots then stay true."""
     code, inputs, rows, roots, wanted = cone
-    masks, bounds = words(reads), words(cells)  # for each gate the cells that it reads, and for each cell its inputs
+    masks = words(reads)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
+    bounds = words(cells)
     _run(values, code, inputs, rows)
     for cell in range(count):
         for bit in range(bounds[2 * cell], bounds[2 * cell + 1]):
             masks[bit] = 2 << cell
     for at in range(inputs, rows):
-        row = words(code + 32 * at)
+        row = words(code + _ROW_BYTES * at)
         masks[row[0]] = masks[abs(row[1])] | masks[abs(row[2])] | masks[abs(row[3])]
     for cell in range(count):
         for bit in range(bounds[2 * cell], bounds[2 * cell + 1]):
-            old, masks[bit] = load(values, bit), 0
+            old = load(values, bit)
+            masks[bit] = 0
             store(values, bit, load(noise, bit))
             store(noise, bit, old)
         for at in range(inputs, rows):
@@ -116,33 +133,44 @@ def scatter(values: int, cone: Any, cells: int, count: int, noise: int, free: in
 def extend(rows: int, count: int, width: int, costs: int, loss: int, cube: int, most: int, out: int) -> int:
     """For each atom, what adding it to a cube costs and how many samples are left, or -1 if it is of no use. The cube
     and the atoms' rows each have a block for both clouds and then the samples; see `cubes.py`."""
-    own, places, used, before = words(cube), words(out + 16 * count), 0, 0
-    for at in range(8, width):
+    own = words(cube)
+    places = words(out + 16 * count)
+    used = 0
+    before = 0
+    for at in range(_CTI_WORDS, width):
         places[used] = at
-        used, before = used + (own[at] != 0), before + ones(own[at])
+        used = used + (own[at] != 0)
+        before = before + ones(own[at])
     for atom in range(count):
-        row, left = rows + 8 * width * atom, -1
-        tight, loose = population(load(cube, 0) & load(row, 0)), population(load(cube, 1) & load(row, 1))
-        price = words(costs)[atom] + words(loss)[tight] + words(loss)[257 + loose]
-        if price <= most and own[0] & words(row)[0] & 255:
-            left, allowed = 0, 0 if price > most - 1000 else before - 1
+        row = rows + 8 * width * atom
+        left = -1
+        tight = population(load(cube, 0) & load(row, 0))
+        loose = population(load(cube, 1) & load(row, 1))
+        price = words(costs)[atom] + words(loss)[tight] + words(loss)[_PENALTIES_PER_SET + loose]
+        if price <= most and own[0] & words(row)[0] & _SOLVER_CTI_LANES:
+            left = 0
+            allowed = 0 if price > most - _MIN_ATOM_COST else before - 1
             for at in range(used):
                 left += ones(own[places[at]] & words(row)[places[at]])
                 if left > allowed:
                     left = -1
                     break
-        words(out)[atom], words(out)[count + atom] = price, left
+        words(out)[atom] = price
+        words(out)[count + atom] = left
     return 0
 
 
 @kernel
 def novel(values: int, pairs: int, count: int, kept: int) -> int:
     """Marks a lane for each pair of literals that occurs. Moves the other pairs to the front, and counts them."""
-    left, pair, marks = 0, words(pairs), words(kept)
+    left = 0
+    pair = words(pairs)
+    marks = words(kept)
     for at in range(count):
         both = _value(values, pair[2 * at]) & _value(values, pair[2 * at + 1])
         if not population(both):
-            pair[2 * left], pair[2 * left + 1] = pair[2 * at], pair[2 * at + 1]
+            pair[2 * left] = pair[2 * at]
+            pair[2 * left + 1] = pair[2 * at + 1]
             left += 1
             continue
         store(kept, 1, both)

@@ -31,6 +31,8 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 #: Fewer lost lemmas are as quickly proved by the learner itself.
 _WORTH_REPAIRING: Final = 10
+_WORK_BETWEEN_POLLS: Final = 50
+_REFINEMENT_ROUNDS: Final = 3
 
 
 class Learner:
@@ -47,9 +49,15 @@ class Learner:
         guesses: object = None,
     ) -> None:
         certificate.require_for(protocol)
-        self._protocol, self._goals, self._certificate, self._clock = protocol, goals, certificate, clock
+        self._protocol = protocol
+        self._goals = goals
+        self._certificate = certificate
+        self._clock = clock
         self._lost = [each for each in protocol.lemmas if each.name not in certificate.names]
-        self.work, self.gave_up, self._until, self._look_at = 0, False, 0, 0
+        self.work = 0
+        self.gave_up = False
+        self._until = 0
+        self._look_at = 0
         self._proof: Proof | None = None
         self._turns = self._run(options, guesses)
 
@@ -57,7 +65,8 @@ class Learner:
         """Carries on until there is an answer, or `work` has reached `until`. Where it pauses makes no difference to
         the answer. The first lemmas may be too few: if they are not confirmed, call it again. Raises `TooWide` and
         `LimitReached`, after which it can only give up."""
-        self._until, found = until, None
+        self._until = until
+        found = None
         with self._clock.phase("learning lemmas"):
             while found is None and not self.gave_up and self.work < until:
                 try:
@@ -69,7 +78,7 @@ class Learner:
     def _charge(self, work: int) -> None:
         self.work += work
         if self.work >= self._look_at:
-            self._look_at = self.work + 50
+            self._look_at = self.work + _WORK_BETWEEN_POLLS
             self._clock.observer.done(min(self.work, self._until), self._until, "units of work")
             want_time()
             if self._clock.observer.interrupted():
@@ -81,7 +90,8 @@ class Learner:
         atoms = Atoms(system, [each.expr for each in (*protocol.lemmas, *self._goals, *protocol.invariants)])
         proof = self._proof = Proof(system, atoms)
         goals = [(each.name, part) for each in self._goals for part in clauses_of(each.expr)]
-        goals += [] if self._certificate.in_domains else [("", each) for each in within_domains(protocol)]
+        if not self._certificate.in_domains:
+            goals += [("", condition) for condition in within_domains(protocol)]
         seeds = [(each.name, part) for each in self._lost for part in clauses_of(each.expr)]
         if not all(each.place and each.place.is_ours for each in self._goals):  # they only distract from shipped goals
             with suppress(ModelError):  # custom code may have changed the variables that they read
@@ -95,16 +105,16 @@ class Learner:
             return
         ledger = proof.ledger
         new = [each.clauses() for each in ledger.needed if not each.name]
-        yield learned(
-            protocol, new, [each.clauses() for each in ledger.needed if each.name and each not in ledger.goals]
-        )
+        declared_lemmas = [each.clauses() for each in ledger.needed if each.name and each not in ledger.goals]
+        yield learned(protocol, new, declared_lemmas)
 
     def _repaired(self, proof: Proof) -> Iterator[Learned | None]:
         """A design usually breaks one lemma, which takes dozens with it. The induction checker proves those again much
         sooner than the learner would, so they are only tried against the actions that are custom or broke a lemma."""
         if len(self._lost) < _WORTH_REPAIRING:
             return
-        protocol, claims = self._protocol, {each.name: each.expr for each in (*self._lost, *self._goals)}
+        protocol = self._protocol
+        claims = {each.name: each.expr for each in (*self._lost, *self._goals)}
         together = ex.conjunction(claims.values())
         dropped = [each for each in self._certificate.dropped if each.name in claims]
         causes = [each for each in dropped if each.state and evaluate(together, each.state)]
@@ -133,26 +143,33 @@ class Learner:
         return min(found, key=lambda each: each[0])[1] if found else None
 
     def _counterexamples(self, proof: Proof) -> Iterator[tuple[int, Dropped]]:
-        system, holds, certificate = proof.system, proof.system.now.holds, self._certificate
+        system = proof.system
+        holds = proof.system.now.holds
+        certificate = self._certificate
         claims = {each.name: each for each in (*self._lost, *self._goals) if each.name not in proof.false}
         assumed = certificate.invariant, *(each.expr for each in claims.values() if not isinstance(each, StepInvariant))
-        solver, core = system.solver(map(holds, assumed)), np.array([each.bits for each in proof.samples.core])
+        solver = system.solver(map(holds, assumed))
+        core = np.array([each.bits for each in proof.samples.core])
         for dropped in (*(each for each in certificate.dropped if each.name in claims), certificate.out_of_domain):
             if dropped is None or dropped.step is None:
                 continue
-            move, claim = system.transitions[dropped.step], claims.get(dropped.name)
+            move = system.transitions[dropped.step]
+            claim = claims.get(dropped.name)
             if isinstance(claim, StepInvariant):
                 target = holds(claim.violation(move.step))
             elif claim is None:
                 target = system.net.both(holds(move.step.enabled), -move.guard)
             else:
                 target = system.net.both(move.guard, -move.after(holds(claim.expr)))
-            for like in proof.starts(move.test) if solver.allows(target) else ():
-                for _ in range(3):  # each time from the sample that is nearest to the last model
+            if not solver.allows(target):
+                continue
+            for like in proof.starts(move.test):
+                for _ in range(_REFINEMENT_ROUNDS):  # Each round starts from the sample nearest to the last CTI.
                     solver.resemble(like.bits)
                     solver.allows(target)
                     distances = np.count_nonzero(core != solver.model(), axis=1)
-                    like, state = proof.samples.core[distances.argmin()], system.decoded(solver.model())
+                    like = proof.samples.core[distances.argmin()]
+                    state = system.decoded(solver.model())
                     yield distances.min(), Dropped(dropped.name, Reason.NOT_INDUCTIVE, state, dropped.step, assumed)
 
 

@@ -15,7 +15,13 @@ from tidegauge.checker._heuristics.learn.system import Lemma, System, Transition
 #: A set that keeps its order, so that runs repeat.
 Lemmas: TypeAlias = dict[Lemma, None]
 
-_MOST_VARIABLES: Final = 1_500_000  # in all solvers together
+#: All solvers are discarded once they have this many variables together.
+_MOST_VARIABLES: Final = 1_500_000
+#: A solver is rebuilt when old queries have enlarged it by half, and by this many variables more.
+_REBUILD_SLACK: Final = 4_000
+#: After one spurious model, a solver gets at most so many more proved facts, or else so many more lemmas.
+_MAX_FACTS_ADDED: Final = 20
+_MAX_LEMMAS_ADDED: Final = 8
 
 
 class Ledger:
@@ -23,7 +29,8 @@ class Ledger:
     The goals rest on the `needed` lemmas. A lemma is `proved` if nothing on which it rests has an open step."""
 
     def __init__(self, system: System) -> None:
-        self.system, self.unmet = system, Cone(system.net, [-fact for fact in system.given])
+        self.system = system
+        self.unmet = Cone(system.net, [-fact for fact in system.given])
         self.steps = [Obligations(self, each) for each in system.transitions if self._is_first_of_orbit(each)]
         self.live: dict[Lemma, dict[Obligations, int]] = {}
         self.support: dict[Lemma, dict[Obligations, Lemmas]] = {}
@@ -37,7 +44,8 @@ class Ledger:
         return all(twin is None or twin.number >= transition.step.number for twin in twins)
 
     def add(self, lemma: Lemma) -> None:
-        self.live[lemma], self.support[lemma] = dict.fromkeys(self.steps, 0), {}
+        self.live[lemma] = dict.fromkeys(self.steps, 0)
+        self.support[lemma] = {}
         vars(self).pop("watched", None)
 
     def remove(self, lemma: Lemma) -> None:
@@ -109,11 +117,14 @@ class Obligations:
     """The questions about one step. Its solver gets a premise only when a model violates it, and so stays small."""
 
     def __init__(self, ledger: Ledger, transition: Transition) -> None:
-        self._ledger, self.transition, self._facts = ledger, transition, [transition.guard]
+        self._ledger = ledger
+        self.transition = transition
+        self._facts = [transition.guard]
         self.solver: Solver | None = None
         self._switches: dict[Lemma, int] = {}
         self._limit = 0
-        step, twin = transition.step, ledger.system.protocol.permuted_step
+        step = transition.step
+        twin = ledger.system.protocol.permuted_step
         self._fixing = {swap for swap in ledger.system.swaps if twin(step, swap.permutation) is step}
 
     def targets(self, lemma: Lemma) -> Iterator[Literal]:
@@ -132,7 +143,8 @@ class Obligations:
     ) -> Array | None:
         """A state that satisfies the target and the live lemmas. If there is none, `support` gets the lemmas that show
         it. `extra` collects the premises that are not free."""
-        ledger, solver = self._ledger, self._solver_with(lemma)
+        ledger = self._ledger
+        solver = self._solver_with(lemma)
         for refuted in [each for each in self._switches if each not in ledger.live and each is not lemma]:
             solver.switch_off(self._switches.pop(refuted))
         while True:
@@ -146,29 +158,35 @@ class Obligations:
                     core = solver.core()
                     support |= {each: None for each in usable if self._switches[each] in core and each is not lemma}
                 return None
-            if not self._excluded(solver, state := solver.model(), extra):
+            state = solver.model()
+            if not self._excluded(solver, state, extra):
                 return state
 
     def _solver_with(self, lemma: Lemma) -> Solver:
         """A new one whenever the gates of earlier questions have piled up."""
         if self.solver is None or len(self.solver.gates) > self._limit:
-            self.solver, self._switches = self._ledger.system.solver(self._facts), {}
-            self._limit = len(self.solver.gates) * 3 // 2 + 4_000
+            self.solver = self._ledger.system.solver(self._facts)
+            self._switches = {}
+            self._limit = len(self.solver.gates) * 3 // 2 + _REBUILD_SLACK
         if lemma not in self._switches:
             self._switches[lemma] = self.solver.switch(lemma.images)
         return self.solver
 
     def _excluded(self, solver: Solver, state: Array, extra: set[Lemma]) -> bool:
         """Adds premises that the state violates: proved facts, or else free lemmas, or else the cheapest other one."""
-        ledger, size = self._ledger, len(solver.gates)
-        if facts := [ledger.system.given[at] for at in ledger.unmet.at(state).nonzero()[0][:20]]:
+        ledger = self._ledger
+        size = len(solver.gates)
+        fact_indices = ledger.unmet.at(state).nonzero()[0][:_MAX_FACTS_ADDED]
+        if facts := [ledger.system.given[at] for at in fact_indices]:
             self._facts += facts
             solver.require(facts)
             return True
         cone, owners = ledger.watched
         violated = dict.fromkeys(owners[at] for at in cone.at(state).nonzero()[0] if owners[at] is not ledger.banned)
-        if not (chosen := [each for each in violated if ledger.is_free(each) or each in extra][:8]):
-            extra.update(chosen := sorted(violated, key=lambda each: each.cost)[:1])
+        chosen = [each for each in violated if ledger.is_free(each) or each in extra][:_MAX_LEMMAS_ADDED]
+        if not chosen:
+            chosen = sorted(violated, key=lambda each: each.cost)[:1]
+            extra.update(chosen)
         self._switches |= {each: solver.switch(each.images) for each in chosen if each not in self._switches}
         self._limit += len(solver.gates) - size
         return bool(chosen)

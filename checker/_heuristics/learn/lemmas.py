@@ -62,8 +62,10 @@ def restored(protocol: Protocol, stored: object) -> Learned:
     nodes: dict[int, Expr] = {}
 
     def lists(key: str) -> list[list[Any]]:
-        found = stored.get(key) if isinstance(stored, dict) else None
-        return [each if isinstance(each, list) else [] for each in found] if isinstance(found, list) else []
+        entries = stored.get(key) if isinstance(stored, dict) else None
+        if not isinstance(entries, list):
+            return []
+        return [entry if isinstance(entry, list) else [] for entry in entries]
 
     def built(operation: str, *args: Any) -> Expr:
         if operation == Op.CONSTANT.value:
@@ -74,13 +76,13 @@ def restored(protocol: Protocol, stored: object) -> Learned:
 
     for at, node in enumerate(lists("nodes")):
         with suppress(*_MISFITS):
-            if max(-(expr := built(*node)).low, expr.high) < 2**63:
+            expr = built(*node)
+            if max(-expr.low, expr.high) < 2**63:  # Every value must fit in a signed 64-bit word.
                 nodes[at] = expr
     clauses = {at: node for at, node in nodes.items() if node.sort == BOOL and not node.is_constant}
 
     def lemmas(key: str) -> list[list[Expr]]:
-        return [
-            own for each in lists(key) if (own := [clauses[at] for at in each if type(at) is int and at in clauses])
-        ]
+        valid_clauses = ([clauses[at] for at in indices if type(at) is int and at in clauses] for indices in lists(key))
+        return [lemma for lemma in valid_clauses if lemma]
 
     return learned(protocol, lemmas("new"), lemmas("written"))

@@ -25,6 +25,9 @@ WORDS: Final = 4
 LANES: Final = 256
 _KERNELS: Final = ("below", "on_table", "on_state", "sweep", "scatter", "extend", "novel")
 _MOST_GATES: Final = 1_500_000
+#: Each gate stores a bit for each input, so it counts against the limit once for every so many inputs.
+_INPUTS_PER_GATE_UNIT: Final = 1000
+_CACHE_LINE_BYTES: Final = 64
 
 
 class GaveUp(Exception):
@@ -33,7 +36,8 @@ class GaveUp(Exception):
 
 def packed(states: Sequence[Array] | Array) -> Array:
     """A table of the states, which repeat to fill the last block."""
-    filled = np.asarray(states)[np.arange(len(states) + -len(states) % LANES) % len(states)]
+    padded_count = len(states) + -len(states) % LANES
+    filled = np.asarray(states)[np.arange(padded_count) % len(states)]
     return np.packbits(np.ascontiguousarray(filled.T), axis=1, bitorder="little").view(np.int64)
 
 
@@ -70,12 +74,16 @@ class Net(Circuit):
     def __init__(self, kept: Cache) -> None:
         super().__init__()
         self._kernels = _kernels(kept)[0]
-        self.inputs, self.reads = 2, [0, 0]
-        self._code, self._first_rows = array("q", [0] * 4 + [TRUE] * 4), array("q", [0, 1, 2])
+        self.inputs = 2
+        self.reads = [0, 0]
+        self._code = array("q", [0] * 4 + [TRUE] * 4)
+        self._first_rows = array("q", [0, 1, 2])
         # Pages are taken only when they are used. The values begin at a cache line.
         room = np.zeros(WORDS * _MOST_GATES + 8, np.int64)
-        self.values = room[-address(room) % 64 // 8 :][: WORDS * _MOST_GATES].reshape(-1, WORDS)
-        self._seen, self.masks = np.zeros(_MOST_GATES, bool), np.zeros(_MOST_GATES, np.int64)
+        padding_words = -address(room) % _CACHE_LINE_BYTES // 8
+        self.values = room[padding_words:][: WORDS * _MOST_GATES].reshape(-1, WORDS)
+        self._seen = np.zeros(_MOST_GATES, bool)
+        self.masks = np.zeros(_MOST_GATES, np.int64)
 
     def call(self, kernel: str, *arguments: Any) -> int:
         words = [address(each) if type(each) is np.ndarray else each for each in arguments]
@@ -89,16 +97,18 @@ class Net(Circuit):
         return super().variable(implying)
 
     def _gate(self, gate: Gate) -> Literal:
-        reads, number = self.reads, self._numbers.setdefault(gate, len(self.gates))
+        reads = self.reads
+        number = self._numbers.setdefault(gate, len(self.gates))
         if number == len(reads):
-            if number * max(1, self.inputs // 1000) >= _MOST_GATES:
+            if number * max(1, self.inputs // _INPUTS_PER_GATE_UNIT) >= _MOST_GATES:
                 raise GaveUp
             self.gates.append(gate)
             self._code.extend((number, gate[1], gate[2], gate[3] if gate[0] == IF else FALSE))
             read = reads[abs(gate[1])] | reads[abs(gate[2])]
             for arg in gate[3:]:
                 read |= reads[abs(arg)]
-                self._code.extend(() if gate[0] == IF else (number, number, arg, FALSE))
+                if gate[0] != IF:  # Each further argument of an AND takes one more row.
+                    self._code.extend((number, number, arg, FALSE))
             reads.append(read)
             self._first_rows.append(len(self._code) // 4)
         return number
@@ -115,10 +125,12 @@ class Cone:
     """Evaluates some literals."""
 
     def __init__(self, net: Net, roots: Sequence[Literal]) -> None:
-        self._net, self.roots = net, np.array(roots, np.int64)
+        self._net = net
+        self.roots = np.array(roots, np.int64)
         self._rows = net.code_below(self.roots)
         inputs = int(self._rows[: net.inputs, 0].searchsorted(net.inputs))
-        self.inputs, self.code = self._rows[:inputs, 0], self._rows[inputs:]
+        self.inputs = self._rows[:inputs, 0]
+        self.code = self._rows[inputs:]
         self.arguments = (net.values, address(self._rows), inputs, len(self._rows), address(self.roots), len(roots))
 
     def on(self, table: Array) -> Array:
@@ -127,7 +139,8 @@ class Cone:
         return out
 
     def at(self, state: Array) -> Array:
-        self._net.call("on_state", *self.arguments, state, out := np.empty(len(self.roots), bool))
+        out = np.empty(len(self.roots), bool)
+        self._net.call("on_state", *self.arguments, state, out)
         return out
 
 
@@ -135,10 +148,13 @@ class Substitution:
     """Literals with some inputs replaced."""
 
     def __init__(self, net: Net, replaced: Mapping[Literal, Literal]) -> None:
-        self._net, self._known, self._changed = net, dict(replaced), sum(1 << each for each in replaced)
+        self._net = net
+        self._known = dict(replaced)
+        self._changed = sum(1 << each for each in replaced)
 
     def of(self, literal: Literal) -> Literal:
-        net, number = self._net, abs(literal)
+        net = self._net
+        number = abs(literal)
         if not net.reads[number] & self._changed:
             return literal
         if (new := self._known.get(number)) is None:

@@ -20,7 +20,9 @@ _MOST_STEPS: Final = 3
 
 class Preconditions:
     def __init__(self, system: System, samples: Samples) -> None:
-        protocol, self._system, self._samples = system.protocol, system, samples
+        protocol = system.protocol
+        self._system = system
+        self._samples = samples
         self._shipped = {each.name: each.expr for each in protocol.lemmas if each.place and each.place.is_ours}
         self._custom = {each.name for each in protocol.actions if each._is_new}
         self._unknown = {cell.read() for cell in protocol.cells}.difference(walk(self._shipped.values()))
@@ -29,18 +31,22 @@ class Preconditions:
     def of(self, lemma: Lemma, move: Transition, target: Literal) -> Lemma | None:
         """The weakest precondition, less the guards on shipped variables that no sample needs: a message may wait
         until they are true."""
-        step, steps = move.step, 0 if lemma.name in self._shipped else self._steps.get(lemma, _MOST_STEPS)
+        step = move.step
+        steps = 0 if lemma.name in self._shipped else self._steps.get(lemma, _MOST_STEPS)
         if steps == _MOST_STEPS or step.action not in self._custom:
             return None
         clause = lemma.clauses()[list(map(move.after, lemma.bad)).index(target)]
         guards = step.enabled.args if step.enabled.op is Op.AND else [step.enabled]
-        cube = [negate(substituted(clause, {each.cell: each.value for each in step.updates})), *guards]
+        new_values = {update.cell: update.value for update in step.updates}
+        cube = [negate(substituted(clause, new_values)), *guards]
         if self._unknown.isdisjoint(walk(cube)) or self._is_refuted(cube):
             return None
         for guard in (each for each in reversed(guards) if self._unknown.isdisjoint(walk([each]))):
-            if not self._is_refuted(rest := [each for each in cube if each is not guard]):
-                cube = rest
-        self._steps[guess := Lemma(self._system, cube)] = steps + 1
+            shorter_cube = [condition for condition in cube if condition is not guard]
+            if not self._is_refuted(shorter_cube):
+                cube = shorter_cube
+        guess = Lemma(self._system, cube)
+        self._steps[guess] = steps + 1
         return guess
 
     def _is_refuted(self, cube: list[Expr]) -> bool:

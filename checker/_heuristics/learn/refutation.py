@@ -24,11 +24,14 @@ def refuted(
     """A run to each, which the evaluator has replayed. Raises `TooWide`."""
     system = System(protocol, given, Net(cache), lambda _: None)
     initial = [Sample(system.encoded(state)) for state in protocol.initial]
-    walker, left = Walker(system, initial[0]), dict(enumerate(claims))
+    walker = Walker(system, initial[0])
+    left = dict(enumerate(claims))
     violations = Cone(system.net, [-system.now.holds(claim.expr) for claim in claims])
     for batch in (walker.walk(initial, _SWEEPS) for _ in range(_WALKS) if left):
         rows = violations.on(batch.table)
         for at in [at for at in left if rows[at].any()]:
-            trace = replay(protocol, left.pop(at), *walker.run_to(batch.sample(int(lanes(rows[at])[0]))))
+            predicate = left.pop(at)
+            first_violation = batch.sample(int(lanes(rows[at])[0]))
+            trace = replay(protocol, predicate, *walker.run_to(first_violation))
             if not evaluate(claims[at].expr, trace.states[-1]):
                 yield trace

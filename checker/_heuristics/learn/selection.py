@@ -64,15 +64,20 @@ class _Selection:
     def __init__(
         self, system: System, steps: Sequence[Transition], guesses: Sequence[Guesses], written: list[Predicate]
     ) -> None:
-        self._system, self._steps, self._guesses, self.written = system, steps, guesses, written
-        self._dropped, self._switches = set[Guess](), dict[Guess, int]()
+        self._system = system
+        self._steps = steps
+        self._guesses = guesses
+        self.written = written
+        self._dropped = set[Guess]()
+        self._switches = dict[Guess, int]()
         #: For each claim and step that preserves it, the guesses that this relies on.
         self._reasons: dict[_Pair, set[Guess]] = {}
         self._causes: dict[Guess, _Pair] = {}  # the failure that each guess was selected for
 
     def is_inductive(self, goals: Sequence[Predicate]) -> bool:
         """False if a written claim has been dropped, since the solver takes those as facts."""
-        lemmas, before = [each for each in self.written if each not in goals], len(self.written)
+        lemmas = [each for each in self.written if each not in goals]
+        before = len(self.written)
         self._solver = self._system.solver([*self._system.given, *map(self._literal, lemmas)])
         asked = [*lemmas, *(each for each in goals if self._solver.allows(-self._literal(each)))]
         self._solver.require(map(self._literal, goals))
@@ -85,7 +90,8 @@ class _Selection:
             pairs: Iterable[_Pair] = chain(
                 product(reversed(self._switches), steps), ((claim, step) for step in steps for claim in asked)
             )
-            failed = next((e for e in pairs if e not in self._reasons and not self._is_preserved(*e)), None)
+            open_obligations = (pair for pair in pairs if pair not in self._reasons)
+            failed = next((pair for pair in open_obligations if not self._is_preserved(*pair)), None)
             if failed is None:
                 return True
             self._exclude(self._solver.model(), failed)
@@ -130,10 +136,13 @@ class _Selection:
 
     def _is_preserved(self, claim: Predicate | Guess, step: Transition) -> bool:
         """If not, the solver has the state from which the step breaks it."""
-        net, reason = self._system.net, set[Guess]()
+        net = self._system.net
+        reason = set[Guess]()
         parts = net.conjuncts(self._at_risk(claim, step))
         changed = [step.after(part) for part in parts if step.after(part) != part]
-        for goal in [net.all_of(changed)] if changed and isinstance(claim, Guess) else changed:  # a lemma is harder
+        if changed and isinstance(claim, Guess):  # A declared lemma is harder, and gets a query for each conjunct.
+            changed = [net.all_of(changed)]
+        for goal in changed:
             if self._solver.allows(net.both(step.guard, -goal), self._switches.values()):
                 return False
             core = self._solver.core()
@@ -144,10 +153,12 @@ class _Selection:
     def _exclude(self, state: Array, failed: _Pair) -> None:
         if excluding := [each for each in self._false_in(state) if each not in self._dropped]:
             guess = min(excluding, key=lambda each: each.rank)
-            self._switches[guess], self._causes[guess] = self._solver.switch([[-self._literal(guess)]]), failed
+            self._switches[guess] = self._solver.switch([[-self._literal(guess)]])
+            self._causes[guess] = failed
             return
         after = failed[1].applied(state)
-        self._dropped.update(false := self._false_in(after))
+        false = self._false_in(after)
+        self._dropped.update(false)
         for guess in filter(self._switches.__contains__, false):
             self._solver.switch_off(self._switches.pop(guess))
             self._reasons = {pair: reason for pair, reason in self._reasons.items() if guess not in reason}

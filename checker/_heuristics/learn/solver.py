@@ -12,8 +12,10 @@ from pysat.solvers import MinisatGH
 from tidegauge.checker._core.prove.circuit import FALSE, IF, TRUE, Literal
 from tidegauge.checker._heuristics.learn.net import Array, Cone, GaveUp, Net
 
-#: A question gets this many slices of conflicts. The first counts as one unit of work, and the others as more.
-_SLICES, _CONFLICTS, _HARD = 200, 2_000, 100
+#: A query runs in slices, so that it can be interrupted. The first slice counts as one unit of work.
+_MAX_SLICES: Final = 200
+_CONFLICTS_PER_SLICE: Final = 2_000
+_WORK_PER_EXTRA_SLICE: Final = 100
 _add: Final = pysolvers.minisatgh_add_cl
 
 
@@ -21,8 +23,11 @@ class Solver:
     """Translates gates when they are first used. `gates` has the gate of each of its variables."""
 
     def __init__(self, net: Net, charge: Callable[[int], None], facts: Iterable[Literal] = ()) -> None:
-        self._net, self._charge, self._owner = net, charge, MinisatGH()
-        self._sat, self.gates = self._owner.minisat, list(range(net.inputs))
+        self._net = net
+        self._charge = charge
+        self._owner = MinisatGH()
+        self._sat = self._owner.minisat
+        self.gates = list(range(net.inputs))
         self._names = {each: each for each in range(1 - net.inputs, net.inputs)}
         self._cone: Cone | None = None
         for each in self.gates[2:]:
@@ -30,11 +35,15 @@ class Solver:
         self.require((TRUE, *facts))
 
     def name(self, literal: Literal) -> int:
-        names, sat = self._names, self._sat
+        names = self._names
+        sat = self._sat
         if literal not in names:
-            gate = self._net.gates[number := abs(literal)]
-            args, out = [names.get(arg) or self.name(arg) for arg in gate[1:]], len(self.gates)
-            names[number], names[-number] = out, -out
+            number = abs(literal)
+            gate = self._net.gates[number]
+            args = [names.get(arg) or self.name(arg) for arg in gate[1:]]
+            out = len(self.gates)
+            names[number] = out
+            names[-number] = -out
             self.gates.append(number)
             if gate[0] == IF:
                 for unless, value in (-args[0], args[1]), (args[0], args[2]):
@@ -64,9 +73,9 @@ class Solver:
 
     def allows(self, target: Literal, switches: Iterable[int] = ()) -> bool:
         question = [self.name(target), *switches]
-        for spent in range(_SLICES):
-            self._charge(_HARD if spent else 1)
-            pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS)
+        for spent in range(_MAX_SLICES):
+            self._charge(_WORK_PER_EXTRA_SLICE if spent else 1)
+            pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
             if (answer := pysolvers.minisatgh_solve_lim(self._sat, question, 0, 0)) is not None:
                 return bool(answer)
         raise GaveUp

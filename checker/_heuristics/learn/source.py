@@ -27,7 +27,8 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import show_expr
 from tidegauge.model.language.staging import adding
 
-_MOST_LEMMAS, _LONGEST = 10, 1_000
+_MAX_LEMMAS: Final = 10
+_MAX_LEMMA_LENGTH: Final = 1_000  # in characters
 _SIGNS: Final = {Op.AND: "&", Op.OR: "|", Op.EQUAL: "==", Op.LESS: "<", Op.ADD: "+", Op.SUBTRACT: "-", Op.MULTIPLY: "*"}
 _OPPOSITES: Final = {Op.EQUAL: "!=", Op.LESS: ">="}
 _IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
@@ -44,15 +45,16 @@ def suggestion(
 ) -> Suggestion | None:
     """None unless the lemmas are few and short, and that very source completes the `given` failed induction. The
     proof that was `found` with the learned lemmas may show that."""
-    lengths = (len(show_expr(protocol, each, _LONGEST)) for each in learned.new)
-    if not 0 < len(learned.new) <= _MOST_LEMMAS or max(lengths) > _LONGEST:
+    lengths = (len(show_expr(protocol, each, _MAX_LEMMA_LENGTH)) for each in learned.new)
+    if not 0 < len(learned.new) <= _MAX_LEMMAS or max(lengths) > _MAX_LEMMA_LENGTH:
         return None
     taken = {each.name for each in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
     names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in taken)
     bodies = {next(names): _Writer(protocol).body(each) for each in learned.new}
     source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
     used = ", ".join(name for name in _IMPORTS if re.search(rf"\b{name}\b", source))
-    source, defined = f"from {language.__name__} import {used}\n\n{source}", dict[str, Any]()
+    source = f"from {language.__name__} import {used}\n\n{source}"
+    defined = dict[str, Any]()
     goals = protocol.selecting(spec.invariants).invariants
     try:
         exec(source, defined)
@@ -66,12 +68,14 @@ def suggestion(
     if spec.user_invariants is not None:
         where = f"Add it to {spec.user_invariants.path.name}:"
     text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {where}"
-    return Suggestion(text, source, True) if found.in_domains and {*found.names} >= {g.name for g in goals} else None
+    proves_goals = found.in_domains and {*found.names} >= {goal.name for goal in goals}
+    return Suggestion(text, source, True) if proves_goals else None
 
 
 def _rests_on(protocol: Protocol, proof: InductionCertificate, pasted: Iterable[tuple[Predicate, Predicate]]) -> bool:
     """Whether each of its claims is written, or is equivalent to the lemma that is pasted for it."""
-    now, stated = arbitrary(protocol.cells), {each.expr for each in (*protocol.lemmas, *protocol.invariants)}
+    now = arbitrary(protocol.cells)
+    stated = {each.expr for each in (*protocol.lemmas, *protocol.invariants)}
     with SatSolver(now) as solver:
         for own, other in pasted:
             if solver.prove(now.circuit.iff(now.holds(own.expr), now.holds(other.expr))) == Proved():
@@ -81,15 +85,19 @@ def _rests_on(protocol: Protocol, proof: InductionCertificate, pasted: Iterable[
 
 class _Writer:
     def __init__(self, protocol: Protocol) -> None:
-        self._protocol, self._named = protocol, {each.sort: each for each in protocol.named_domains}
+        self._protocol = protocol
+        self._named = {each.sort: each for each in protocol.named_domains}
         self._variables: dict[Expr, str] = {}
         self._ranges = {each.sort: f"Scalarset({each.name!r}, {each.count})" for each in protocol.scalarsets}
 
     def body(self, clause: Expr) -> str:
         *others, last = clause.args if clause.op is Op.OR else [clause]
-        premises, lines = [self._text(negate(each)) for each in others], [self._text(last)]
+        premises = [self._text(negate(each)) for each in others]
+        lines = [self._text(last)]
         pairs = combinations(self._variables.items(), 2)
-        if premises := [*(f"({a} != {b})" for (one, a), (other, b) in pairs if one.sort == other.sort), *premises]:
+        inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
+        premises = [*inequalities, *premises]
+        if premises:
             lines = "implies(\n    {},\n    {},\n)".format("\n    & ".join(premises), *lines).splitlines()
         if loops := [f"for {name} in {self._ranges[member.sort]}" for member, name in self._variables.items()]:
             lines = ["all_of(", *(f"    {each}" for each in (*lines, *loops)), ")"]
@@ -113,12 +121,14 @@ class _Writer:
         if (domain := self._named.get(expr.sort)) is None:
             return repr(bool(expr.value) if expr.sort == BOOL else int(expr.value))
         if expr.value >= 0 and isinstance(domain, Scalarset):
-            stem, number = re.sub(r"\W", "_", expr.sort.lower()), len(self._variables) + 1
+            stem = re.sub(r"\W", "_", expr.sort.lower())
+            number = len(self._variables) + 1
             return self._variables.setdefault(expr, f"{stem}{number}")
         return "none" if expr.value < 0 else repr(domain.to_json(expr.value))
 
     def _cell(self, number: int) -> str:
-        path, text = self._protocol.cells[number].path, "state"
+        path = self._protocol.cells[number].path
+        text = "state"
         domain: Any = Record(**self._protocol.variables)
         keys = [self._constant(constant(each.code, each.domain.sort)) for each in path.parts if isinstance(each, Key)]
         for part in path.parts:
@@ -132,11 +142,14 @@ class _Writer:
                     self._ranges[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
                 if isinstance(domain, Set):
                     return f"{text}.has({keys.pop(0)})"
-                text, domain = f"{text}[{keys.pop(0)}]", domain.value
+                text = f"{text}[{keys.pop(0)}]"
+                domain = domain.value
             elif isinstance(part, Slot):
-                text, domain = f"{text}[{part.index}]", domain.slot
+                text = f"{text}[{part.index}]"
+                domain = domain.slot
             elif isinstance(part, Field):
-                text, domain = f"{text}.{part.name}", domain.fields[part.name]
+                text = f"{text}.{part.name}"
+                domain = domain.fields[part.name]
             else:
                 text += ".length"
         return text

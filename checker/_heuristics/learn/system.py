@@ -17,13 +17,22 @@ from tidegauge.model.language._internal.step_invariants import rebuilt
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
 
+_RANDOM_STATE_COUNT = 16 * LANES
+#: The solver that compares conditions is replaced when it has encoded this many gates.
+_MAX_EQUIVALENCE_GATES = 2_000
+
 
 class Move:
     """A function from states to states. `writes` has the new value of each input that it changes."""
 
     def __init__(self, net: Net, now: Symbolic, after: Symbolic) -> None:
-        bits = ((cell, *rung) for cell in after.differing(now) for rung in list(now.values[cell].rungs())[1:])
-        self.writes = {bit: new for cell, value, bit in bits if (new := after.values[cell].at_least(value)) != bit}
+        self.writes: dict[Literal, Literal] = {}
+        for cell in after.differing(now):
+            # A cell is always at least its lowest value, so the first threshold has no input.
+            for threshold, bit in list(now.values[cell].rungs())[1:]:
+                new_bit = after.values[cell].at_least(threshold)
+                if new_bit != bit:
+                    self.writes[bit] = new_bit
         self.update = Cone(net, list(self.writes.values()))
 
     def applied(self, state: Array) -> Array:
@@ -36,18 +45,22 @@ class Transition(Move):
     """A step. Its `guard` is false where it would leave a domain."""
 
     def __init__(self, net: Net, now: Symbolic, step: Step) -> None:
-        super().__init__(net, now, after := now.after(step.updates))
+        after = now.after(step.updates)
+        super().__init__(net, now, after)
         domains = ((after.values[each.cell], now.cells[each.cell].domain) for each in step.updates)
         fits = net.all_of(net.within(value, domain.low, domain.high) for value, domain in domains)
-        self.step, self.guard = step, net.both(now.holds(step.enabled), fits)
-        self.test, self.after = Cone(net, [self.guard]), Substitution(net, self.writes).of
+        self.step = step
+        self.guard = net.both(now.holds(step.enabled), fits)
+        self.test = Cone(net, [self.guard])
+        self.after = Substitution(net, self.writes).of
 
 
 class Swap(Move):
     """Two members of a scalarset change names."""
 
     def __init__(self, net: Net, now: Symbolic, protocol: Protocol, permutation: Permutation) -> None:
-        self.permutation, self._cells = permutation, [protocol.cells[to] for to in protocol.moved_cells(permutation)]
+        self.permutation = permutation
+        self._cells = [protocol.cells[to] for to in protocol.moved_cells(permutation)]
         values = {at: now.values[cell.number] for at, cell in enumerate(self._cells)}
         for at, cell in enumerate(self._cells):
             if cell.domain.sort == permutation.scalarset:
@@ -68,7 +81,10 @@ class System:
     """`given` is what is already proved. `cells` has the range of inputs of each cell, and `noise` arbitrary states."""
 
     def __init__(self, protocol: Protocol, given: InductionCertificate | None, net: Net, charge: Callable[[int], None]):
-        self.protocol, self.net, self.charge, self.dice = protocol, net, charge, np.random.default_rng(1)
+        self.protocol = protocol
+        self.net = net
+        self.charge = charge
+        self.dice = np.random.default_rng(1)
         self.now = now = arbitrary(protocol.cells, net)
         rungs = [(at, value) for at, each in enumerate(now.values) for value in each.values[1:]]
         self.cell_of, self._rungs = np.array([(-1, 0), (-1, 0), *rungs]).T
@@ -78,11 +94,12 @@ class System:
         self.given: Sequence[Literal] = ()
         if given:
             self.assume(given)
-        codes = [self.dice.choice(each.values, 16 * LANES) for each in now.values]
+        codes = [self.dice.choice(each.values, _RANDOM_STATE_COUNT) for each in now.values]
         self.noise = packed([self.encoded(each) for each in np.array(codes).T])
         self.expressions: dict[Literal, Expr] = {}
         self._alike: dict[object, list[Literal]] = {}
-        self._canonical, self.swapped = cache(self._first_equivalent), cache(self._swapped)
+        self._canonical = cache(self._first_equivalent)
+        self.swapped = cache(self._swapped)
         self._comparer = self.solver()
 
     def assume(self, given: InductionCertificate) -> None:
@@ -112,8 +129,9 @@ class System:
 
     def _first_equivalent(self, literal: Literal) -> Literal:
         cone = Cone(self.net, [literal, TRUE])
-        alike = self._alike.setdefault((frozenset(self.cell_of[cone.inputs]), cone.on(self.noise)[0].tobytes()), [])
-        if len(self._comparer.gates) > self.net.inputs + 2_000:
+        signature = frozenset(self.cell_of[cone.inputs]), cone.on(self.noise)[0].tobytes()
+        alike = self._alike.setdefault(signature, [])
+        if len(self._comparer.gates) > self.net.inputs + _MAX_EQUIVALENCE_GATES:
             self._comparer = self.solver()
         for other in alike:
             if not self._comparer.allows(self.net.where(literal, -other, other)):
@@ -126,7 +144,9 @@ class Lemma:
     """Forbids a cube and its images. Only guesses have a `cost`. A part of a written claim has that claim's `name`."""
 
     def __init__(self, system: System, cube: Iterable[Expr], cost: int = 0, name: str = "") -> None:
-        self._system, self.cost, self.name = system, cost, name
+        self._system = system
+        self.cost = cost
+        self.name = name
         self.images = [tuple(sorted(map(system.literal, cube)))]
         #: For each image, the swaps that turn its states into states of the cube.
         self.ways_back: dict[tuple[Literal, ...], tuple[Swap, ...]] = {self.images[0]: ()}
@@ -135,7 +155,8 @@ class Lemma:
         for image in self.images:
             self.lowering.append(set())
             for swap in system.swaps:
-                if (moved := tuple(sorted([system.swapped(each, swap) for each in image]))) not in self.ways_back:
+                moved = tuple(sorted([system.swapped(each, swap) for each in image]))
+                if moved not in self.ways_back:
                     self.ways_back[moved] = (swap, *self.ways_back[image])
                     self.images.append(moved)
                 if moved < image:
