@@ -1,6 +1,11 @@
-"""Learns the lemmas that an inductive proof lacks. Nothing here is trusted: `prove/rounds.py` confirms them.
+"""Invariant inference: learns the lemmas that an inductive proof lacks.
 
-A lemma forbids a *cube*, which is a conjunction of *atoms*, and the cube's symmetric images. When a step breaks a lemma
-from a sampled state, the lemma is false. When it does so only from other states, the learner guesses a cube that covers
-many of those and no sample, and then has to prove that guess too. Read `learner.py`, `proof.py`, then `cubes.py`.
+An invariant can be true without being inductive, because a step breaks it from some unreachable state. Such a state is
+a counterexample to induction (CTI). The learner samples reachable states by random walks. It then guesses a cube (a
+conjunction of simple conditions) that is true in many CTIs and in no sample. The new lemma forbids that cube and its
+copies with the replicas renamed, and must be proved in its turn. If a step breaks a lemma from a sampled state, the
+lemma is false and is dropped.
+
+Nothing here is trusted: `_core/prove/rounds.py` proves the final lemmas again. Read `learner.py` first, then
+`proof_search.py` and `cubes.py`.
 """

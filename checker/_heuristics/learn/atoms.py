@@ -1,4 +1,15 @@
-"""The conditions that guesses are made of, and what each costs. A plain test of one cell costs 1,000."""
+"""The atomic conditions (atoms) from which invariant inference builds its lemmas, each with a cost.
+
+`proof_search.py` guesses lemmas of the form "these atoms are never true together", such as `not (hw[A] > 0 and
+len(log[B]) < 1)`. It prefers cheap atoms, because simple lemmas are likelier to be true. Atoms come from three sources:
+
+- a cell (one scalar variable of the state) against a constant, such as `epoch[A] < 2`;
+- the conditions that occur in the protocol's steps, invariants and lemmas;
+- two cells against each other, such as `hw[A] < hw[B]`.
+
+Offsets, epochs and record numbers are all plain integers in a protocol. `ValueKinds` tells them apart, to avoid
+comparing an offset with an epoch.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +32,7 @@ from tidegauge.model.language.domains import BOOL, INT, Key, Length, Path, Slot
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol
 
-#: The numbers of some atoms, ascending. Atom `2n + 1` is the negation of atom `2n`.
+#: A conjunction of atoms, as their numbers in ascending order. Atom `2n + 1` is the negation of atom `2n`.
 Cube: TypeAlias = tuple[int, ...]
 
 _LARGEST: Final = 150  # in nodes of the expression
@@ -39,7 +50,11 @@ _CELLS_LESS_COST: Final = 1500
 
 
 class Kinds:
-    """Cells between which values flow are of one kind, such as offsets, records or epochs."""
+    """Infers which cells hold the same kind of value, such as offsets, records or epochs.
+
+    Two cells are of one kind if one is assigned to, compared with or combined with the other. This is a union-find over
+    the cells, and a kind is the number of its representative cell. Booleans and constants have the kind None.
+    """
 
     def __init__(self, protocol: Protocol, nodes: Sequence[Expr]) -> None:
         self._cells = protocol.cells
@@ -49,15 +64,19 @@ class Kinds:
         for node in nodes:
             if (kind := self._join(*node.args)) is not None:
                 self._source[node] = kind
-        for update in (each for step in protocol.steps for each in step.updates):
+        for update in (update for step in protocol.steps for update in step.updates):
             self._join(protocol.cells[update.cell].read(), update.value)
-        # A map's keys are of the kind that cells of the same domain, or else of an equal one, usually have.
+        # A map's keys are not cells, so their kind is found by a vote among the integer cells with the keys' domain.
+        # Votes are counted both for the identical domain object (`id`) and for equal domains (`repr`).
         self._usual: dict[object, Counter[int | None]] = defaultdict(Counter)
-        for cell in (each for each in protocol.cells if each.domain.sort == INT):
-            for tag in id, repr:
-                self._usual[tag(cell.domain.without_none)][self.of(cell.read())] += 1
-        self._keys = [[self._of_key(cell.path, at) for at in range(len(cell.path.parts))] for cell in protocol.cells]
-        self.indexing = sorted({kind for keys in self._keys for kind in keys if kind is not None})
+        for cell in (cell for cell in protocol.cells if cell.domain.sort == INT):
+            for identify in id, repr:
+                self._usual[identify(cell.domain.without_none)][self.of(cell.read())] += 1
+        # For each cell, the kind of each part of its path. In `log[A][0].epoch`, the part `[0]` is an offset.
+        self._keys = [
+            [self._of_key(cell.path, position) for position in range(len(cell.path.parts))] for cell in protocol.cells
+        ]
+        self.indexing = sorted({kind for path_kinds in self._keys for kind in path_kinds if kind is not None})
         self.shifted = cache(self._shifted)
 
     def of(self, expr: Expr) -> int | None:
@@ -67,47 +86,55 @@ class Kinds:
         return kind
 
     def _join(self, *exprs: Expr) -> int | None:
+        """Merge the kinds of the expressions, and return a cell of the merged kind, or None if none has a kind."""
         kinds = [kind for kind in map(self.of, exprs) if kind is not None]
         for kind in kinds:
             self._parents[kind] = min(kinds)
         return kinds[0] if kinds else None
 
     def _of_key(self, path: Path, at: int) -> int | None:
+        """Return the kind of one part of a path. A list index (`Slot`) has the kind of the list's length."""
         if isinstance(part := path.parts[at], Slot):
             return self.of(self._at[Path((*path.parts[:at], Length()))].read())
         votes = (self._usual[id(part.domain)] or self._usual[repr(part.domain)]) if isinstance(part, Key) else None
         return votes.most_common(1)[0][0] if votes else None
 
     def _shifted(self, expr: Expr, kind: int, by: int) -> Expr | None:
-        """With all indices and constants of one kind moved, as from `log[0].id` to `log[1].id`, if there is room."""
+        """Add `delta` to every index and constant of one kind. Return None if that leaves the bounds.
+
+        For example, shifting offsets by 1 turns `log[0].id == 3 and hw < 1` into `log[1].id == 3 and hw < 2`.
+        """
         if expr.op is Op.READ:
             parts = list(self._cells[expr.value].path.parts)
-            for at, part in enumerate(parts):
-                if self._keys[expr.value][at] == kind and isinstance(part, Slot | Key):
-                    parts[at] = Slot(part.index + by) if isinstance(part, Slot) else replace(part, code=part.code + by)
+            for position, part in enumerate(parts):
+                if self._keys[expr.value][position] == kind and isinstance(part, Slot | Key):
+                    parts[position] = (
+                        Slot(part.index + by) if isinstance(part, Slot) else replace(part, code=part.code + by)
+                    )
             shifted_cell = self._at.get(Path(tuple(parts)))
             return shifted_cell.read() if shifted_cell else None
         args = [self.shifted(arg, kind, by) for arg in expr.args]
         if expr.op in (Op.EQUAL, Op.LESS) and kind in map(self.of, expr.args):
-            for at, arg in enumerate(expr.args):
-                least = at if expr.op is Op.LESS else 0  # a lower constant only tests for none
-                if arg.is_constant and arg.value >= least:
-                    args[at] = ex.constant(arg.value + by) if arg.value + by >= least else None
-        moved = tuple(filter(None, args))
+            for position, arg in enumerate(expr.args):
+                # None is stored as -1. So `x == -1`, `-1 < x` and `x < 0` test for None, and must not be shifted.
+                lowest = position if expr.op is Op.LESS else 0
+                if arg.is_constant and arg.value >= lowest:
+                    args[position] = ex.constant(arg.value + by) if arg.value + by >= lowest else None
+        shifted_args = tuple(filter(None, args))
         if None in args:
             return None
-        return expr if moved == expr.args else rebuilt(expr, moved)
+        return expr if shifted_args == expr.args else rebuilt(expr, shifted_args)
 
 
 def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator[tuple[Expr, int, int]]:
-    """Tests of cells, the protocol's own conditions, and comparisons. Each has its cost, and that of its negation."""
+    """Yield each candidate atom with its cost and the cost of its negation."""
     for cell in protocol.cells:
-        for code in cell.domain.codes():
+        for value in cell.domain.codes():
             is_number = cell.domain.sort == INT
-            is_large = is_number and code > max(cell.domain.low, 0) + 1
+            is_large = is_number and value > max(cell.domain.low, 0) + 1
             cost = BASE_COST + _PENALTY if is_large else BASE_COST
             compare = ex.less if is_number else ex.equal
-            yield compare(cell.read(), ex.constant(code, cell.domain.sort)), cost, cost
+            yield compare(cell.read(), ex.constant(value, cell.domain.sort)), cost, cost
     sizes: dict[Expr, int] = {}
     for node in nodes:
         size = sizes[node] = 1 + sum(sizes[arg] for arg in node.args)
@@ -125,24 +152,29 @@ def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator
     all_reads = [(cell.read(), kinds.of(cell.read())) for cell in protocol.cells]
     reads = [(read, kind) for read, kind in all_reads if kind is not None]
     comparable_pairs = ((a, b) for (a, kind_a), (b, kind_b) in combinations(reads, 2) if kind_a == kind_b)
-    for one, other in islice(comparable_pairs, _MOST_PAIRS):
-        yield ex.equal(one, other), _CELLS_EQUAL_COST, _CELLS_DIFFER_COST
-        if one.sort == INT:
-            comparisons = ex.less(one, other), ex.less(other, one)
+    for left, right in islice(comparable_pairs, _MOST_PAIRS):
+        yield ex.equal(left, right), _CELLS_EQUAL_COST, _CELLS_DIFFER_COST
+        if left.sort == INT:
+            comparisons = ex.less(left, right), ex.less(right, left)
             for comparison in comparisons:
                 yield comparison, _CELLS_LESS_COST, _CELLS_LESS_COST
 
 
 class Atoms:
-    """The atoms of a protocol's steps and of some claims. The `cone` evaluates those with even numbers."""
+    """The numbered atoms of a protocol's steps and of some predicates.
 
-    def __init__(self, system: System, claims: Sequence[Expr]) -> None:
+    `literals`, `costs` and `is_balanced` are indexed by an atom's number. `evaluator` computes only the atoms with even
+    numbers, since the others are their negations.
+    """
+
+    def __init__(self, system: System, predicates: Sequence[Expr]) -> None:
         protocol = system.protocol
         self._system = system
-        nodes = list(ex.walk([*(each for step in protocol.steps for each in step.expressions()), *claims]))
+        nodes = list(ex.walk([*(expr for step in protocol.steps for expr in step.expressions()), *predicates]))
         self._kinds = Kinds(protocol, nodes)
         cheapest = dict[int, tuple[Expr, int, int]]()
-        for atom in sorted(_priced(protocol, nodes, self._kinds), key=lambda each: each[1] + each[2]):
+        # Several expressions may encode to the same gate. Keep the cheapest expression, and drop the constants.
+        for atom in sorted(_priced(protocol, nodes, self._kinds), key=lambda atom: atom[1] + atom[2]):
             cheapest.setdefault(abs(system.now.holds(atom[0])), atom)
         cheapest.pop(TRUE, None)
         self._exprs = [expr for expr, _, _ in cheapest.values()]
@@ -162,15 +194,19 @@ class Atoms:
         return Lemma(self._system, map(self._expr, cube), sum(map(self.costs.item, cube)))
 
     def siblings(self, cube: Cube) -> list[Cube]:
-        """The cube with all its offsets, or all its records, or all its epochs, moved by one."""
-        moved = zip(*map(self._shifts, cube), strict=True)
-        return [tuple(sorted(each)) for each in moved if _NO_ATOM not in each and each != cube]
+        """Return the cubes that say the same about the next or the previous offset, record or epoch.
+
+        A lemma that is true of offset 0 is usually true of offset 1 too, so the learner tests such cubes together.
+        """
+        cube_per_shift = zip(*map(self._shifts, cube), strict=True)
+        return [tuple(sorted(atoms)) for atoms in cube_per_shift if _NO_ATOM not in atoms and atoms != cube]
 
     def _shifted(self, atom: int) -> list[int]:
-        found = []
+        """Return the atom shifted by -1 and by +1, for each kind of index in turn."""
+        neighbours = []
         for kind in self._kinds.indexing:
-            exprs = [self._kinds.shifted(self._expr(atom), kind, by) for by in (-1, 1)]
-            pair = [self._numbers.get(self._system.now.holds(each), _NO_ATOM) if each else _NO_ATOM for each in exprs]
+            exprs = [self._kinds.shifted(self._expr(atom), kind, delta) for delta in (-1, 1)]
+            pair = [self._numbers.get(self._system.now.holds(expr), _NO_ATOM) if expr else _NO_ATOM for expr in exprs]
             # An atom that can move neither way usually speaks of all values of the kind, so it stays as it is.
-            found += [atom, atom] if pair == [_NO_ATOM, _NO_ATOM] else pair
-        return found
+            neighbours += [atom, atom] if pair == [_NO_ATOM, _NO_ATOM] else pair
+        return neighbours

@@ -1,8 +1,14 @@
-"""A beam search for cheap cubes that cover many counterexamples to induction and no state of the core.
+"""Generalises counterexamples to induction (CTIs) into a lemma, by a beam search.
 
-One counterexample has many accidental oddities, and the smallest cube would exclude one of those. So eight are varied
-at random into two *clouds* of 256 states. In the loose cloud the step still breaks the lemma; in the tight one the
-other lemmas hold too. The *price* of a cube is the cost of its atoms, plus a loss for what it misses of the clouds.
+`proof_search.py` needs a cube (a conjunction of atomic conditions, or atoms) that is true in many CTIs and in no state
+of the corpus of known reachable states. The cube's negation becomes a candidate lemma.
+
+One CTI has many accidental oddities, and the smallest cube would exclude only such an oddity. So eight CTIs are varied
+at random into two sets of 256 states. In the relaxed set the step still breaks the lemma; in the strict set the other
+lemmas hold too. A cube's price is the cost of its atoms plus a penalty for the states that it misses in both sets.
+
+Truth values are bit vectors with one bit, or lane, per state. Atom `2n + 1` negates atom `2n`, so only even atoms are
+stored, and `table[atom >> 1] ^ -(atom & 1)` gives the bits of any atom.
 """
 
 from __future__ import annotations
@@ -20,13 +26,15 @@ from tidegauge.checker._heuristics.learn.net import LANES, WORDS, Array, Cone, a
 from tidegauge.checker._heuristics.learn.samples import Samples
 from tidegauge.checker._heuristics.learn.system import System
 
-#: Counterexamples for each guess. They stay in the first lanes of a cloud, and a cube must cover one of them.
+#: The solver's CTIs stay unchanged in the first lanes of each set, and a cube must cover at least one of them.
 MODELS: Final = 8
-#: By the number of lanes covered in each cloud. Missing half of the tight one costs as much as two atoms.
+#: Indexed by the set (strict, relaxed) and the number of states covered. Missing half of the strict set costs as much
+#: as two atoms.
 _LOSS: Final = np.outer([2000, 300], np.log2((LANES + 1) / np.arange(1, LANES + 2))).round().astype(np.int64)
 #: Cubes within this price of the best are candidates.
 _MARGIN: Final = 1200
-#: The surcharge if a sample refutes a sibling, so that shallow states at offset 0 speak for deep ones at offset 1.
+#: The surcharge if the same cube at a neighbouring offset, record or epoch is reachable. Thus the many shallow samples
+#: at offset 0 stand in for the rare deep samples at offset 1.
 _SPECIAL_CASE: Final = 1500
 _CELLS_PER_CALL: Final = 60  # The kernel tracks cells in the bits of one word.
 _GATES_PER_WORK_UNIT: Final = 10_000
@@ -47,95 +55,109 @@ _MAX_UNFINISHED: Final = 200
 _REACHABLE_WEIGHT: Final = 400  # for each doubling of the reachable states that a cube still covers
 
 
-def cloud(system: System, models: Sequence[Array], kept: Sequence[Literal]) -> Array:
-    """A block of variations of the models, in which these literals stay true."""
-    net = system.net
-    cone = Cone(system.net, kept)
+def cloud(system: System, ctis: Sequence[Array], kept: Sequence[Literal]) -> Array:
+    """Return a table of 256 random variations of the CTIs, in all of which the constraints stay true."""
+    circuit = system.net
+    evaluator = Cone(system.net, kept)
     cells = system.dice.permutation(system.cells)
-    noise = system.noise.take(system.dice.permutation(system.noise.shape[1])[:WORDS], axis=1)
-    net.values[: net.inputs] = packed(models)
-    free = np.array([-1 << MODELS, -1, -1, -1])
-    for some in np.split(cells, range(_CELLS_PER_CALL, len(cells), _CELLS_PER_CALL)):
-        system.charge(1 + len(cone.code) // _GATES_PER_WORK_UNIT)
-        net.call("scatter", *cone.arguments, some, len(some), noise, free, net.masks)
-    return net.values[: net.inputs].copy()
+    random_states = system.noise.take(system.dice.permutation(system.noise.shape[1])[:WORDS], axis=1)
+    circuit.values[: circuit.inputs] = packed(ctis)
+    variable_lanes = np.array([-1 << MODELS, -1, -1, -1])
+    for cell_group in np.split(cells, range(_CELLS_PER_CALL, len(cells), _CELLS_PER_CALL)):
+        system.charge(1 + len(evaluator.code) // _GATES_PER_WORK_UNIT)
+        circuit.call(
+            "scatter", *evaluator.arguments, cell_group, len(cell_group), random_states, variable_lanes, circuit.masks
+        )
+    return circuit.values[: circuit.inputs].copy()
 
 
 def _lowest(scores: Array, where: Array, most: int) -> list[tuple[int, int]]:
+    """Return the row and the column of the lowest eligible scores, best first."""
     sort_keys = scores[where].astype(np.int64) << 32 | np.flatnonzero(where)
-    places = np.sort(sort_keys)[:most] & _INDEX_MASK
-    return [divmod(each, where.shape[1]) for each in places.tolist()]
+    flat_indices = np.sort(sort_keys)[:most] & _INDEX_MASK
+    return [divmod(index, where.shape[1]) for index in flat_indices.tolist()]
 
 
 class Cubes:
-    """Ranks the atoms once for a tight and a loose cloud. The core grows between searches."""
+    """The search for one strict and one relaxed set of CTIs. Atoms are ranked once, although the corpus may grow."""
 
-    def __init__(self, system: System, atoms: Atoms, samples: Samples, clouds: Sequence[Array]) -> None:
+    def __init__(self, system: System, atoms: Atoms, samples: Samples, cti_sets: Sequence[Array]) -> None:
         self._system = system
         self._atoms = atoms
         self._samples = samples
-        self._clouds = table = atoms.cone.on(np.hstack(clouds))
-        useful = np.flatnonzero(np.column_stack([table[:, 0], ~table[:, 0]]) & 2**MODELS - 1)
-        even = np.array([counts(table[:, :WORDS]), counts(table[:, WORDS:]), samples.frequencies]).take(useful >> 1, 1)
-        tight, loose, common = np.where(useful & 1, [[LANES], [LANES], [_ALWAYS]] - even, even)
-        rank = atoms.costs[useful] // 2 + _LOSS[0][tight] + _LOSS[1][loose]
-        rank += (_FREQUENCY_WEIGHT * np.log2(common + _FREQUENCY_SMOOTHING)).round().astype(int)
-        rank += np.where(common > _ALMOST_ALWAYS, _ALMOST_ALWAYS_PENALTY, 0)
-        rank += np.where(common == _ALWAYS, _ALWAYS_PENALTY, 0)
-        # What holds in every counterexample is offered even if it also holds in almost every sample.
-        essential = np.flatnonzero((tight == LANES) & (loose == LANES) & atoms.varies[useful])
-        cheapest_first = np.argsort(atoms.costs[useful[essential]], kind="stable")
+        self._clouds = table = atoms.cone.on(np.hstack(cti_sets))
+        # Only an atom that is true in one of the solver's CTIs can be part of a cube.
+        useful_atoms = np.flatnonzero(np.column_stack([table[:, 0], ~table[:, 0]]) & 2**MODELS - 1)
+        even_atom_counts = np.array([counts(table[:, :WORDS]), counts(table[:, WORDS:]), samples.frequencies]).take(
+            useful_atoms >> 1, 1
+        )
+        strict_count, relaxed_count, frequency = np.where(
+            useful_atoms & 1, [[LANES], [LANES], [_ALWAYS]] - even_atom_counts, even_atom_counts
+        )
+        rank = atoms.costs[useful_atoms] // 2 + _LOSS[0][strict_count] + _LOSS[1][relaxed_count]
+        rank += (_FREQUENCY_WEIGHT * np.log2(frequency + _FREQUENCY_SMOOTHING)).round().astype(int)
+        rank += np.where(frequency > _ALMOST_ALWAYS, _ALMOST_ALWAYS_PENALTY, 0)
+        rank += np.where(frequency == _ALWAYS, _ALWAYS_PENALTY, 0)
+        # An atom that is true in every CTI ranks first, even if it is also true in almost every reachable state.
+        essential = np.flatnonzero((strict_count == LANES) & (relaxed_count == LANES) & atoms.varies[useful_atoms])
+        cheapest_first = np.argsort(atoms.costs[useful_atoms[essential]], kind="stable")
         rank[essential[cheapest_first[:_MAX_ESSENTIAL_ATOMS]]] = 0
-        self._ranked = np.sort(rank << 32 | useful) & _INDEX_MASK
+        self._ranked = np.sort(rank << 32 | useful_atoms) & _INDEX_MASK
 
-    def search(self, width: int, beam: int) -> dict[Cube, int]:
-        """Cubes of the `width` highest-ranked atoms with their prices, cheapest first."""
+    def search(self, width: int, beam_width: int) -> dict[Cube, int]:
+        """Return cubes of the best `max_atoms` atoms with their prices, cheapest first. Each layer adds one atom."""
         self._samples.flush()
         atoms = self._ranked[:width]
-        found = dict[Cube, int]()
-        best = 10**9
+        cube_prices = dict[Cube, int]()
+        best_price = 10**9
         rows = np.hstack([self._clouds[atoms >> 1], self._samples.truths[atoms >> 1]]) ^ -(atoms & 1)[:, None]
         costs = self._atoms.costs[atoms]
-        count = len(atoms)
-        fixed = address(rows), *rows.shape, address(costs), address(_LOSS)
+        atom_count = len(atoms)
+        kernel_arguments = address(rows), *rows.shape, address(costs), address(_LOSS)
+        # An entry is an unfinished cube, its cost, and the states that it covers: strict, relaxed and reachable.
         layer: list[tuple[Cube, int, Array]] = [((), 0, np.full(rows.shape[1], -1))]
         while layer:
             self._system.charge(1)
-            out = np.empty((len(layer), 2 * count + rows.shape[1]), np.int64)
-            prices = out[:, :count]
-            left = out[:, count : 2 * count]
-            for at, (_, cost, covered) in enumerate(layer):
-                self._system.net.call("extend", *fixed, covered, best + _MARGIN - cost, out[at])
-                prices[at] += cost
-            for at, new in _lowest(prices, left == 0, _MAX_FINISHED):
-                if prices[at, new] > best + _MARGIN + _SPECIAL_CASE:
+            out = np.empty((len(layer), 2 * atom_count + rows.shape[1]), np.int64)
+            prices = out[:, :atom_count]
+            reachable_counts = out[:, atom_count : 2 * atom_count]
+            for parent, (_, cost, covered) in enumerate(layer):
+                self._system.net.call("extend", *kernel_arguments, covered, best_price + _MARGIN - cost, out[parent])
+                prices[parent] += cost
+            for parent, column in _lowest(prices, reachable_counts == 0, _MAX_FINISHED):
+                if prices[parent, column] > best_price + _MARGIN + _SPECIAL_CASE:
                     break
-                cube = self._minimal((*layer[at][0], atoms.item(new)))
-                if cube not in found:
-                    price = prices.item(at, new) if len(cube) > len(layer[at][0]) else self._price(cube)
-                    is_special = any(map(self._samples.occurs, self._atoms.siblings(cube)))
-                    found[cube] = price + _SPECIAL_CASE if is_special else price
-                    best = min(best, found[cube])
-            deeper: dict[bytes, tuple[Cube, int, Array]] = {}
-            scores = prices + (_REACHABLE_WEIGHT * np.log2(left.clip(1))).round()
-            can_grow = (left > 0) & (prices + BASE_COST <= best + _MARGIN)
-            for at, new in _lowest(scores, can_grow, _MAX_UNFINISHED):
-                cube, cost, covered = layer[at]
-                still_covered = covered & rows[new]
-                extension = (*cube, atoms.item(new)), cost + costs.item(new), still_covered
+                cube = self._minimal((*layer[parent][0], atoms.item(column)))
+                if cube not in cube_prices:
+                    price = prices.item(parent, column) if len(cube) > len(layer[parent][0]) else self._price(cube)
+                    is_overfitted = any(map(self._samples.occurs, self._atoms.siblings(cube)))
+                    cube_prices[cube] = price + _SPECIAL_CASE if is_overfitted else price
+                    best_price = min(best_price, cube_prices[cube])
+            next_layer: dict[bytes, tuple[Cube, int, Array]] = {}
+            scores = prices + (_REACHABLE_WEIGHT * np.log2(reachable_counts.clip(1))).round()
+            can_grow = (reachable_counts > 0) & (prices + BASE_COST <= best_price + _MARGIN)
+            for parent, column in _lowest(scores, can_grow, _MAX_UNFINISHED):
+                cube, cost, covered = layer[parent]
+                still_covered = covered & rows[column]
+                extension = (*cube, atoms.item(column)), cost + costs.item(column), still_covered
                 # Keep only the best of the cubes that cover the same reachable states.
-                deeper.setdefault(still_covered[2 * WORDS :].tobytes(), extension)
-                if len(deeper) == (beam if cube else 2 * beam):
+                next_layer.setdefault(still_covered[2 * WORDS :].tobytes(), extension)
+                if len(next_layer) == (beam_width if cube else 2 * beam_width):
                     break
-            layer = list(deeper.values())
-        return {cube: found[cube] for cube in sorted(found, key=found.__getitem__) if found[cube] <= best + _MARGIN}
+            layer = list(next_layer.values())
+        return {
+            cube: cube_prices[cube]
+            for cube in sorted(cube_prices, key=cube_prices.__getitem__)
+            if cube_prices[cube] <= best_price + _MARGIN
+        }
 
     def _price(self, cube: Cube) -> int:
         covered_ctis = reduce(and_, (self._clouds[atom // 2] ^ -(atom % 2) for atom in cube))
-        tight, loose = counts(covered_ctis.reshape(2, WORDS))
-        return int(sum(map(self._atoms.costs.item, cube)) + _LOSS[0, tight] + _LOSS[1, loose])
+        strict_count, relaxed_count = counts(covered_ctis.reshape(2, WORDS))
+        return int(sum(map(self._atoms.costs.item, cube)) + _LOSS[0, strict_count] + _LOSS[1, relaxed_count])
 
     def _minimal(self, cube: Cube) -> Cube:
+        """Drop each earlier atom without which the cube still covers no state of the corpus."""
         for atom in cube[:-1]:
             shorter_cube = tuple([other_atom for other_atom in cube if other_atom != atom])
             if not self._samples.occurs(shorter_cube):

@@ -1,4 +1,9 @@
-"""What the kernels need and Python lacks: arrays at an address, and blocks of 256 bits with `&`, `|` and `^`."""
+"""The low-level operations that the lemma learner's inner loops (`kernels.py`) need and Python lacks.
+
+Those loops are translated to LLVM IR. At each call of a function below, the translator passes an IR builder as an extra
+first argument, and the function emits its instructions. A block is a vector of 256 bits that supports `&`, `|` and `^`.
+It holds one Boolean value for each of 256 states.
+"""
 
 from __future__ import annotations
 
@@ -10,24 +15,26 @@ from tidegauge.checker._core.compile.translator.functions import as_intrinsic
 
 _VECTOR: Final = ir.VectorType(ir.IntType(64), 4)
 
+# These cast an address to an array of 64-bit words or of bytes, which a loop can then index.
 words = as_intrinsic(signed=True)(lambda builder, address: builder.inttoptr(address, ir.IntType(64).as_pointer()))
 flags = as_intrinsic()(lambda builder, address: builder.inttoptr(address, ir.IntType(8).as_pointer()))
 
 
 @as_intrinsic()
-def load(builder: Any, blocks: Any, index: Any) -> Any:
-    return builder.load(builder.gep(builder.inttoptr(blocks, _VECTOR.as_pointer()), [index]), align=8)
+def load(builder: Any, array_address: Any, index: Any) -> Any:
+    return builder.load(builder.gep(builder.inttoptr(array_address, _VECTOR.as_pointer()), [index]), align=8)
 
 
 @as_intrinsic()
-def store(builder: Any, blocks: Any, index: Any, block: Any) -> None:
-    builder.store(block, builder.gep(builder.inttoptr(blocks, _VECTOR.as_pointer()), [index]), align=8)
+def store(builder: Any, array_address: Any, index: Any, block: Any) -> None:
+    builder.store(block, builder.gep(builder.inttoptr(array_address, _VECTOR.as_pointer()), [index]), align=8)
 
 
 @as_intrinsic()
 def repeated(builder: Any, word: Any) -> Any:
-    first = builder.insert_element(_VECTOR(None), word, ir.IntType(32)(0))
-    return builder.shuffle_vector(first, first, ir.VectorType(ir.IntType(32), 4)(None))
+    """Return a block that consists of four copies of a 64-bit word."""
+    first_element = builder.insert_element(_VECTOR(None), word, ir.IntType(32)(0))
+    return builder.shuffle_vector(first_element, first_element, ir.VectorType(ir.IntType(32), 4)(None))
 
 
 @as_intrinsic(signed=True)

@@ -1,4 +1,14 @@
-"""The learner's inner loops, which serve every protocol. Arrays are passed as addresses; `net.py` has their layout."""
+"""The lemma learner's inner loops, written in a subset of Python that is translated to LLVM IR.
+
+`BatchCircuit.call_kernel` calls each loop by its name. The loops interpret a Boolean circuit, so one compilation serves
+every protocol. Arrays are passed as addresses:
+
+- `values` has a block of 256 bits for each gate. Each bit position, or lane, belongs to a different state.
+- `code` has rows of four words `(gate, condition, then, otherwise)`. The last three are literals: gate numbers that are
+  negative for a negation.
+- `cone` describes the part of the circuit on which some output literals, the roots, depend. Its code begins with one
+  row for each input that it reads.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +28,7 @@ _PENALTIES_PER_SET = 257  # for 0 to 256 covered states
 
 @part
 def _value(values: int, literal: int) -> Any:
+    # The shift gives all ones for a negative literal, which inverts the block.
     return load(values, abs(literal)) ^ repeated(literal >> 63)
 
 
@@ -28,159 +39,200 @@ def _where(condition: Any, then: Any, otherwise: Any) -> Any:
 
 @part
 def _run(values: int, code: int, begin: int, end: int) -> None:
-    for at in range(begin, end):
-        row = words(code + _ROW_BYTES * at)
+    for index in range(begin, end):
+        row = words(code + _ROW_BYTES * index)
         store(values, row[0], _where(_value(values, row[1]), _value(values, row[2]), _value(values, row[3])))
 
 
 @kernel
-def below(code: int, first_rows: int, roots: int, count: int, seen: int, found: int) -> int:
-    """Lists the rows on which the roots depend, and counts them. `seen` has a flag for each gate, and is left clear."""
-    size = 0
-    done = -count
-    while done < 4 * size:
+def below(code: int, first_rows: int, roots: int, count: int, seen: int, out_rows: int) -> int:
+    """List in `out_rows` the rows of code on which the roots depend, and return their number.
+
+    `visited` is scratch space with a flag for each gate, and is left clear.
+    """
+    row_count = 0
+    cursor = -count
+    while cursor < 4 * row_count:
         # A negative cursor runs over the roots. After that, it runs over the four literals of each listed row.
-        literal = words(roots)[~done] if done < 0 else words(code)[4 * words(found)[done >> 2] + (done & 3)]
+        literal = words(roots)[~cursor] if cursor < 0 else words(code)[4 * words(out_rows)[cursor >> 2] + (cursor & 3)]
         gate = abs(literal)
-        done += 1
+        cursor += 1
         if not flags(seen)[gate]:
             flags(seen)[gate] = 1
             for row in range(words(first_rows)[gate], words(first_rows)[gate + 1]):
-                words(found)[size] = row
-                size += 1
-    for at in range(size):
-        flags(seen)[words(code)[4 * words(found)[at]]] = 0
-    return size
+                words(out_rows)[row_count] = row
+                row_count += 1
+    for index in range(row_count):
+        flags(seen)[words(code)[4 * words(out_rows)[index]]] = 0
+    return row_count
 
 
 @kernel
-def on_table(values: int, cone: Any, table: int, blocks: int, out: int) -> int:
-    code, inputs, rows, roots, count = cone
-    for block in range(blocks):
-        for at in range(inputs):
-            store(values, words(code)[4 * at], load(table, words(code)[4 * at] * blocks + block))
-        _run(values, code, inputs, rows)
-        for at in range(count):
-            store(out, at * blocks + block, _value(values, words(roots)[at]))
+def on_table(values: int, cone: Any, table: int, block_count: int, out: int) -> int:
+    """Evaluate the roots in a table of states, 256 states at a time. `out` gets a row of blocks for each root."""
+    code, input_count, row_count, roots, root_count = cone
+    for block in range(block_count):
+        for index in range(input_count):
+            store(values, words(code)[4 * index], load(table, words(code)[4 * index] * block_count + block))
+        _run(values, code, input_count, row_count)
+        for index in range(root_count):
+            store(out, index * block_count + block, _value(values, words(roots)[index]))
     return 0
 
 
 @kernel
 def on_state(values: int, cone: Any, state: int, out: int) -> int:
-    code, inputs, rows, roots, count = cone
-    for at in range(inputs):
-        store(values, words(code)[4 * at], repeated(-1 * flags(state)[words(code)[4 * at]]))
-    _run(values, code, inputs, rows)
-    for at in range(count):
-        flags(out)[at] = (words(values)[4 * abs(words(roots)[at])] != 0) == (words(roots)[at] > 0)
+    """Evaluate the roots in one state, which has a byte for each input. `out` gets a byte for each root."""
+    code, input_count, row_count, roots, root_count = cone
+    for index in range(input_count):
+        store(values, words(code)[4 * index], repeated(-1 * flags(state)[words(code)[4 * index]]))
+    _run(values, code, input_count, row_count)
+    for index in range(root_count):
+        flags(out)[index] = (words(values)[4 * abs(words(roots)[index])] != 0) == (words(roots)[index] > 0)
     return 0
 
 
 @kernel
-def sweep(values: int, code: int, steps: int, order: int, count: int, willing: int, lavish: int, after: int) -> int:
-    """Offers each step to the lanes that are `willing`, which is left with those that took it. Only `lavish` lanes
-    spend a budget. A step is its guard, whether it spends, and where its tests, updates and writes are in the code."""
-    for at in range(count):
-        step = words(steps + _STEP_BYTES * words(order)[at])
+def sweep(
+    values: int,
+    code: int,
+    steps: int,
+    order: int,
+    count: int,
+    offered_lanes: int,
+    spending_lanes: int,
+    next_values: int,
+) -> int:
+    """Advance 256 random walks by offering them the steps in `order`, one after another.
+
+    `offered_lanes` has a mask for each offer, which is overwritten with the lanes that took the step. Only
+    `spending_lanes` take a step that uses up a bounded resource, such as the number of crashes.
+    """
+    for index in range(count):
+        step = words(steps + _STEP_BYTES * words(order)[index])
         guard = step[0]
         spends_resource = step[1]
         # The other four words delimit three ranges of code: the step's tests, its new values and its writes.
         _run(values, code, step[2], step[3])
-        affordable_lanes = load(lavish, at) | _value(values, -spends_resource)
-        taking = load(willing, at) & _value(values, guard) & affordable_lanes
-        store(willing, at, taking)
-        if population(taking):
+        affordable_lanes = load(spending_lanes, index) | _value(values, -spends_resource)
+        taking_lanes = load(offered_lanes, index) & _value(values, guard) & affordable_lanes
+        store(offered_lanes, index, taking_lanes)
+        if population(taking_lanes):
             _run(values, code, step[3], step[4])
-            for each in range(step[4], step[5]):
-                row = words(code + _ROW_BYTES * each)
-                store(after, row[0], _where(taking, _value(values, row[2]), load(values, row[0])))
-            for each in range(step[4], step[5]):
-                store(values, words(code)[4 * each], load(after, words(code)[4 * each]))
+            # The writes are simultaneous, so all are computed before any is stored.
+            for write in range(step[4], step[5]):
+                row = words(code + _ROW_BYTES * write)
+                store(next_values, row[0], _where(taking_lanes, _value(values, row[2]), load(values, row[0])))
+            for write in range(step[4], step[5]):
+                store(values, words(code)[4 * write], load(next_values, words(code)[4 * write]))
     return 0
 
 
 @kernel
-def scatter(values: int, cone: Any, cells: int, count: int, noise: int, free: int, reads: int) -> int:
-    """Gives each of up to 60 cells its value from `noise`, in the `free` lanes in which all roots then stay true."""
-    code, inputs, rows, roots, wanted = cone
-    masks = words(reads)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
-    bounds = words(cells)
-    _run(values, code, inputs, rows)
+def scatter(
+    values: int, cone: Any, cells: int, count: int, random_states: int, variable_lanes: int, mask_buffer: int
+) -> int:
+    """Randomise up to 60 cells (state variables) in turn, undoing each change in the lanes where a root turns false.
+
+    Only `variable_lanes` may change. The old values are saved in `random_states`, which is thus overwritten.
+    """
+    code, input_count, row_count, roots, root_count = cone
+    masks = words(mask_buffer)  # For each gate, bit `cell + 1` says whether the gate depends on that cell.
+    input_ranges = words(cells)
+    _run(values, code, input_count, row_count)
     for cell in range(count):
-        for bit in range(bounds[2 * cell], bounds[2 * cell + 1]):
+        for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
             masks[bit] = 2 << cell
-    for at in range(inputs, rows):
-        row = words(code + _ROW_BYTES * at)
+    for index in range(input_count, row_count):
+        row = words(code + _ROW_BYTES * index)
         masks[row[0]] = masks[abs(row[1])] | masks[abs(row[2])] | masks[abs(row[3])]
     for cell in range(count):
-        for bit in range(bounds[2 * cell], bounds[2 * cell + 1]):
-            old = load(values, bit)
+        for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
+            old_value = load(values, bit)
             masks[bit] = 0
-            store(values, bit, load(noise, bit))
-            store(noise, bit, old)
-        for at in range(inputs, rows):
-            if masks[words(code)[4 * at]] & 3 << cell:  # this cell, or the one before, which was partly put back
-                _run(values, code, at, at + 1)
-        accepted = load(free, 0)
-        for at in range(wanted):
-            accepted = accepted & _value(values, words(roots)[at])
-        for bit in range(bounds[2 * cell], bounds[2 * cell + 1]):
-            store(values, bit, _where(accepted, load(values, bit), load(noise, bit)))
+            store(values, bit, load(random_states, bit))
+            store(random_states, bit, old_value)
+        for index in range(input_count, row_count):
+            # Recompute the gates that depend on this cell, or on the previous cell, whose change was partly undone.
+            if masks[words(code)[4 * index]] & 3 << cell:
+                _run(values, code, index, index + 1)
+        accepted_lanes = load(variable_lanes, 0)
+        for index in range(root_count):
+            accepted_lanes = accepted_lanes & _value(values, words(roots)[index])
+        for bit in range(input_ranges[2 * cell], input_ranges[2 * cell + 1]):
+            store(values, bit, _where(accepted_lanes, load(values, bit), load(random_states, bit)))
     return 0
 
 
 @kernel
-def extend(rows: int, count: int, width: int, costs: int, loss: int, cube: int, most: int, out: int) -> int:
-    """For each atom, what adding it to a cube costs and how many samples are left, or -1 if it is of no use. The cube
-    and the atoms' rows each have a block for both clouds and then the samples; see `cubes.py`."""
-    own = words(cube)
-    places = words(out + 16 * count)
-    used = 0
-    before = 0
-    for at in range(_CTI_WORDS, width):
-        places[used] = at
-        used = used + (own[at] != 0)
-        before = before + ones(own[at])
+def extend(rows: int, count: int, width: int, costs: int, penalties: int, cube: int, most: int, out: int) -> int:
+    """Score each way to add one atomic condition to a conjunction (`cube`), for the beam search in `cubes.py`.
+
+    The cube and each atom's row say in which states they are true: a strict and a relaxed set of counterexamples to
+    induction, followed by reachable samples. `out` gets each atom's price, and then for each atom the number of samples
+    that the longer cube still covers, or -1 if the atom is useless.
+    """
+    cube_words = words(cube)
+    nonzero_indices = words(out + 16 * count)
+    nonzero_count = 0
+    covered_before = 0
+    for index in range(_CTI_WORDS, width):
+        nonzero_indices[nonzero_count] = index
+        nonzero_count = nonzero_count + (cube_words[index] != 0)
+        covered_before = covered_before + ones(cube_words[index])
     for atom in range(count):
         row = rows + 8 * width * atom
-        left = -1
-        tight = population(load(cube, 0) & load(row, 0))
-        loose = population(load(cube, 1) & load(row, 1))
-        price = words(costs)[atom] + words(loss)[tight] + words(loss)[_PENALTIES_PER_SET + loose]
-        if price <= most and own[0] & words(row)[0] & _SOLVER_CTI_LANES:
-            left = 0
-            allowed = 0 if price > most - _MIN_ATOM_COST else before - 1
-            for at in range(used):
-                left += ones(own[places[at]] & words(row)[places[at]])
-                if left > allowed:
-                    left = -1
+        covered_after = -1
+        strict_count = population(load(cube, 0) & load(row, 0))
+        relaxed_count = population(load(cube, 1) & load(row, 1))
+        price = (
+            words(costs)[atom] + words(penalties)[strict_count] + words(penalties)[_PENALTIES_PER_SET + relaxed_count]
+        )
+        if price <= most and cube_words[0] & words(row)[0] & _SOLVER_CTI_LANES:
+            # The atom must exclude some sample, and all samples if no further atom is affordable.
+            covered_after = 0
+            max_covered = 0 if price > most - _MIN_ATOM_COST else covered_before - 1
+            for index in range(nonzero_count):
+                covered_after += ones(cube_words[nonzero_indices[index]] & words(row)[nonzero_indices[index]])
+                if covered_after > max_covered:
+                    covered_after = -1
                     break
         words(out)[atom] = price
-        words(out)[count + atom] = left
+        words(out)[count + atom] = covered_after
     return 0
 
 
 @kernel
 def novel(values: int, pairs: int, count: int, kept: int) -> int:
-    """Marks a lane for each pair of literals that occurs. Moves the other pairs to the front, and counts them."""
-    left = 0
-    pair = words(pairs)
-    marks = words(kept)
-    for at in range(count):
-        both = _value(values, pair[2 * at]) & _value(values, pair[2 * at + 1])
-        if not population(both):
-            pair[2 * left] = pair[2 * at]
-            pair[2 * left + 1] = pair[2 * at + 1]
-            left += 1
+    """Select states that together show every listed pair of literals that is true in some lane.
+
+    The first block of `out_lanes` gets the selected lanes, and the second is scratch space. The pairs that no state
+    shows are moved to the front of `pairs`, and their number is returned.
+    """
+    unseen_count = 0
+    literals = words(pairs)
+    mask_words = words(kept)
+    for index in range(count):
+        both_true = _value(values, literals[2 * index]) & _value(values, literals[2 * index + 1])
+        if not population(both_true):
+            literals[2 * unseen_count] = literals[2 * index]
+            literals[2 * unseen_count + 1] = literals[2 * index + 1]
+            unseen_count += 1
             continue
-        store(kept, 1, both)
+        store(kept, 1, both_true)
         for word in range(4):
-            if not population(both & load(kept, 0)):
-                marks[word] |= marks[4 + word] & -marks[4 + word]
-    return left
+            if not population(both_true & load(kept, 0)):
+                # No selected lane shows this pair yet, so select the lowest lane that does.
+                mask_words[word] |= mask_words[4 + word] & -mask_words[4 + word]
+    return unseen_count
 
 
 def source(names: tuple[str, ...]) -> str:
-    """These kernels in LLVM IR."""
+    """Return the named kernels as LLVM IR. A `cone` is five integers, and any other parameter is one integer."""
     parameters = {globals()[name]: list(globals()[name].__annotations__)[:-1] for name in names}
-    return text_of({each: [(0,) * 5 if name == "cone" else 0 for name in own] for each, own in parameters.items()})
+    return text_of(
+        {
+            function: [(0,) * 5 if name == "cone" else 0 for name in parameter_names]
+            for function, parameter_names in parameters.items()
+        }
+    )

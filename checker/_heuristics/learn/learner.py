@@ -1,4 +1,9 @@
-"""The learner as its callers see it. It counts work and never looks at the time, so that its results repeat."""
+"""The entry point of invariant inference, which looks for the lemmas that make a failed induction succeed.
+
+`_decide/methods/learning.py` creates a `Learner` and advances it within a budget. The answer is either candidate
+lemmas, which the caller must still prove, or a trace to a sampled state that violates a goal. The budget counts work
+and not time, so that every run gives the same result.
+"""
 
 from __future__ import annotations
 
@@ -29,15 +34,18 @@ from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Predicate, Protocol
 
-#: Fewer lost lemmas are as quickly proved by the learner itself.
+#: If induction dropped fewer lemmas, the full search proves them as quickly as a repair would.
 _WORTH_REPAIRING: Final = 10
 _WORK_BETWEEN_POLLS: Final = 50
 _REFINEMENT_ROUNDS: Final = 3
 
 
 class Learner:
-    """Looks for lemmas that prove the `goals`, and that no value leaves its domain, given the `certificate`. `guesses`
-    may be an earlier `Learned.stored`. A unit of `work` is about one question to the SAT solver."""
+    """Looks for lemmas that prove the `goals`, and that prove that no value leaves its domain.
+
+    The `certificate` of the failed induction says what is proved already, and which lemmas were dropped. `guesses` may
+    be the stored lemmas of an earlier run. A unit of `work` is about one query to the SAT solver.
+    """
 
     def __init__(
         self,
@@ -53,7 +61,7 @@ class Learner:
         self._goals = goals
         self._certificate = certificate
         self._clock = clock
-        self._lost = [each for each in protocol.lemmas if each.name not in certificate.names]
+        self._lost = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
         self.work = 0
         self.gave_up = False
         self._until = 0
@@ -62,20 +70,23 @@ class Learner:
         self._turns = self._run(options, guesses)
 
     def advance(self, until: int) -> Learned | Trace | None:
-        """Carries on until there is an answer, or `work` has reached `until`. Where it pauses makes no difference to
-        the answer. The first lemmas may be too few: if they are not confirmed, call it again. Raises `TooWide` and
-        `LimitReached`, after which it can only give up."""
+        """Continue until there is an answer, or return None when `work` reaches `until` or the learner gives up.
+
+        Pausing does not affect the answer. The first lemmas may be too few, so call this again if they cannot be
+        proved. After it raises `TooWide` or `LimitReached`, the learner can only give up.
+        """
         self._until = until
-        found = None
+        answer = None
         with self._clock.phase("learning lemmas"):
-            while found is None and not self.gave_up and self.work < until:
+            while answer is None and not self.gave_up and self.work < until:
                 try:
-                    found = next(self._turns)
+                    answer = next(self._turns)
                 except (GaveUp, StopIteration, RecursionError):
                     self.gave_up = True
-        return found
+        return answer
 
     def _charge(self, work: int) -> None:
+        """Count work, and now and then report progress and check for the deadline or Ctrl-C."""
         self.work += work
         if self.work >= self._look_at:
             self._look_at = self.work + _WORK_BETWEEN_POLLS
@@ -85,115 +96,140 @@ class Learner:
                 raise LimitReached(Stopped.INTERRUPTED, "learning lemmas")
 
     def _run(self, options: Options, guesses: object) -> Iterator[Learned | Trace | None]:
+        """Run the whole search. Yield each answer, and None wherever the search may pause."""
         protocol = self._protocol
         system = System(protocol, self._certificate, Net(options.kept()), self._charge)
-        atoms = Atoms(system, [each.expr for each in (*protocol.lemmas, *self._goals, *protocol.invariants)])
-        proof = self._proof = Proof(system, atoms)
-        goals = [(each.name, part) for each in self._goals for part in clauses_of(each.expr)]
+        atoms = Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *self._goals, *protocol.invariants)])
+        search = self._proof = Proof(system, atoms)
+        # Each clause is paired with the name of the invariant or lemma that it is part of, or with "".
+        goals = [(goal.name, clause) for goal in self._goals for clause in clauses_of(goal.expr)]
         if not self._certificate.in_domains:
             goals += [("", condition) for condition in within_domains(protocol)]
-        seeds = [(each.name, part) for each in self._lost for part in clauses_of(each.expr)]
-        if not all(each.place and each.place.is_ours for each in self._goals):  # they only distract from shipped goals
-            with suppress(ModelError):  # custom code may have changed the variables that they read
-                seeds += [("", part) for each in protocol._spare_lemmas() for part in clauses_of(each.expr)]
+        candidates = [(lemma.name, clause) for lemma in self._lost for clause in clauses_of(lemma.expr)]
+        # The model's optional lemmas may help with a user's invariant, but only distract from the built-in invariants.
+        if not all(goal.place and goal.place.is_ours for goal in self._goals):
+            # Custom code may have changed the variables that these lemmas read.
+            with suppress(ModelError):
+                candidates += [("", clause) for lemma in protocol._spare_lemmas() for clause in clauses_of(lemma.expr)]
         try:
-            yield from proof.begin(goals, seeds + [("", each) for each in restored(protocol, guesses).new])
-            yield from self._repaired(proof)
-            yield from proof.complete()
-        except Violated as violated:
-            yield from self._traces(proof, *violated.args)
+            yield from search.begin(goals, candidates + [("", clause) for clause in restored(protocol, guesses).new])
+            yield from self._repaired(search)
+            yield from search.complete()
+        except Violated as violation:
+            yield from self._traces(search, *violation.args)
             return
-        ledger = proof.ledger
-        new = [each.clauses() for each in ledger.needed if not each.name]
-        declared_lemmas = [each.clauses() for each in ledger.needed if each.name and each not in ledger.goals]
-        yield learned(protocol, new, declared_lemmas)
+        graph = search.ledger
+        new_lemmas = [lemma.clauses() for lemma in graph.needed if not lemma.name]
+        declared_lemmas = [lemma.clauses() for lemma in graph.needed if lemma.name and lemma not in graph.goals]
+        yield learned(protocol, new_lemmas, declared_lemmas)
 
-    def _repaired(self, proof: Proof) -> Iterator[Learned | None]:
-        """A design usually breaks one lemma, which takes dozens with it. The induction checker proves those again much
-        sooner than the learner would, so they are only tried against the actions that are custom or broke a lemma."""
+    def _repaired(self, search: Proof) -> Iterator[Learned | None]:
+        """Try to restore all dropped lemmas with a few guesses, and yield the lemmas if that seems to work.
+
+        An edit usually breaks one lemma, and dozens that depend on it are dropped too. The induction checker proves
+        those again much sooner than the learner would. So here they are tested only against the actions that the user
+        added or that broke a lemma.
+        """
         if len(self._lost) < _WORTH_REPAIRING:
             return
         protocol = self._protocol
-        claims = {each.name: each.expr for each in (*self._lost, *self._goals)}
-        together = ex.conjunction(claims.values())
-        dropped = [each for each in self._certificate.dropped if each.name in claims]
-        causes = [each for each in dropped if each.state and evaluate(together, each.state)]
-        suspects = {protocol.steps[each.step].action for each in causes if each.step is not None}
-        suspects |= {each.name for each in protocol.actions if each._is_new}
-        if (yield from proof.repair(suspects)):
-            new = [each.clauses() for each in proof.ledger.needed if not each.name]
-            yield learned(protocol, new, [[each.expr] for each in self._lost])
+        unproved = {predicate.name: predicate.expr for predicate in (*self._lost, *self._goals)}
+        all_hold = ex.conjunction(unproved.values())
+        failures = [failure for failure in self._certificate.dropped if failure.name in unproved]
+        root_failures = [failure for failure in failures if failure.state and evaluate(all_hold, failure.state)]
+        suspect_actions = {protocol.steps[failure.step].action for failure in root_failures if failure.step is not None}
+        suspect_actions |= {action.name for action in protocol.actions if action._is_new}
+        if (yield from search.repair(suspect_actions)):
+            new_lemmas = [lemma.clauses() for lemma in search.ledger.needed if not lemma.name]
+            yield learned(protocol, new_lemmas, [[lemma.expr] for lemma in self._lost])
 
-    def _traces(self, proof: Proof, sample: Sample) -> Iterator[Trace]:
-        """None if the sample has only a model error."""
-        state = proof.system.decoded(sample.bits)
-        for goal in (each for each in self._goals if not evaluate(each.expr, state)):
-            run = replay(self._protocol, goal, *proof.samples.walker.run_to(sample))
-            first = [evaluate(goal.expr, each) for each in run.states].index(False)
-            yield completed(replay(self._protocol, goal, run.states[0], run.steps[:first]))
+    def _traces(self, search: Proof, sample: Sample) -> Iterator[Trace]:
+        """Yield a trace for each goal that the sample violates, and nothing if it shows only a model error."""
+        state = search.system.decoded(sample.bits)
+        for goal in (goal for goal in self._goals if not evaluate(goal.expr, state)):
+            run = replay(self._protocol, goal, *search.samples.walker.run_to(sample))
+            first_violation = [evaluate(goal.expr, visited_state) for visited_state in run.states].index(False)
+            yield completed(replay(self._protocol, goal, run.states[0], run.steps[:first_violation]))
 
     def nearest(self) -> Dropped | None:
-        """Of some counterexamples to induction at each step that broke a claim, the one that differs least from a
-        sample. It satisfies every written claim that may be true, so its failure is not the consequence of another."""
+        """Return a counterexample to induction (CTI) for the report: of those tried, the nearest to a reachable state.
+
+        It satisfies every declared lemma and goal that may be true, so its failure is no consequence of another
+        failure.
+        """
         if self._proof is None:
             return None
-        found: list[tuple[int, Dropped]] = []
+        scored_ctis: list[tuple[int, Dropped]] = []
         with self._clock.phase("choosing a counterexample"), suppress(GaveUp):
-            found += self._counterexamples(self._proof)
-        return min(found, key=lambda each: each[0])[1] if found else None
+            scored_ctis += self._counterexamples(self._proof)
+        return min(scored_ctis, key=lambda scored_cti: scored_cti[0])[1] if scored_ctis else None
 
-    def _counterexamples(self, proof: Proof) -> Iterator[tuple[int, Dropped]]:
-        system = proof.system
-        holds = proof.system.now.holds
+    def _counterexamples(self, search: Proof) -> Iterator[tuple[int, Dropped]]:
+        """Yield CTIs for each failure of the induction, each with its Hamming distance from the nearest sample."""
+        system = search.system
+        encode = search.system.now.holds
         certificate = self._certificate
-        claims = {each.name: each for each in (*self._lost, *self._goals) if each.name not in proof.false}
-        assumed = certificate.invariant, *(each.expr for each in claims.values() if not isinstance(each, StepInvariant))
-        solver = system.solver(map(holds, assumed))
-        core = np.array([each.bits for each in proof.samples.core])
-        for dropped in (*(each for each in certificate.dropped if each.name in claims), certificate.out_of_domain):
-            if dropped is None or dropped.step is None:
+        unrefuted = {
+            predicate.name: predicate for predicate in (*self._lost, *self._goals) if predicate.name not in search.false
+        }
+        assumptions = (
+            certificate.invariant,
+            *(predicate.expr for predicate in unrefuted.values() if not isinstance(predicate, StepInvariant)),
+        )
+        solver = system.solver(map(encode, assumptions))
+        corpus = np.array([sample.bits for sample in search.samples.core])
+        for failure in (
+            *(failure for failure in certificate.dropped if failure.name in unrefuted),
+            certificate.out_of_domain,
+        ):
+            if failure is None or failure.step is None:
                 continue
-            move = system.transitions[dropped.step]
-            claim = claims.get(dropped.name)
-            if isinstance(claim, StepInvariant):
-                target = holds(claim.violation(move.step))
-            elif claim is None:
-                target = system.net.both(holds(move.step.enabled), -move.guard)
+            transition = system.transitions[failure.step]
+            predicate = unrefuted.get(failure.name)
+            if isinstance(predicate, StepInvariant):
+                violation = encode(predicate.violation(transition.step))
+            elif predicate is None:
+                # This failure is a step that takes a value out of its domain.
+                violation = system.net.both(encode(transition.step.enabled), -transition.guard)
             else:
-                target = system.net.both(move.guard, -move.after(holds(claim.expr)))
-            if not solver.allows(target):
+                violation = system.net.both(transition.guard, -transition.after(encode(predicate.expr)))
+            if not solver.allows(violation):
                 continue
-            for like in proof.starts(move.test):
+            for nearest_sample in search.starts(transition.test):
                 for _ in range(_REFINEMENT_ROUNDS):  # Each round starts from the sample nearest to the last CTI.
-                    solver.resemble(like.bits)
-                    solver.allows(target)
-                    distances = np.count_nonzero(core != solver.model(), axis=1)
-                    like = proof.samples.core[distances.argmin()]
+                    solver.resemble(nearest_sample.bits)
+                    solver.allows(violation)
+                    distances = np.count_nonzero(corpus != solver.model(), axis=1)
+                    nearest_sample = search.samples.core[distances.argmin()]
                     state = system.decoded(solver.model())
-                    yield distances.min(), Dropped(dropped.name, Reason.NOT_INDUCTIVE, state, dropped.step, assumed)
+                    yield distances.min(), Dropped(failure.name, Reason.NOT_INDUCTIVE, state, failure.step, assumptions)
 
 
 def clauses_of(claim: Expr, depth: int = 2) -> list[Expr]:
-    """Its conjuncts, with `a | (b & c)` split into `a | b` and `a | c` this many times over."""
+    """Return the formula's conjuncts, splitting `a | (b & c)` into `a | b` and `a | c` up to `depth` levels deep."""
     if claim.op is Op.AND:
-        return [part for arg in claim.args for part in clauses_of(arg, depth)]
+        return [clause for arg in claim.args for clause in clauses_of(arg, depth)]
     if claim.op is Op.NOT and claim.args[0].op is Op.OR:
         return clauses_of(ex.conjunction(map(ex.negate, claim.args[0].args)), depth)
-    inner = [arg for arg in claim.args if arg.op is Op.AND]
-    if claim.op is not Op.OR or not depth or len(inner) != 1:
+    conjunctions = [arg for arg in claim.args if arg.op is Op.AND]
+    if claim.op is not Op.OR or not depth or len(conjunctions) != 1:
         return [claim]
-    rest = [arg for arg in claim.args if arg is not inner[0]]
-    return [part for arg in inner[0].args for part in clauses_of(ex.disjunction([*rest, arg]), depth - 1)]
+    other_disjuncts = [arg for arg in claim.args if arg is not conjunctions[0]]
+    return [
+        clause
+        for arg in conjunctions[0].args
+        for clause in clauses_of(ex.disjunction([*other_disjuncts, arg]), depth - 1)
+    ]
 
 
 def within_domains(protocol: Protocol) -> Iterator[Expr]:
-    """For each step, that it is disabled or assigns no value outside a domain."""
+    """Yield for each step the condition that it is disabled or assigns no value outside a variable's domain."""
     for step in protocol.steps:
-        outside = []
-        for value, domain in ((each.value, protocol.cells[each.cell].domain) for each in step.updates):
+        out_of_domain = []
+        for value, domain in ((update.value, protocol.cells[update.cell].domain) for update in step.updates):
             if value.sort == INT:
-                outside += [ex.less(value, ex.constant(domain.low)), ex.less(ex.constant(domain.high), value)]
+                out_of_domain += [ex.less(value, ex.constant(domain.low)), ex.less(ex.constant(domain.high), value)]
             else:
                 codes = (code for code in range(value.low, value.high + 1) if code not in domain.codes())
-                outside += [ex.equal(value, ex.constant(code, value.sort)) for code in codes]
-        yield ex.disjunction([ex.negate(step.enabled), ex.negate(ex.disjunction(outside))])
+                out_of_domain += [ex.equal(value, ex.constant(code, value.sort)) for code in codes]
+        yield ex.disjunction([ex.negate(step.enabled), ex.negate(ex.disjunction(out_of_domain))])

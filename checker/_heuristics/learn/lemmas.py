@@ -1,7 +1,13 @@
-"""Learned lemmas, and their stored form, which names cells and values so that it survives edits to the protocol.
+"""Converts learned lemmas to and from JSON, so that a later check can try them again without learning.
 
-`nodes` lists expressions, each as its operation and the positions of its arguments. `new` and `written` list lemmas,
-each as the positions of a clause and its images. The written ones are parts of the protocol's own lemmas.
+The learner packs its result here, and `_decide/methods/` restores it. The stored form refers to state variables and
+values by name, so it survives edits to the protocol. It has three keys:
+
+- `nodes` lists expressions, each as its operation and the indices of its arguments, such as `["not", 3]`.
+- `new` lists the lemmas that the learner invented.
+- `written` lists the parts of the protocol's handwritten lemmas that the proof uses.
+
+A lemma is a list of indices into `nodes`: a clause, followed by its copies with the replicas renamed.
 """
 
 from __future__ import annotations
@@ -23,66 +29,85 @@ _BUILDERS: Final[dict[str, Callable[..., Expr]]] = {
     "and": lambda *args: ex.conjunction(args),
     "or": lambda *args: ex.disjunction(args),
     "if": ex.choose,
-    **{each.__name__: each for each in (ex.equal, ex.less, ex.add, ex.subtract, ex.multiply)},
+    **{builder.__name__: builder for builder in (ex.equal, ex.less, ex.add, ex.subtract, ex.multiply)},
 }
 _MISFITS: Final = (ModelError, LookupError, TypeError, ValueError)
 
 
 @dataclass(frozen=True)
 class Learned:
-    """Unconfirmed lemmas. `new` has one clause for each of the first of them: those that nobody had written."""
+    """Lemmas that are not proved yet, with their JSON form in `stored`.
+
+    The invented lemmas come first in `lemmas`, and `new_clauses` has one representative clause for each of them.
+    """
 
     lemmas: tuple[Predicate, ...]
     stored: Any
     new: tuple[Expr, ...] = ()
 
 
-def learned(protocol: Protocol, new: Sequence[Sequence[Expr]], written: Sequence[Sequence[Expr]] = ()) -> Learned:
-    """Each lemma is given as a clause and its images."""
-    named = {each.sort: Option(each) for each in protocol.named_domains}
-    places = {node: at for at, node in enumerate(ex.walk(clause for each in (*new, *written) for clause in each))}
+def learned(
+    protocol: Protocol, new_lemmas: Sequence[Sequence[Expr]], written_lemmas: Sequence[Sequence[Expr]] = ()
+) -> Learned:
+    """Build the predicates and the JSON form of lemmas, each of which is a clause with its symmetric copies."""
+    domain_by_sort = {domain.sort: Option(domain) for domain in protocol.named_domains}
+    node_indices = {
+        node: index
+        for index, node in enumerate(ex.walk(clause for lemma in (*new_lemmas, *written_lemmas) for clause in lemma))
+    }
 
-    def operands(node: Expr) -> list[Any]:
+    def encode_operands(node: Expr) -> list[Any]:
         if node.is_constant:
-            return [node.sort, named[node.sort].to_json(node.value) if node.sort in named else int(node.value)]
-        return [str(protocol.cells[node.value].path)] if node.op is Op.READ else [places[arg] for arg in node.args]
+            return [
+                node.sort,
+                domain_by_sort[node.sort].to_json(node.value) if node.sort in domain_by_sort else int(node.value),
+            ]
+        return (
+            [str(protocol.cells[node.value].path)] if node.op is Op.READ else [node_indices[arg] for arg in node.args]
+        )
 
-    stored = {"nodes": [[node.op.value, *operands(node)] for node in places]}
-    for key, lemmas in ("new", new), ("written", written):
-        stored[key] = [[places[clause] for clause in each] for each in lemmas]
-    formulas = (Formula(Shape.ATOM, ex.conjunction(each)) for each in (*new, *written))
-    predicates = (Predicate(f"learned lemma {number}", each, None, "") for number, each in enumerate(formulas, 1))
-    return Learned(tuple(predicates), stored, tuple(each[0] for each in new))
+    stored = {"nodes": [[node.op.value, *encode_operands(node)] for node in node_indices]}
+    for key, lemmas in ("new", new_lemmas), ("written", written_lemmas):
+        stored[key] = [[node_indices[clause] for clause in lemma] for lemma in lemmas]
+    formulas = (Formula(Shape.ATOM, ex.conjunction(lemma)) for lemma in (*new_lemmas, *written_lemmas))
+    predicates = (Predicate(f"learned lemma {number}", formula, None, "") for number, formula in enumerate(formulas, 1))
+    return Learned(tuple(predicates), stored, tuple(lemma[0] for lemma in new_lemmas))
 
 
 def restored(protocol: Protocol, stored: object) -> Learned:
-    """The clauses of any value that make sense in this protocol. They may be false."""
+    """Read stored lemmas, skipping whatever is malformed or has no meaning in this protocol.
+
+    `stored` may be any value. The lemmas may be false after an edit, so the caller must prove them again.
+    """
     cells = {str(cell.path): cell.read() for cell in protocol.cells}
-    named = {each.sort: Option(each) for each in protocol.named_domains}
+    domain_by_sort = {domain.sort: Option(domain) for domain in protocol.named_domains}
     nodes: dict[int, Expr] = {}
 
-    def lists(key: str) -> list[list[Any]]:
+    def read_lists(key: str) -> list[list[Any]]:
         entries = stored.get(key) if isinstance(stored, dict) else None
         if not isinstance(entries, list):
             return []
         return [entry if isinstance(entry, list) else [] for entry in entries]
 
-    def built(operation: str, *args: Any) -> Expr:
+    def build_node(operation: str, *args: Any) -> Expr:
         if operation == Op.CONSTANT.value:
             sort, value = args
-            is_plain = type(value) is int and (sort == INT or value in (0, 1)) if sort in (INT, BOOL) else False
-            return ex.constant(value if is_plain else named[sort].code_of(value), sort)
+            is_int_or_bool = type(value) is int and (sort == INT or value in (0, 1)) if sort in (INT, BOOL) else False
+            return ex.constant(value if is_int_or_bool else domain_by_sort[sort].code_of(value), sort)
         return cells[args[0]] if operation == Op.READ.value else _BUILDERS[operation](*(nodes[arg] for arg in args))
 
-    for at, node in enumerate(lists("nodes")):
+    for index, node in enumerate(read_lists("nodes")):
         with suppress(*_MISFITS):
-            expr = built(*node)
+            expr = build_node(*node)
             if max(-expr.low, expr.high) < 2**63:  # Every value must fit in a signed 64-bit word.
-                nodes[at] = expr
-    clauses = {at: node for at, node in nodes.items() if node.sort == BOOL and not node.is_constant}
+                nodes[index] = expr
+    clauses = {index: node for index, node in nodes.items() if node.sort == BOOL and not node.is_constant}
 
-    def lemmas(key: str) -> list[list[Expr]]:
-        valid_clauses = ([clauses[at] for at in indices if type(at) is int and at in clauses] for indices in lists(key))
+    def read_lemmas(key: str) -> list[list[Expr]]:
+        valid_clauses = (
+            [clauses[index] for index in indices if type(index) is int and index in clauses]
+            for indices in read_lists(key)
+        )
         return [lemma for lemma in valid_clauses if lemma]
 
-    return learned(protocol, lemmas("new"), lemmas("written"))
+    return learned(protocol, read_lemmas("new"), read_lemmas("written"))

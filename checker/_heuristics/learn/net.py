@@ -1,8 +1,12 @@
-"""A circuit that is evaluated on many states at once, so that no protocol has to be compiled.
+"""A Boolean circuit that can be evaluated in many states at once, by bit-parallel simulation.
 
-A state has a Boolean for each input. A *table* has a row of words for each input or literal, and in it one bit, or
-*lane*, for each state. Its width is a multiple of a *block* of 256 lanes. A row `(n, c, t, e)` of code sets gate `n` to
-`t if c else e`.
+The lemma learner encodes a protocol as such a circuit, and uses it both for SAT queries and for testing guesses on
+samples. The native loops in `kernels.py` interpret the circuit, so no protocol has to be compiled. Their code consists
+of rows `(n, c, t, e)`, each of which sets gate `n` to `t if c else e`. A literal is a gate's number, negative for its
+negation.
+
+A state is a Boolean for each input. Many states form a table of 64-bit words, in which bit `j` of row `i` is the value
+of input `i` in state `j`. Such a bit position is called a lane, and tables are padded to whole blocks of 256 lanes.
 """
 
 from __future__ import annotations
@@ -35,58 +39,66 @@ class GaveUp(Exception):
 
 
 def packed(states: Sequence[Array] | Array) -> Array:
-    """A table of the states, which repeat to fill the last block."""
+    """Return a table of the states, which are repeated to fill the last block."""
     padded_count = len(states) + -len(states) % LANES
-    filled = np.asarray(states)[np.arange(padded_count) % len(states)]
-    return np.packbits(np.ascontiguousarray(filled.T), axis=1, bitorder="little").view(np.int64)
+    padded_states = np.asarray(states)[np.arange(padded_count) % len(states)]
+    return np.packbits(np.ascontiguousarray(padded_states.T), axis=1, bitorder="little").view(np.int64)
 
 
 def lanes(row: Array) -> Array:
+    """Return the indices of the bits that are set in a row."""
     return np.unpackbits(row.view(np.uint8), bitorder="little").view(bool).nonzero()[0]
 
 
 def counts(table: Array) -> Array:
-    """The number of lanes that are set in each row."""
+    """Return the number of bits that are set in each row."""
     return np.asarray(np.bitwise_count(table.view(np.uint64)) @ np.ones(table.shape[1], np.int16))
 
 
-def address(items: Array) -> int:
-    """Refuses an array that is not contiguous."""
-    return ctypes.addressof(ctypes.c_char.from_buffer(items)) if items.size else 0  # type: ignore[arg-type]
+def address(buffer: Array) -> int:
+    """Return the address of an array's data, for a native loop. An array that is not contiguous is refused."""
+    return ctypes.addressof(ctypes.c_char.from_buffer(buffer)) if buffer.size else 0  # type: ignore[arg-type]
 
 
 @cache
 def _kernels(kept: Cache) -> tuple[dict[str, Any], object]:
+    """Return the native loops by name, and the library that must outlive them. Compile them unless they are cached."""
+
     def source() -> str:
         from tidegauge.checker._heuristics.learn import kernels
 
         return simplified(kernels.source(_KERNELS))
 
-    identity = [code_hash("tidegauge.checker._heuristics.learn.kernels")]
-    loaded = load_object(kept_object(kept, "loop", identity, source)[0], _KERNELS)
-    entry = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_char_p)
-    return {name: entry(at) for name, at in loaded.addresses.items()}, loaded
+    cache_key = [code_hash("tidegauge.checker._heuristics.learn.kernels")]
+    library = load_object(kept_object(kept, "loop", cache_key, source)[0], _KERNELS)
+    signature = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_char_p)
+    return {name: signature(entry_point) for name, entry_point in library.addresses.items()}, library
 
 
 class Net(Circuit):
-    """All inputs must be made before any gate. `reads` has for each gate a bit for each input below it."""
+    """A circuit that also records its gates as code for the native loops. Create all inputs before any gate.
+
+    `input_masks` has a bit mask for each gate, of the inputs on which the gate depends.
+    """
 
     def __init__(self, kept: Cache) -> None:
         super().__init__()
         self._kernels = _kernels(kept)[0]
+        # The first two inputs are reserved: number 0 is unused, and number 1 is the constant TRUE.
         self.inputs = 2
         self.reads = [0, 0]
         self._code = array("q", [0] * 4 + [TRUE] * 4)
         self._first_rows = array("q", [0, 1, 2])
-        # Pages are taken only when they are used. The values begin at a cache line.
-        room = np.zeros(WORDS * _MOST_GATES + 8, np.int64)
-        padding_words = -address(room) % _CACHE_LINE_BYTES // 8
-        self.values = room[padding_words:][: WORDS * _MOST_GATES].reshape(-1, WORDS)
+        # The operating system allocates pages only when they are used. The values are aligned to a cache line.
+        buffer = np.zeros(WORDS * _MOST_GATES + 8, np.int64)
+        padding_words = -address(buffer) % _CACHE_LINE_BYTES // 8
+        self.values = buffer[padding_words:][: WORDS * _MOST_GATES].reshape(-1, WORDS)
         self._seen = np.zeros(_MOST_GATES, bool)
         self.masks = np.zeros(_MOST_GATES, np.int64)
 
     def call(self, kernel: str, *arguments: Any) -> int:
-        words = [address(each) if type(each) is np.ndarray else each for each in arguments]
+        """Call the loop of this name in `kernels.py`, passing arrays by address."""
+        words = [address(argument) if type(argument) is np.ndarray else argument for argument in arguments]
         return int(self._kernels[kernel](array("q", words).tobytes()))
 
     def variable(self, implying: Literal = TRUE) -> Literal:
@@ -97,43 +109,56 @@ class Net(Circuit):
         return super().variable(implying)
 
     def _gate(self, gate: Gate) -> Literal:
-        reads = self.reads
+        """Return the number of a gate, which is a tuple of AND or IF and its arguments. Emit code if the gate is
+        new.
+        """
+        input_masks = self.reads
         number = self._numbers.setdefault(gate, len(self.gates))
-        if number == len(reads):
+        if number == len(input_masks):
             if number * max(1, self.inputs // _INPUTS_PER_GATE_UNIT) >= _MOST_GATES:
                 raise GaveUp
             self.gates.append(gate)
             self._code.extend((number, gate[1], gate[2], gate[3] if gate[0] == IF else FALSE))
-            read = reads[abs(gate[1])] | reads[abs(gate[2])]
+            input_mask = input_masks[abs(gate[1])] | input_masks[abs(gate[2])]
             for arg in gate[3:]:
-                read |= reads[abs(arg)]
+                input_mask |= input_masks[abs(arg)]
                 if gate[0] != IF:  # Each further argument of an AND takes one more row.
                     self._code.extend((number, number, arg, FALSE))
-            reads.append(read)
+            input_masks.append(input_mask)
             self._first_rows.append(len(self._code) // 4)
         return number
 
     def code_below(self, roots: Array) -> Array:
-        """In the order of evaluation. Each input that is read has a row too."""
+        """Return the rows of code on which the roots depend, in evaluation order. Each input read has a row too."""
         code = np.frombuffer(self._code, np.int64).reshape(-1, 4)
-        found = np.empty(len(code), np.int64)
-        size = self.call("below", code, self._first_rows.buffer_info()[0], roots, len(roots), self._seen, found)
-        return code.take(np.sort(found[:size].astype(np.int32)), axis=0)
+        row_indices = np.empty(len(code), np.int64)
+        row_count = self.call(
+            "below", code, self._first_rows.buffer_info()[0], roots, len(roots), self._seen, row_indices
+        )
+        return code.take(np.sort(row_indices[:row_count].astype(np.int32)), axis=0)
 
 
 class Cone:
-    """Evaluates some literals."""
+    """Evaluates some literals, the `roots`, by running only the gates on which they depend."""
 
     def __init__(self, net: Net, roots: Sequence[Literal]) -> None:
         self._net = net
         self.roots = np.array(roots, np.int64)
         self._rows = net.code_below(self.roots)
-        inputs = int(self._rows[: net.inputs, 0].searchsorted(net.inputs))
-        self.inputs = self._rows[:inputs, 0]
-        self.code = self._rows[inputs:]
-        self.arguments = (net.values, address(self._rows), inputs, len(self._rows), address(self.roots), len(roots))
+        input_count = int(self._rows[: net.inputs, 0].searchsorted(net.inputs))
+        self.inputs = self._rows[:input_count, 0]
+        self.code = self._rows[input_count:]
+        self.arguments = (
+            net.values,
+            address(self._rows),
+            input_count,
+            len(self._rows),
+            address(self.roots),
+            len(roots),
+        )
 
     def on(self, table: Array) -> Array:
+        """Return a table with a row for each root and a lane for each state."""
         out = np.empty((len(self.roots), table.shape[1]), np.int64)
         self._net.call("on_table", *self.arguments, table, table.shape[1] // WORDS, out)
         return out
@@ -145,24 +170,25 @@ class Cone:
 
 
 class Substitution:
-    """Literals with some inputs replaced."""
+    """Rebuilds literals with some inputs replaced, for example by their values after a step."""
 
-    def __init__(self, net: Net, replaced: Mapping[Literal, Literal]) -> None:
+    def __init__(self, net: Net, replacements: Mapping[Literal, Literal]) -> None:
         self._net = net
-        self._known = dict(replaced)
-        self._changed = sum(1 << each for each in replaced)
+        self._known = dict(replacements)
+        self._changed = sum(1 << input_number for input_number in replacements)
 
     def of(self, literal: Literal) -> Literal:
-        net = self._net
+        circuit = self._net
         number = abs(literal)
-        if not net.reads[number] & self._changed:
+        if not circuit.reads[number] & self._changed:
             return literal
-        if (new := self._known.get(number)) is None:
-            gate = net.gates[number]
+        if (rewritten := self._known.get(number)) is None:
+            gate = circuit.gates[number]
             if len(gate) == 3:
-                new = net.both(self.of(gate[1]), self.of(gate[2]))
+                # This is an AND of two arguments.
+                rewritten = circuit.both(self.of(gate[1]), self.of(gate[2]))
             else:
                 args = [self.of(arg) for arg in gate[1:]]
-                new = net.where(*args) if gate[0] == IF else net.all_of(args)
-            self._known[number] = new
-        return new if literal > 0 else -new
+                rewritten = circuit.where(*args) if gate[0] == IF else circuit.all_of(args)
+            self._known[number] = rewritten
+        return rewritten if literal > 0 else -rewritten

@@ -1,7 +1,8 @@
-"""Extends the shipped lemmas to a design's own messages, of which they know nothing.
+"""Guesses lemmas about the messages that a user has added, which the built-in lemmas do not mention.
 
-If receiving a message breaks a lemma, the guess is that the lemma would hold if the message were received now. For
-example, what is true of the fetch offsets that a leader has recorded is also true of those that are on their way.
+If receiving such a message breaks a lemma, the guess is the weakest precondition: the lemma would hold if the message
+were received now. For example, what is true of the fetch offsets that a leader has recorded is also true of the offsets
+that are on their way. `proof_search.py` tries this before its general search for a lemma.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from tidegauge.checker._heuristics.learn.system import Lemma, System, Transition
 from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.expr import Expr, Op, negate, walk
 
-#: Messages that one guess may receive in a row.
+#: A guess can be derived from an earlier guess. This limits the number of steps in such a chain.
 _MOST_STEPS: Final = 3
 
 
@@ -23,30 +24,35 @@ class Preconditions:
         protocol = system.protocol
         self._system = system
         self._samples = samples
-        self._shipped = {each.name: each.expr for each in protocol.lemmas if each.place and each.place.is_ours}
-        self._custom = {each.name for each in protocol.actions if each._is_new}
+        self._shipped = {lemma.name: lemma.expr for lemma in protocol.lemmas if lemma.place and lemma.place.is_ours}
+        self._custom = {action.name for action in protocol.actions if action._is_new}
         self._unknown = {cell.read() for cell in protocol.cells}.difference(walk(self._shipped.values()))
         self._steps: dict[Lemma, int] = {}
 
-    def of(self, lemma: Lemma, move: Transition, target: Literal) -> Lemma | None:
-        """The weakest precondition, less the guards on shipped variables that no sample needs: a message may wait
-        until they are true."""
-        step = move.step
-        steps = 0 if lemma.name in self._shipped else self._steps.get(lemma, _MOST_STEPS)
-        if steps == _MOST_STEPS or step.action not in self._custom:
+    def of(self, lemma: Lemma, transition: Transition, target: Literal) -> Lemma | None:
+        """Return a lemma that keeps the transition from breaking `lemma`, or None if this heuristic does not apply.
+
+        The new lemma forbids a conjunction (`cube`): the step is enabled, and `lemma` is false after it. Guards that
+        read only variables of the built-in lemmas are left out unless a reachable sample needs them, because a message
+        may wait until those guards become true.
+        """
+        step = transition.step
+        depth = 0 if lemma.name in self._shipped else self._steps.get(lemma, _MOST_STEPS)
+        if depth == _MOST_STEPS or step.action not in self._custom:
             return None
-        clause = lemma.clauses()[list(map(move.after, lemma.bad)).index(target)]
+        # Find the symmetric copy of the lemma that the step breaks.
+        clause = lemma.clauses()[list(map(transition.after, lemma.bad)).index(target)]
         guards = step.enabled.args if step.enabled.op is Op.AND else [step.enabled]
         new_values = {update.cell: update.value for update in step.updates}
         cube = [negate(substituted(clause, new_values)), *guards]
         if self._unknown.isdisjoint(walk(cube)) or self._is_refuted(cube):
             return None
-        for guard in (each for each in reversed(guards) if self._unknown.isdisjoint(walk([each]))):
+        for guard in (guard for guard in reversed(guards) if self._unknown.isdisjoint(walk([guard]))):
             shorter_cube = [condition for condition in cube if condition is not guard]
             if not self._is_refuted(shorter_cube):
                 cube = shorter_cube
         guess = Lemma(self._system, cube)
-        self._steps[guess] = steps + 1
+        self._steps[guess] = depth + 1
         return guess
 
     def _is_refuted(self, cube: list[Expr]) -> bool:

@@ -1,4 +1,14 @@
-"""The search for a proof: which lemma to work on, what to guess when a step breaks it, and when to start afresh."""
+"""The main loop of invariant inference: which lemma to prove next, what to guess, and when to start afresh.
+
+`Learner` calls `initialise`, perhaps `repair`, and then `prove_goals`. For each needed lemma and each step, SAT looks
+for a counterexample to induction (CTI): a state in which the candidates hold and from which the step breaks the lemma.
+If the step does so from a sampled reachable state, the lemma is false and is removed. Otherwise the search guesses a
+new lemma, which forbids a cube (a conjunction of simple conditions) that contains CTIs and no sample.
+
+A guess has a price, which is low if it is simple and excludes many CTIs. Expensive guesses are postponed, since a cheap
+guess elsewhere may make them unnecessary. Samples come from random walks, and are held in a large pool that is renewed
+and a small permanent corpus.
+"""
 
 from __future__ import annotations
 
@@ -44,11 +54,11 @@ _WIDEST_SEARCH: Final = (50_000, 2)
 
 
 class Violated(Exception):
-    """Its argument is a sample that violates a goal."""
+    """A goal is false. The exception's argument is a reachable sample that violates it."""
 
 
 class Proof:
-    """Its generators yield wherever the work may pause. `false` names the written claims that a sample has refuted."""
+    """A search for an inductive set of lemmas. Its generators yield wherever the caller may pause the work."""
 
     def __init__(self, system: System, atoms: Atoms) -> None:
         self.system = system
@@ -56,107 +66,121 @@ class Proof:
         self.samples = Samples(system, atoms)
         self.ledger = Ledger(system)
         self._preconditions = Preconditions(system, self.samples)
+        # The names of the lemmas that a sample has refuted. A guess has the name "".
         self.false: set[str] = set()
-        self._breakers = list(self.ledger.steps)  # the step that last broke a candidate is first
-        self._guesses: set[Lemma] = set()  # refuted ones too, but no siblings
+        self._breakers = list(self.ledger.steps)
+        self._guesses: set[Lemma] = set()  # This includes refuted guesses, but no shifted copies.
         self._bar = _FIRST_BAR
         self._blocks = _INITIAL_POOL_BLOCKS
         self._refuted = self._renew_at = self._followed = 0
 
-    def begin(self, goals: Iterable[tuple[str, Expr]], seeds: Iterable[tuple[str, Expr]]) -> Iterator[None]:
-        """Both are named clauses. A seed is believed until it is refuted, and is proved only if a goal needs it."""
-        ledger = self.ledger
-        known = {FALSE}
-        for clauses in goals, seeds:
-            ledger.goals = dict.fromkeys(ledger.live)
+    def begin(self, goals: Iterable[tuple[str, Expr]], candidates: Iterable[tuple[str, Expr]]) -> Iterator[None]:
+        """Load the goals and the first candidates, both as named clauses, and draw the first samples.
+
+        A candidate is assumed until it is refuted, and is proved only if a goal needs it.
+        """
+        graph = self.ledger
+        known_violations = {FALSE}
+        for clauses in goals, candidates:
+            # On the second pass, the graph holds exactly the goals.
+            graph.goals = dict.fromkeys(graph.live)
             for name, clause in clauses:
-                if self.system.literal(negate(clause)) not in known:
+                if self.system.literal(negate(clause)) not in known_violations:
                     lemma = Lemma(self.system, [negate(clause)], name=name)
-                    ledger.add(lemma)
-                    known.update(lemma.bad)
+                    graph.add(lemma)
+                    known_violations.update(lemma.bad)
         self._watch(Batch.of(self.samples.initial))
         yield from self._sample()
         solver = self.system.solver(self.system.given)
-        switches = {solver.switch(each.images): each for each in ledger.live if each not in ledger.goals}
-        for goal in ledger.goals:  # one that follows from the seeds needs no induction of its own
-            if not solver.allows(goal.bad[0], switches):
-                used = dict.fromkeys(switches[each] for each in sorted(solver.core() & switches.keys()))
-                ledger.live[goal] = {}
-                ledger.support[goal] = dict.fromkeys(ledger.steps, used)
+        lemma_by_activation = {solver.switch(lemma.images): lemma for lemma in graph.live if lemma not in graph.goals}
+        for goal in graph.goals:  # A goal that follows from the candidates needs no induction of its own.
+            if not solver.allows(goal.bad[0], lemma_by_activation):
+                support = dict.fromkeys(
+                    lemma_by_activation[literal] for literal in sorted(solver.core() & lemma_by_activation.keys())
+                )
+                graph.live[goal] = {}
+                graph.support[goal] = dict.fromkeys(graph.steps, support)
 
-    def repair(self, suspects: Container[str]) -> Generator[None, None, bool]:
-        """Whether a few guesses make all written claims inductive, presuming that only the `suspects` among the
-        actions can break a written lemma. What it establishes also serves `complete`."""
-        ledger = self.ledger
+    def repair(self, suspect_actions: Container[str]) -> Generator[None, None, bool]:
+        """Return whether a few guesses make all goals and handwritten lemmas inductive.
 
-        def matters(lemma: Lemma, step: Obligations) -> bool:
-            return not lemma.name or lemma in ledger.goals or step.transition.step.action in suspects
+        This presumes that only the suspect actions can break a handwritten lemma. `prove_goals` reuses the proofs.
+        """
+        graph = self.ledger
+
+        def needs_proof(lemma: Lemma, prover: Obligations) -> bool:
+            return not lemma.name or lemma in graph.goals or prover.transition.step.action in suspect_actions
 
         while self.false <= {""} and len(self._guesses) <= _MOST_IN_REPAIR:
-            ledger.collect(each for each in ledger.live if each.name)
-            unfinished = {
-                lemma: {step: price for step, price in ledger.live[lemma].items() if matters(lemma, step)}
-                for lemma in ledger.needed
+            graph.collect(lemma for lemma in graph.live if lemma.name)
+            open_obligations = {
+                lemma: {prover: price for prover, price in graph.live[lemma].items() if needs_proof(lemma, prover)}
+                for lemma in graph.needed
             }
-            prices = [price for steps in unfinished.values() for price in steps.values()]
+            prices = [price for provers in open_obligations.values() for price in provers.values()]
             if not prices:
                 return True
             self._bar = max(_FIRST_BAR, min(prices))
-            guesses = len(self._guesses)
-            for lemma, steps in unfinished.items():
-                if lemma in ledger.live and len(self._guesses) == guesses:
-                    yield from self._establish(lemma, steps)
+            guess_count = len(self._guesses)
+            for lemma, provers in open_obligations.items():
+                if lemma in graph.live and len(self._guesses) == guess_count:
+                    yield from self._establish(lemma, provers)
         return False
 
     def complete(self) -> Iterator[None]:
-        """Ends when the needed lemmas are inductive. Raises `Violated` and `GaveUp`."""
-        ledger = self.ledger
+        """Work until all lemmas that the goals need are inductive. Raise `GoalViolated` or `GaveUp` on failure."""
+        graph = self.ledger
         restart_at = _FIRST_RESTART
         self._bar = _FIRST_BAR
         prune_at = _PRUNE_AFTER
         while True:
-            ledger.collect()
+            graph.collect()
             if len(self._guesses) > prune_at:
-                ledger.prune()
+                graph.prune()
                 prune_at = len(self._guesses) * 9 // 8 + _PRUNE_AFTER
-            unfinished = [each for each in ledger.needed if ledger.live[each]]
-            if not unfinished:
+            open_lemmas = [lemma for lemma in graph.needed if graph.live[lemma]]
+            if not open_lemmas:
                 return
-            if self._refuted >= restart_at:  # the guesses so far were made with poorer samples
-                for guess in ledger.unproved_guesses():
-                    ledger.remove(guess)
-                ledger.live = {each: dict.fromkeys(steps, 0) for each, steps in ledger.live.items()}
+            # Restart, because the guesses so far were made with poorer samples.
+            if self._refuted >= restart_at:
+                for guess in graph.unproved_guesses():
+                    graph.remove(guess)
+                graph.live = {lemma: dict.fromkeys(provers, 0) for lemma, provers in graph.live.items()}
                 self._bar = _FIRST_BAR
                 restart_at = 2 * restart_at
-            elif due := [each for each in unfinished if min(ledger.live[each].values()) <= self._bar]:
-                cheapest = min(due, key=lambda each: each.cost)
-                yield from self._establish(cheapest, ledger.live[cheapest])
+            elif affordable_lemmas := [lemma for lemma in open_lemmas if min(graph.live[lemma].values()) <= self._bar]:
+                cheapest = min(affordable_lemmas, key=lambda lemma: lemma.cost)
+                yield from self._establish(cheapest, graph.live[cheapest])
             else:
                 self._bar += _PRICE_LIMIT_INCREMENT
 
     def _establish(self, lemma: Lemma, steps: Iterable[Obligations]) -> Iterator[None]:
-        ledger = self.ledger
-        for step in [step for step in steps if ledger.live[lemma][step] <= self._bar]:
-            extra = set[Lemma]()
+        """Block CTIs until each step preserves the lemma or needs too expensive a guess, or the lemma is refuted.
+
+        `graph.candidates[lemma]` maps each step that is still open to the price of its postponed guess.
+        """
+        graph = self.ledger
+        for prover in [prover for prover in steps if graph.live[lemma][prover] <= self._bar]:
+            new_premises = set[Lemma]()
             support = Lemmas()
-            price = 0
-            for target in step.targets(lemma):
-                while not price and step.counterexample(lemma, target, extra, support) is not None:
-                    price = self._guess(step, lemma, target, extra)
+            postponed_price = 0
+            for query in prover.targets(lemma):
+                while not postponed_price and prover.counterexample(lemma, query, new_premises, support) is not None:
+                    postponed_price = self._guess(prover, lemma, query, new_premises)
                     yield from self._sample()
-                    if lemma not in ledger.live:
+                    if lemma not in graph.live:
                         return
-            ledger.live[lemma][step] = price
-            ledger.support[lemma][step] = support
-            if not price and support.keys() <= ledger.live.keys():
-                del ledger.live[lemma][step]
+            graph.live[lemma][prover] = postponed_price
+            graph.support[lemma][prover] = support
+            if not postponed_price and support.keys() <= graph.live.keys():
+                del graph.live[lemma][prover]
             if not support:
-                del ledger.support[lemma][step]
-            ledger.needed |= support
+                del graph.support[lemma][prover]
+            graph.needed |= support
             yield
 
     def _sample(self) -> Iterator[None]:
-        """Renews the pool when that is due, and walks on from each state that has refuted a lemma."""
+        """Renew the pool when that is due, and walk on from each state that has refuted a lemma."""
         if len(self._guesses) >= self._renew_at:
             yield from map(self._watch, self.samples.renew(self._blocks))
             self._renew_at += self._blocks // _BLOCKS_PER_EXTRA_GUESS + _MIN_GUESSES_PER_POOL
@@ -168,9 +192,10 @@ class Proof:
         yield
 
     def _watch(self, batch: Batch) -> None:
-        cone, owners = self.ledger.watched
-        true_outputs = np.flatnonzero(cone.on(batch.table).any(axis=1))
-        for lemma in dict.fromkeys(owners[at] for at in true_outputs):
+        """Remove each candidate that is false in a batch of reachable states. Raise `GoalViolated` for a goal."""
+        evaluator, lemma_of_output = self.ledger.watched
+        true_outputs = np.flatnonzero(evaluator.on(batch.table).any(axis=1))
+        for lemma in dict.fromkeys(lemma_of_output[index] for index in true_outputs):
             sample = self.samples.violation(lemma, batch)
             assert sample is not None
             if lemma in self.ledger.goals:
@@ -181,82 +206,106 @@ class Proof:
             self._refuted += lemma in self._guesses
 
     def _guess(self, step: Obligations, lemma: Lemma, target: Literal, extra: set[Lemma]) -> int:
-        """Refutes the lemma, or adds one that excludes counterexamples, or returns the price of one that must wait."""
+        """Add a lemma that excludes CTIs of the query, or remove `lemma` if such a CTI is reachable.
+
+        Return 0 in both cases. If the best guess is too expensive for now, return its price instead.
+        """
         samples = self.samples
-        breaking = [step.transition.guard, target]
-        cubes = None
-        cone = Cone(self.system.net, breaking)
-        pooled = samples.in_pool(breaking)
-        while not (reached := next(iter(samples.in_core(cone)), pooled)):
-            if cubes is None and (before := self._preconditions.of(lemma, step.transition, target)):
-                self.ledger.add(before)
+        cti_conditions = [step.transition.guard, target]
+        cube_search = None
+        evaluator = Cone(self.system.net, cti_conditions)
+        pool_cti = samples.in_pool(cti_conditions)
+        # A cube that turns out to be reachable adds a sample to the corpus, so the next round finds other cubes.
+        while not (reachable_cti := next(iter(samples.in_core(evaluator)), pool_cti)):
+            if cube_search is None and (precondition := self._preconditions.of(lemma, step.transition, target)):
+                self.ledger.add(precondition)
                 return 0
-            cubes = cubes or self._cubes(step, lemma, target, extra)
-            found = cubes.search(*_NARROW_SEARCH)
-            if all(price > _FIRST_BAR for price in found.values()):  # a cheap cube may need an atom of low rank
-                found = dict(sorted((found | cubes.search(*_WIDE_SEARCH)).items(), key=lambda each: each[1]))
-            found = found or cubes.search(*_WIDEST_SEARCH)
-            if not found:
+            cube_search = cube_search or self._cubes(step, lemma, target, extra)
+            cube_prices = cube_search.search(*_NARROW_SEARCH)
+            # A cheap cube may need a condition that the narrow search left out.
+            if all(price > _FIRST_BAR for price in cube_prices.values()):
+                cube_prices = dict(
+                    sorted((cube_prices | cube_search.search(*_WIDE_SEARCH)).items(), key=lambda entry: entry[1])
+                )
+            cube_prices = cube_prices or cube_search.search(*_WIDEST_SEARCH)
+            if not cube_prices:
                 raise GaveUp
-            if (price := min(found.values())) > self._bar:
+            if (price := min(cube_prices.values())) > self._bar:
                 return price
-            if good := self._unrefuted(found):
-                inductive = next(filter(self._is_inductive, good), None) if len(good) > 1 else None
-                if inductive or not samples.refutes_nearby(good[0]):
-                    guess = self._believe(inductive or good[0])
+            if viable_cubes := self._unrefuted(cube_prices):
+                inductive_cube = next(filter(self._is_inductive, viable_cubes), None) if len(viable_cubes) > 1 else None
+                if inductive_cube or not samples.refutes_nearby(viable_cubes[0]):
+                    guess = self._believe(inductive_cube or viable_cubes[0])
                     extra.add(guess)
                     self._guesses.add(guess)
                     return 0
-        self._watch(Batch.of([reached.after(step.transition)]))
+        self._watch(Batch.of([reachable_cti.after(step.transition)]))
         return 0
 
-    def starts(self, cone: Cone) -> list[Sample]:
-        """Reachable states for the models to resemble, so that these share only what is essential."""
-        others = (self.samples.core[at] for at in self.system.dice.integers(len(self.samples.core), size=MODELS))
-        return [*self.samples.in_core(cone, MODELS), *others][:MODELS]
+    def starts(self, guard: Cone) -> list[Sample]:
+        """Pick reachable states for the solver's CTIs to resemble, preferring states in which the guard holds.
+
+        CTIs that resemble different states have only the essential cause in common.
+        """
+        random_samples = (
+            self.samples.core[index] for index in self.system.dice.integers(len(self.samples.core), size=MODELS)
+        )
+        return [*self.samples.in_core(guard, MODELS), *random_samples][:MODELS]
 
     def _cubes(self, step: Obligations, lemma: Lemma, target: Literal, extra: set[Lemma]) -> Cubes:
+        """Collect several CTIs, and vary them at random, once with the other lemmas as constraints and once without."""
         references = self.starts(step.transition.test)
-        found = (step.counterexample(lemma, target, extra, {}, sample.bits) for sample in references)
-        models = [each for each in found if each is not None]
-        breaking = [step.transition.guard, target]
-        usable_lemmas = (other for other in self.ledger.live if self.ledger.is_free(other) or other in extra)
-        premises = [-bad for premise in usable_lemmas for bad in premise.bad]
-        strict_ctis = cloud(self.system, models, [*breaking, *self.system.given, *premises])
-        relaxed_ctis = cloud(self.system, models, breaking)
+        answers = (step.counterexample(lemma, target, extra, {}, sample.bits) for sample in references)
+        ctis = [cti for cti in answers if cti is not None]
+        cti_conditions = [step.transition.guard, target]
+        usable_lemmas = (
+            candidate for candidate in self.ledger.live if self.ledger.is_free(candidate) or candidate in extra
+        )
+        premises = [-violation for premise in usable_lemmas for violation in premise.bad]
+        strict_ctis = cloud(self.system, ctis, [*cti_conditions, *self.system.given, *premises])
+        relaxed_ctis = cloud(self.system, ctis, cti_conditions)
         return Cubes(self.system, self._atoms, self.samples, [strict_ctis, relaxed_ctis])
 
     def _unrefuted(self, cubes: Iterable[Cube]) -> list[Cube]:
-        """The first few. A cube whose sibling is refuted only now has to wait for its new price."""
+        """Return the first few cubes that contain no sample.
+
+        A cube is also skipped if its copy at a neighbouring offset or epoch is refuted only now, since that raises its
+        price.
+        """
         samples = self.samples
         atoms = self._atoms
-        good = list[Cube]()
+        viable_cubes = list[Cube]()
         for cube in cubes:
-            cone = Cone(self.system.net, [atoms.literals[each] for each in cube])
-            fresh = samples.core[samples.flushed :]
-            if len(good) == _TRIED or len(fresh) > _MAX_NEW_SAMPLES:
+            evaluator = Cone(self.system.net, [atoms.literals[atom] for atom in cube])
+            new_samples = samples.core[samples.flushed :]
+            if len(viable_cubes) == _TRIED or len(new_samples) > _MAX_NEW_SAMPLES:
                 break
-            if not any(cone.at(each.bits).all() for each in fresh):
+            if not any(evaluator.at(sample.bits).all() for sample in new_samples):
                 is_already_penalised = any(map(samples.occurs, atoms.siblings(cube)))
-                siblings = [] if is_already_penalised else atoms.siblings(cube)
-                if not any(samples.refutes(atoms.lemma(each)) for each in (cube, *siblings)):
-                    good.append(cube)
-        return good
+                shifted_cubes = [] if is_already_penalised else atoms.siblings(cube)
+                if not any(samples.refutes(atoms.lemma(variant)) for variant in (cube, *shifted_cubes)):
+                    viable_cubes.append(cube)
+        return viable_cubes
 
     def _is_inductive(self, cube: Cube) -> bool:
-        """Whether it needs no lemma beyond the live ones."""
+        """Return whether the cube's lemma is inductive relative to the candidates. A failing step is tried first
+        next time.
+        """
         candidate = self._atoms.lemma(cube)
-        breaker = next((step for step in self._breakers if not step.preserves(candidate)), None)
-        self._breakers.sort(key=lambda step: step is not breaker)
-        return breaker is None
+        failing_prover = next((prover for prover in self._breakers if not prover.preserves(candidate)), None)
+        self._breakers.sort(key=lambda prover: prover is not failing_prover)
+        return failing_prover is None
 
     def _believe(self, cube: Cube) -> Lemma:
-        """Also its unrefuted siblings, which need a proof only if another proof comes to use them."""
+        """Add the cube's lemma, and its unrefuted copies at other offsets, records and epochs.
+
+        The copies need a proof only if another proof comes to use them.
+        """
         lemma = self._atoms.lemma(cube)
         self.ledger.add(lemma)
-        for sibling in self._atoms.siblings(cube):
-            other = self._atoms.lemma(sibling)
-            is_known = any(other.bad[0] in each.bad for each in self.ledger.live)
-            if not is_known and not self.samples.refutes(other):
-                self._believe(sibling)
+        for shifted_cube in self._atoms.siblings(cube):
+            shifted_lemma = self._atoms.lemma(shifted_cube)
+            is_known = any(shifted_lemma.bad[0] in candidate.bad for candidate in self.ledger.live)
+            if not is_known and not self.samples.refutes(shifted_lemma):
+                self._believe(shifted_cube)
         return lemma

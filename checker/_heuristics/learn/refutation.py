@@ -1,4 +1,8 @@
-"""Claims that a random walk refutes."""
+"""Looks for counterexamples to lemmas or invariants by random walks.
+
+When induction fails, `_decide/methods/` uses this to tell a lemma that is really false from a lemma that is only not
+inductive. Finding no trace proves nothing.
+"""
 
 from __future__ import annotations
 
@@ -14,24 +18,29 @@ from tidegauge.checker._heuristics.learn.walks import Sample, Walker
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol
 
+# A batch is 256 simultaneous walks. A sweep offers each step of the protocol once, in random order.
 _WALKS: Final = 128
 _SWEEPS: Final = 16
 
 
 def refuted(
-    protocol: Protocol, claims: Sequence[Predicate], given: InductionCertificate, cache: Cache
+    protocol: Protocol, predicates: Sequence[Predicate], given: InductionCertificate, cache: Cache
 ) -> Iterator[Trace]:
-    """A run to each, which the evaluator has replayed. Raises `TooWide`."""
+    """Yield a replayed trace for each predicate that some walk violates.
+
+    Raise `TooWide` if the protocol's numbers have too many values to be encoded as a circuit.
+    """
     system = System(protocol, given, Net(cache), lambda _: None)
     initial = [Sample(system.encoded(state)) for state in protocol.initial]
     walker = Walker(system, initial[0])
-    left = dict(enumerate(claims))
-    violations = Cone(system.net, [-system.now.holds(claim.expr) for claim in claims])
-    for batch in (walker.walk(initial, _SWEEPS) for _ in range(_WALKS) if left):
-        rows = violations.on(batch.table)
-        for at in [at for at in left if rows[at].any()]:
-            predicate = left.pop(at)
-            first_violation = batch.sample(int(lanes(rows[at])[0]))
+    unrefuted = dict(enumerate(predicates))
+    violations = Cone(system.net, [-system.now.holds(predicate.expr) for predicate in predicates])
+    for batch in (walker.walk(initial, _SWEEPS) for _ in range(_WALKS) if unrefuted):
+        # The result has a row for each predicate, with a bit for each visited state.
+        violation_bits = violations.on(batch.table)
+        for index in [index for index in unrefuted if violation_bits[index].any()]:
+            predicate = unrefuted.pop(index)
+            first_violation = batch.sample(int(lanes(violation_bits[index])[0]))
             trace = replay(protocol, predicate, *walker.run_to(first_violation))
-            if not evaluate(claims[at].expr, trace.states[-1]):
+            if not evaluate(predicates[index].expr, trace.states[-1]):
                 yield trace

@@ -1,4 +1,8 @@
-"""MiniSat over a net, for very many easy questions, with unsat cores and with models that resemble a given state."""
+"""An incremental SAT solver over the lemma learner's circuit, tuned for very many easy queries.
+
+The learner asks it whether a step can break a lemma. It gives unsat cores, which show the lemmas that a proof used, and
+models that resemble a chosen state. It calls MiniSat's C bindings directly, without PySAT's Python wrapper.
+"""
 
 from __future__ import annotations
 
@@ -20,63 +24,71 @@ _add: Final = pysolvers.minisatgh_add_cl
 
 
 class Solver:
-    """Translates gates when they are first used. `gates` has the gate of each of its variables."""
+    """Encodes each gate as clauses when a query first uses it. `gates` has the circuit's gate for each SAT variable."""
 
-    def __init__(self, net: Net, charge: Callable[[int], None], facts: Iterable[Literal] = ()) -> None:
+    def __init__(self, net: Net, charge_work: Callable[[int], None], facts: Iterable[Literal] = ()) -> None:
         self._net = net
-        self._charge = charge
+        self._charge = charge_work
         self._owner = MinisatGH()
         self._sat = self._owner.minisat
         self.gates = list(range(net.inputs))
-        self._names = {each: each for each in range(1 - net.inputs, net.inputs)}
+        self._names = {literal: literal for literal in range(1 - net.inputs, net.inputs)}
         self._cone: Cone | None = None
-        for each in self.gates[2:]:
-            _add(self._sat, (-each, net.gates[each][1]))
+        # Numbers are in the order encoding, so an input such as `x >= 2` implies another, `x >= 1`. Inputs 0 and 1 are
+        # reserved.
+        for literal in self.gates[2:]:
+            _add(self._sat, (-literal, net.gates[literal][1]))
         self.require((TRUE, *facts))
 
     def name(self, literal: Literal) -> int:
-        names = self._names
+        """Return the SAT literal for a literal of the circuit, adding the Tseitin clauses of any new IF or AND
+        gates.
+        """
+        sat_literals = self._names
         sat = self._sat
-        if literal not in names:
+        if literal not in sat_literals:
             number = abs(literal)
             gate = self._net.gates[number]
-            args = [names.get(arg) or self.name(arg) for arg in gate[1:]]
-            out = len(self.gates)
-            names[number] = out
-            names[-number] = -out
+            args = [sat_literals.get(arg) or self.name(arg) for arg in gate[1:]]
+            output = len(self.gates)
+            sat_literals[number] = output
+            sat_literals[-number] = -output
             self.gates.append(number)
             if gate[0] == IF:
-                for unless, value in (-args[0], args[1]), (args[0], args[2]):
-                    _add(sat, (unless, -value, out))
-                    _add(sat, (unless, value, -out))
+                for other_branch, value in (-args[0], args[1]), (args[0], args[2]):
+                    _add(sat, (other_branch, -value, output))
+                    _add(sat, (other_branch, value, -output))
             else:
                 for arg in args:
-                    _add(sat, (-out, arg))
-                _add(sat, [out, *[-arg for arg in args]])
-        return names[literal]
+                    _add(sat, (-output, arg))
+                _add(sat, [output, *[-arg for arg in args]])
+        return sat_literals[literal]
 
     def require(self, facts: Iterable[Literal]) -> None:
         for fact in facts:
             _add(self._sat, [self.name(fact)])
 
     def switch(self, cubes: Iterable[Sequence[Literal]]) -> int:
-        """A new variable that excludes the cubes in questions that assume it."""
-        switch = len(self.gates)
+        """Return a new activation literal. In a query that assumes it, none of the conjunctions in `cubes` may be
+        true.
+        """
+        activation = len(self.gates)
         self.gates.append(FALSE)
-        pysolvers.minisatgh_setphases(self._sat, [-switch])
+        pysolvers.minisatgh_setphases(self._sat, [-activation])
         for cube in cubes:
-            _add(self._sat, [-switch, *[-self.name(each) for each in cube]])
-        return switch
+            _add(self._sat, [-activation, *[-self.name(literal) for literal in cube]])
+        return activation
 
-    def switch_off(self, switch: int) -> None:
-        _add(self._sat, [-switch])
+    def switch_off(self, activation: int) -> None:
+        _add(self._sat, [-activation])
 
-    def allows(self, target: Literal, switches: Iterable[int] = ()) -> bool:
-        question = [self.name(target), *switches]
-        for spent in range(_MAX_SLICES):
-            self._charge(_WORK_PER_EXTRA_SLICE if spent else 1)
+    def allows(self, target: Literal, activations: Iterable[int] = ()) -> bool:
+        """Return whether the query can be true under the activation literals. Raise `GaveUp` if that is too hard."""
+        assumptions = [self.name(target), *activations]
+        for slice_number in range(_MAX_SLICES):
+            self._charge(_WORK_PER_EXTRA_SLICE if slice_number else 1)
             pysolvers.minisatgh_cbudget(self._sat, _CONFLICTS_PER_SLICE)
-            if (answer := pysolvers.minisatgh_solve_lim(self._sat, question, 0, 0)) is not None:
+            if (answer := pysolvers.minisatgh_solve_lim(self._sat, assumptions, 0, 0)) is not None:
                 return bool(answer)
         raise GaveUp
 
@@ -84,10 +96,12 @@ class Solver:
         return set(pysolvers.minisatgh_core(self._sat) or ())
 
     def model(self) -> Array:
+        """Return the state that satisfied the last query, as a Boolean for each input of the circuit."""
         return np.array([0, *pysolvers.minisatgh_model(self._sat)[: self._net.inputs - 1]]) > 0
 
     def resemble(self, state: Array) -> None:
+        """Set each variable's preferred phase to its value in the state, so that the next model resembles the state."""
         if self._cone is None or len(self._cone.roots) != len(self.gates) - 1:
             self._cone = Cone(self._net, self.gates[1:])
-        names = np.arange(1, len(self.gates))
-        pysolvers.minisatgh_setphases(self._sat, np.where(self._cone.at(state), names, -names).tolist())
+        variables = np.arange(1, len(self.gates))
+        pysolvers.minisatgh_setphases(self._sat, np.where(self._cone.at(state), variables, -variables).tolist())

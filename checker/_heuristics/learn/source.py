@@ -1,4 +1,9 @@
-"""A few learned lemmas as Python source to paste. Members of scalarsets become quantified variables."""
+"""Prints learned lemmas as Python source, which users can paste into their project to skip the learning next time.
+
+`_decide/methods/learning.py` asks for this after a proof. A learned clause names particular members of a scalarset (a
+set of interchangeable values, such as the replicas), and the source quantifies over them. For example, a clause about
+`hw[A]` becomes `all_of(... state.hw[replica1] ... for replica1 in state.hw)`.
+"""
 
 from __future__ import annotations
 
@@ -41,66 +46,78 @@ def suggestion(
     given: InductionCertificate,
     options: Options,
     clock: Clock,
-    found: InductionCertificate | None = None,
+    proof: InductionCertificate | None = None,
 ) -> Suggestion | None:
-    """None unless the lemmas are few and short, and that very source completes the `given` failed induction. The
-    proof that was `found` with the learned lemmas may show that."""
-    lengths = (len(show_expr(protocol, each, _MAX_LEMMA_LENGTH)) for each in learned.new)
+    """Return the source with instructions, if the lemmas are few and short and that very source completes the proof.
+
+    The source is executed, and the failed induction is repeated with its lemmas. The last argument may be a proof from
+    the learned lemmas, which saves that repetition if the source is equivalent to them.
+    """
+    lengths = (len(show_expr(protocol, clause, _MAX_LEMMA_LENGTH)) for clause in learned.new)
     if not 0 < len(learned.new) <= _MAX_LEMMAS or max(lengths) > _MAX_LEMMA_LENGTH:
         return None
-    taken = {each.name for each in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
-    names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in taken)
-    bodies = {next(names): _Writer(protocol).body(each) for each in learned.new}
+    names_in_use = {predicate.name for predicate in (*protocol.lemmas, *protocol.properties, *protocol.witnesses)}
+    names = (f"lemma_{number}" for number in count(1) if f"Lemma{number}" not in names_in_use)
+    bodies = {next(names): _Writer(protocol).body(clause) for clause in learned.new}
     source = "\n\n".join(f"@lemma\ndef {name}(state):\n    return {body}" for name, body in bodies.items())
-    used = ", ".join(name for name in _IMPORTS if re.search(rf"\b{name}\b", source))
-    source = f"from {language.__name__} import {used}\n\n{source}"
-    defined = dict[str, Any]()
+    imports = ", ".join(name for name in _IMPORTS if re.search(rf"\b{name}\b", source))
+    source = f"from {language.__name__} import {imports}\n\n{source}"
+    namespace = dict[str, Any]()
     goals = protocol.selecting(spec.invariants).invariants
     try:
-        exec(source, defined)
-        pasted = adding(replace(protocol, lemma_sources=()), [defined[name] for name in bodies]).lemmas
-        if found is None or not _rests_on(protocol, found, zip(learned.lemmas, pasted, strict=False)):
-            lost = [each for each in protocol.lemmas if each.name not in given.names]
-            found = confirmed(protocol, goals, given, [*pasted, *lost], options, clock)
-    except (ModelError, SyntaxError):  # the language cannot name every cell, such as the payload of one message
+        exec(source, namespace)
+        pasted_lemmas = adding(replace(protocol, lemma_sources=()), [namespace[name] for name in bodies]).lemmas
+        if proof is None or not _rests_on(protocol, proof, zip(learned.lemmas, pasted_lemmas, strict=False)):
+            dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in given.names]
+            proof = confirmed(protocol, goals, given, [*pasted_lemmas, *dropped_lemmas], options, clock)
+    # The language cannot name every part of the state, such as the payload of one message.
+    except (ModelError, SyntaxError):
         return None
-    where = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
+    instruction = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
     if spec.user_invariants is not None:
-        where = f"Add it to {spec.user_invariants.path.name}:"
-    text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {where}"
-    proves_goals = found.in_domains and {*found.names} >= {goal.name for goal in goals}
+        instruction = f"Add it to {spec.user_invariants.path.name}:"
+    text = f"With this source, induction alone succeeds at the bounds where these lemmas were learned. {instruction}"
+    proves_goals = proof.in_domains and {*proof.names} >= {goal.name for goal in goals}
     return Suggestion(text, source, True) if proves_goals else None
 
 
-def _rests_on(protocol: Protocol, proof: InductionCertificate, pasted: Iterable[tuple[Predicate, Predicate]]) -> bool:
-    """Whether each of its claims is written, or is equivalent to the lemma that is pasted for it."""
-    now = arbitrary(protocol.cells)
-    stated = {each.expr for each in (*protocol.lemmas, *protocol.invariants)}
-    with SatSolver(now) as solver:
-        for own, other in pasted:
-            if solver.prove(now.circuit.iff(now.holds(own.expr), now.holds(other.expr))) == Proved():
-                stated.add(own.expr)
-    return all(each.expr in stated for each in proof.proved)
+def _rests_on(
+    protocol: Protocol, proof: InductionCertificate, lemma_pairs: Iterable[tuple[Predicate, Predicate]]
+) -> bool:
+    """Return whether each predicate of the proof is declared in the protocol or equivalent to its pasted version."""
+    state = arbitrary(protocol.cells)
+    available = {predicate.expr for predicate in (*protocol.lemmas, *protocol.invariants)}
+    with SatSolver(state) as solver:
+        for learned_lemma, pasted_lemma in lemma_pairs:
+            if (
+                solver.prove(state.circuit.iff(state.holds(learned_lemma.expr), state.holds(pasted_lemma.expr)))
+                == Proved()
+            ):
+                available.add(learned_lemma.expr)
+    return all(predicate.expr in available for predicate in proof.proved)
 
 
 class _Writer:
+    """Writes one clause as source, and invents a quantified variable for each scalarset member that it meets."""
+
     def __init__(self, protocol: Protocol) -> None:
         self._protocol = protocol
-        self._named = {each.sort: each for each in protocol.named_domains}
+        self._named = {domain.sort: domain for domain in protocol.named_domains}
         self._variables: dict[Expr, str] = {}
-        self._ranges = {each.sort: f"Scalarset({each.name!r}, {each.count})" for each in protocol.scalarsets}
+        self._ranges = {domain.sort: f"Scalarset({domain.name!r}, {domain.count})" for domain in protocol.scalarsets}
 
     def body(self, clause: Expr) -> str:
-        *others, last = clause.args if clause.op is Op.OR else [clause]
-        premises = [self._text(negate(each)) for each in others]
-        lines = [self._text(last)]
+        """Write `a | b | c` as `implies(~a & ~b, c)`, for all distinct values of the quantified variables."""
+        *other_disjuncts, conclusion = clause.args if clause.op is Op.OR else [clause]
+        premises = [self._text(negate(disjunct)) for disjunct in other_disjuncts]
+        lines = [self._text(conclusion)]
         pairs = combinations(self._variables.items(), 2)
         inequalities = [f"({a} != {b})" for (member_a, a), (member_b, b) in pairs if member_a.sort == member_b.sort]
         premises = [*inequalities, *premises]
         if premises:
             lines = "implies(\n    {},\n    {},\n)".format("\n    & ".join(premises), *lines).splitlines()
         if loops := [f"for {name} in {self._ranges[member.sort]}" for member, name in self._variables.items()]:
-            lines = ["all_of(", *(f"    {each}" for each in (*lines, *loops)), ")"]
+            lines = ["all_of(", *(f"    {line}" for line in (*lines, *loops)), ")"]
         return "\n    ".join(lines)
 
     def _text(self, expr: Expr) -> str:
@@ -110,12 +127,13 @@ class _Writer:
             return f"~{self._text(expr.args[0])}"
         if expr.op is Op.IF:
             return f"where({', '.join(map(self._text, expr.args))})"
-        expr, signs = (expr.args[0], _OPPOSITES) if expr.op is Op.NOT else (expr, _SIGNS)
+        expr, operators = (expr.args[0], _OPPOSITES) if expr.op is Op.NOT else (expr, _SIGNS)
         left, right = expr.args[:2]
         is_option = left.op is Op.READ and isinstance(self._protocol.cells[left.value].domain, Option)
+        # An optional variable stores `none` as its lowest value, so `x == low` and `x < low + 1` both test for it.
         if is_option and expr.op in _OPPOSITES and right is constant(left.low + (expr.op is Op.LESS)):
-            return f"({self._text(left)} {signs[Op.EQUAL]} none)"
-        return f"({f' {signs[expr.op]} '.join(map(self._text, expr.args))})"
+            return f"({self._text(left)} {operators[Op.EQUAL]} none)"
+        return f"({f' {operators[expr.op]} '.join(map(self._text, expr.args))})"
 
     def _constant(self, expr: Expr) -> str:
         if (domain := self._named.get(expr.sort)) is None:
@@ -127,18 +145,23 @@ class _Writer:
         return "none" if expr.value < 0 else repr(domain.to_json(expr.value))
 
     def _cell(self, number: int) -> str:
+        """Write the access to one scalar of the state, such as `state.log[replica1][0].epoch`, by following its
+        path.
+        """
         path = self._protocol.cells[number].path
         text = "state"
         domain: Any = Record(**self._protocol.variables)
-        keys = [self._constant(constant(each.code, each.domain.sort)) for each in path.parts if isinstance(each, Key)]
+        keys = [self._constant(constant(part.code, part.domain.sort)) for part in path.parts if isinstance(part, Key)]
         for part in path.parts:
             if isinstance(domain, Messages) and isinstance(part, Field) and path.names[-1] == COPIES:
+                # This scalar counts messages in flight, which source code can read only through `count`.
                 kind = domain._kinds[part.name]
                 fields = map("=".join, zip(kind.address, keys, strict=False))
-                total = f"{text}.{part.name}.count({', '.join(fields)})"
-                return f"where({total} > {keys[-1]}, 1, 0)" if kind.per_pair else total
+                count_call = f"{text}.{part.name}.count({', '.join(fields)})"
+                return f"where({count_call} > {keys[-1]}, 1, 0)" if kind.per_pair else count_call
             if isinstance(part, Key):
                 if "[" not in text and isinstance(part.domain, Scalarset):
+                    # Let the quantifier range over this container, which works for any number of replicas.
                     self._ranges[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
                 if isinstance(domain, Set):
                     return f"{text}.has({keys.pop(0)})"

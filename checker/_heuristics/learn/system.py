@@ -1,4 +1,9 @@
-"""A protocol as a net: its states, steps and symmetries, and lemmas about it."""
+"""Encodes a protocol's states, steps, symmetries and lemmas in one Boolean circuit.
+
+The lemma learner and the recovery search use this circuit both for SAT queries and for random walks. A state consists
+of cells, each of which holds one small integer. Cells are in the order encoding: a cell `x` with the values 0 to 2 has
+the two circuit inputs `x >= 1` and `x >= 2`. A concrete state is an array with a Boolean for each input.
+"""
 
 from __future__ import annotations
 
@@ -36,35 +41,40 @@ class Move:
         self.update = Cone(net, list(self.writes.values()))
 
     def applied(self, state: Array) -> Array:
-        after = state.copy()
-        after[list(self.writes)] = self.update.at(state)
-        return after
+        successor = state.copy()
+        successor[list(self.writes)] = self.update.at(state)
+        return successor
 
 
 class Transition(Move):
-    """A step. Its `guard` is false where it would leave a domain."""
+    """One step of the protocol. Its `guard` is also false where the step would take a cell out of its domain.
+
+    `preimage(literal)` is the condition on the current state that the literal is true after the step.
+    """
 
     def __init__(self, net: Net, now: Symbolic, step: Step) -> None:
-        after = now.after(step.updates)
-        super().__init__(net, now, after)
-        domains = ((after.values[each.cell], now.cells[each.cell].domain) for each in step.updates)
-        fits = net.all_of(net.within(value, domain.low, domain.high) for value, domain in domains)
+        successor = now.after(step.updates)
+        super().__init__(net, now, successor)
+        assignments = ((successor.values[update.cell], now.cells[update.cell].domain) for update in step.updates)
+        stays_in_domains = net.all_of(net.within(value, domain.low, domain.high) for value, domain in assignments)
         self.step = step
-        self.guard = net.both(now.holds(step.enabled), fits)
+        self.guard = net.both(now.holds(step.enabled), stays_in_domains)
         self.test = Cone(net, [self.guard])
         self.after = Substitution(net, self.writes).of
 
 
 class Swap(Move):
-    """Two members of a scalarset change names."""
+    """A symmetry that exchanges two interchangeable values, such as replicas A and B, in states and in expressions."""
 
     def __init__(self, net: Net, now: Symbolic, protocol: Protocol, permutation: Permutation) -> None:
         self.permutation = permutation
-        self._cells = [protocol.cells[to] for to in protocol.moved_cells(permutation)]
-        values = {at: now.values[cell.number] for at, cell in enumerate(self._cells)}
-        for at, cell in enumerate(self._cells):
+        self._cells = [protocol.cells[destination] for destination in protocol.moved_cells(permutation)]
+        values = {index: now.values[cell.number] for index, cell in enumerate(self._cells)}
+        for index, cell in enumerate(self._cells):
             if cell.domain.sort == permutation.scalarset:
-                values[at] = net.renamed(values[at], {v: permutation.code(cell.domain, v) for v in cell.domain.codes()})
+                values[index] = net.renamed(
+                    values[index], {code: permutation.code(cell.domain, code) for code in cell.domain.codes()}
+                )
         super().__init__(net, now, now.with_values(values))
         self.renamed: Callable[[Expr], Expr] = cache(self._renamed)
 
@@ -78,24 +88,33 @@ class Swap(Move):
 
 
 class System:
-    """`given` is what is already proved. `cells` has the range of inputs of each cell, and `noise` arbitrary states."""
+    """A protocol as a circuit, with the facts that are already proved about it and a seeded random generator.
 
-    def __init__(self, protocol: Protocol, given: InductionCertificate | None, net: Net, charge: Callable[[int], None]):
+    `state` is the symbolic current state. `input_ranges` has the range of inputs of each cell that has any, and
+    `random_states` is a bit table of arbitrary states, which need not be reachable.
+    """
+
+    def __init__(
+        self, protocol: Protocol, given: InductionCertificate | None, net: Net, charge_work: Callable[[int], None]
+    ):
         self.protocol = protocol
         self.net = net
-        self.charge = charge
+        self.charge = charge_work
         self.dice = np.random.default_rng(1)
-        self.now = now = arbitrary(protocol.cells, net)
-        rungs = [(at, value) for at, each in enumerate(now.values) for value in each.values[1:]]
-        self.cell_of, self._rungs = np.array([(-1, 0), (-1, 0), *rungs]).T
-        self.cells = np.array([(bits[1], bits[-1] + 1) for _, bits in now.values if bits[1:]], np.int64)
-        self.transitions = [Transition(net, now, step) for step in protocol.steps]
+        self.now = state = arbitrary(protocol.cells, net)
+        thresholds = [
+            (index, value) for index, cell_value in enumerate(state.values) for value in cell_value.values[1:]
+        ]
+        # The first two inputs are constants, and belong to no cell.
+        self.cell_of, self._rungs = np.array([(-1, 0), (-1, 0), *thresholds]).T
+        self.cells = np.array([(bits[1], bits[-1] + 1) for _, bits in state.values if bits[1:]], np.int64)
+        self.transitions = [Transition(net, state, step) for step in protocol.steps]
         self.swaps: list[Swap] = []
         self.given: Sequence[Literal] = ()
         if given:
             self.assume(given)
-        codes = [self.dice.choice(each.values, _RANDOM_STATE_COUNT) for each in now.values]
-        self.noise = packed([self.encoded(each) for each in np.array(codes).T])
+        random_values = [self.dice.choice(cell_value.values, _RANDOM_STATE_COUNT) for cell_value in state.values]
+        self.noise = packed([self.encoded(random_state) for random_state in np.array(random_values).T])
         self.expressions: dict[Literal, Expr] = {}
         self._alike: dict[object, list[Literal]] = {}
         self._canonical = cache(self._first_equivalent)
@@ -103,8 +122,10 @@ class System:
         self._comparer = self.solver()
 
     def assume(self, given: InductionCertificate) -> None:
-        """Walks need no certificate, so it may come later."""
-        self.swaps = [Swap(self.net, self.now, self.protocol, each) for each in given.group.transpositions()]
+        """Adopt the symmetries and invariants that a certificate proves. Walks need neither, so this may come later."""
+        self.swaps = [
+            Swap(self.net, self.now, self.protocol, permutation) for permutation in given.group.transpositions()
+        ]
         self.given = self.net.conjuncts(self.now.holds(given.invariant))
 
     def solver(self, facts: Iterable[Literal] = ()) -> Solver:
@@ -116,10 +137,15 @@ class System:
         return bits
 
     def decoded(self, bits: Array) -> State:
-        return tuple(each.values[sum(bits[at] for at in each.thresholds[1:])] for each in self.now.values)
+        return tuple(
+            cell_value.values[sum(bits[index] for index in cell_value.thresholds[1:])] for cell_value in self.now.values
+        )
 
     def literal(self, condition: Expr) -> Literal:
-        """The same one for equivalent conditions on the same cells, or a cube could have n! images for n replicas."""
+        """Encode a condition, giving equivalent conditions on the same cells the same literal.
+
+        Otherwise a lemma could have n! symmetric copies for n replicas that differ only in how they are written.
+        """
         literal = self._canonical(self.now.holds(condition))
         self.expressions.setdefault(literal, condition)
         return literal
@@ -128,43 +154,52 @@ class System:
         return self.literal(swap.renamed(self.expressions[literal]))
 
     def _first_equivalent(self, literal: Literal) -> Literal:
-        cone = Cone(self.net, [literal, TRUE])
-        signature = frozenset(self.cell_of[cone.inputs]), cone.on(self.noise)[0].tobytes()
-        alike = self._alike.setdefault(signature, [])
+        """Return an earlier literal that is equivalent, or else this literal. Random states filter, and SAT decides."""
+        evaluator = Cone(self.net, [literal, TRUE])
+        signature = frozenset(self.cell_of[evaluator.inputs]), evaluator.on(self.noise)[0].tobytes()
+        lookalikes = self._alike.setdefault(signature, [])
         if len(self._comparer.gates) > self.net.inputs + _MAX_EQUIVALENCE_GATES:
             self._comparer = self.solver()
-        for other in alike:
-            if not self._comparer.allows(self.net.where(literal, -other, other)):
-                return other
-        alike.append(literal)
+        for earlier in lookalikes:
+            if not self._comparer.allows(self.net.where(literal, -earlier, earlier)):
+                return earlier
+        lookalikes.append(literal)
         return literal
 
 
 class Lemma:
-    """Forbids a cube and its images. Only guesses have a `cost`. A part of a written claim has that claim's `name`."""
+    """A candidate invariant, which forbids a cube (a conjunction of conditions) and all its symmetric copies.
 
-    def __init__(self, system: System, cube: Iterable[Expr], cost: int = 0, name: str = "") -> None:
+    Only guesses have a `cost`, which measures their complexity. A clause of a declared invariant or lemma has the
+    `name` of that declaration.
+    """
+
+    def __init__(self, system: System, conditions: Iterable[Expr], cost: int = 0, name: str = "") -> None:
         self._system = system
         self.cost = cost
         self.name = name
-        self.images = [tuple(sorted(map(system.literal, cube)))]
-        #: For each image, the swaps that turn its states into states of the cube.
+        self.images = [tuple(sorted(map(system.literal, conditions)))]
+        #: For each copy, the sequence of swaps that turns its states into states of the first cube.
         self.ways_back: dict[tuple[Literal, ...], tuple[Swap, ...]] = {self.images[0]: ()}
-        #: For each image, the swaps that turn it into a lower one.
+        #: For each copy, the swaps that turn it into a copy that sorts earlier. Provers use this to skip duplicates.
         self.lowering: list[set[Swap]] = []
-        for image in self.images:
+        # The list grows during the loop, until it is closed under all swaps.
+        for cube in self.images:
             self.lowering.append(set())
             for swap in system.swaps:
-                moved = tuple(sorted([system.swapped(each, swap) for each in image]))
-                if moved not in self.ways_back:
-                    self.ways_back[moved] = (swap, *self.ways_back[image])
-                    self.images.append(moved)
-                if moved < image:
+                swapped_cube = tuple(sorted([system.swapped(literal, swap) for literal in cube]))
+                if swapped_cube not in self.ways_back:
+                    self.ways_back[swapped_cube] = (swap, *self.ways_back[cube])
+                    self.images.append(swapped_cube)
+                if swapped_cube < cube:
                     self.lowering[-1].add(swap)
 
     @cached_property
     def bad(self) -> list[Literal]:
-        return [self._system.net.all_of(image) for image in self.images]
+        """For each forbidden cube, the literal that is true in the cube's states."""
+        return [self._system.net.all_of(cube) for cube in self.images]
 
     def clauses(self) -> list[Expr]:
-        return [ex.disjunction(ex.negate(self._system.expressions[each]) for each in image) for image in self.images]
+        return [
+            ex.disjunction(ex.negate(self._system.expressions[literal]) for literal in cube) for cube in self.images
+        ]

@@ -1,4 +1,11 @@
-"""Random walks on the net, 256 at once. They keep no steps: a walk is repeated from its seed when a run is wanted."""
+"""Samples reachable states for the lemma learner and the recovery search, by 256 random walks at once.
+
+The walks run on the protocol's Boolean circuit. A table of states has a row of 64-bit words for each circuit input, and
+each state occupies one bit position, or lane. Walks advance in sweeps: a sweep offers each step once, in random order,
+and adds a block of 256 lanes to the table.
+
+The steps taken are not stored. When a trace to a sample is needed, its walk is repeated from the same seed.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +26,9 @@ _REDRAW_PROBABILITY = 0.25
 
 
 class Sample(NamedTuple):
-    """A reachable state. It comes from its `parent` by a move, or by a walk: its seed, its sweeps and a lane."""
+    """A reachable state. Its `derivation` from the `parent` is a step, a swap of replicas, or a walk's (seed,
+    sweeps, lane).
+    """
 
     bits: Array
     parent: Sample | None = None
@@ -30,51 +39,63 @@ class Sample(NamedTuple):
 
 
 class Batch(NamedTuple):
-    """A table of reachable states, and the sample in each lane."""
+    """A table of reachable states, and a function that returns the sample in a lane."""
 
     table: Array
     sample: Callable[[int], Sample]
 
     @staticmethod
     def of(samples: Sequence[Sample]) -> Batch:
-        return Batch(packed([each.bits for each in samples]), lambda lane: samples[lane % len(samples)])
+        return Batch(packed([sample.bits for sample in samples]), lambda lane: samples[lane % len(samples)])
 
 
 class Walker:
-    """A *sweep* offers each step once. Each lane does without some actions for a while, and half of the lanes are slow
-    to spend a *budget*: a cell that a guard reads and that only moves one way, such as the number of crashes."""
+    """Runs random walks, with two biases that help them to reach unusual states.
+
+    As in swarm testing, each lane does without some actions for a while. Also, half of the lanes are slow to spend a
+    resource: a variable that a guard reads and that moves only one way, such as the number of crashes.
+    """
 
     def __init__(self, system: System, initial: Sample) -> None:
         self._system = system
-        self._actions = np.unique([each.step.action for each in system.transitions], return_inverse=True)[1]
+        self._actions = np.unique([transition.step.action for transition in system.transitions], return_inverse=True)[1]
         self._assemble(set())
         table = np.hstack([packed([initial.bits]), self.walk([initial], _TRIAL_SWEEPS).table])
-        old = table[:, :-WORDS]
-        new = table[:, WORDS:]
-        rising, falling = (set(system.cell_of[moved.any(axis=1)]) for moved in (new & ~old, old & ~new))
+        earlier = table[:, :-WORDS]
+        later = table[:, WORDS:]
+        rising, falling = (
+            set(system.cell_of[flipped_bits.any(axis=1)]) for flipped_bits in (later & ~earlier, earlier & ~later)
+        )
         self._assemble(rising ^ falling)
 
     def _assemble(self, budgets: set[int]) -> None:
-        net = self._system.net
+        """Lay out the steps for the native loop `sweep`. Each has code for its tests, its new values and its writes."""
+        circuit = self._system.net
         cell_of = self._system.cell_of
         steps = []
         code = [np.empty((0, 4), np.int64)]
         end = 0
-        for each in self._system.transitions:
-            read = budgets.intersection(cell_of[each.test.inputs])
-            spends = net.any_of(net.where(bit, -new, new) for bit, new in each.writes.items() if cell_of[bit] in read)
-            tests = Cone(net, [each.guard, spends]).code
-            updates = each.update.code
-            writes = np.array([(bit, 0, new, 0) for bit, new in each.writes.items()], np.int64).reshape(-1, 4)
+        for transition in self._system.transitions:
+            guarding_resources = budgets.intersection(cell_of[transition.test.inputs])
+            spends_resource = circuit.any_of(
+                circuit.where(bit, -new_bit, new_bit)
+                for bit, new_bit in transition.writes.items()
+                if cell_of[bit] in guarding_resources
+            )
+            tests = Cone(circuit, [transition.guard, spends_resource]).code
+            updates = transition.update.code
+            writes = np.array([(bit, 0, new_bit, 0) for bit, new_bit in transition.writes.items()], np.int64).reshape(
+                -1, 4
+            )
             remaining_updates = updates[~np.isin(updates[:, 0], tests[:, 0])]  # Skip gates that the tests compute.
             code += tests, remaining_updates, writes
             boundaries = np.cumsum([end, len(tests), len(remaining_updates), len(writes)])
-            steps.append((each.guard, spends, *boundaries))
+            steps.append((transition.guard, spends_resource, *boundaries))
             end = steps[-1][-1]
-        self._program = net.values, np.vstack(code), np.array(steps, np.int64)
+        self._program = circuit.values, np.vstack(code), np.array(steps, np.int64)
 
     def walk(self, starts: Sequence[Sample], sweeps: int, out: Array | None = None) -> Batch:
-        """A block of states after each sweep."""
+        """Walk from the starts, which are repeated to fill the lanes, and return the states after each sweep."""
         seed = int(self._system.dice.integers(2**62))
         starts = starts[:LANES]
         table = np.empty((self._system.net.inputs, WORDS * sweeps), np.int64) if out is None else out
@@ -87,51 +108,60 @@ class Walker:
         return Batch(table, sample)
 
     def _sweeps(self, starts: Sequence[Sample], seed: int, table: Array) -> tuple[Array, Array]:
-        """Fills the table. Returns for each sweep the order of the steps, and the lanes that took each."""
-        net = self._system.net
-        dice = np.random.default_rng(seed)
+        """Fill the table. Return for each sweep the order of the steps, and the lanes that took each step."""
+        circuit = self._system.net
+        rng = np.random.default_rng(seed)
         sweeps = table.shape[1] // WORDS
-        steps = self._actions
+        action_of_step = self._actions
         self._system.charge(1 + sweeps * len(self._program[1]) // _CODE_ROWS_PER_WORK_UNIT)
 
-        def coins(*shape: int) -> Array:
-            return np.asarray(dice.bit_generator.random_raw((*shape, WORDS))).view(np.int64)
+        def random_masks(*shape: int) -> Array:
+            return np.asarray(rng.bit_generator.random_raw((*shape, WORDS))).view(np.int64)
 
-        actions = len(self._system.protocol.actions)
-        careful = coins()
-        off = coins(sweeps + 1, actions) & (coins() | coins() | coins(sweeps + 1, actions))
-        redraw_counts = (dice.random((sweeps, actions)) < _REDRAW_PROBABILITY).cumsum(axis=0)
-        off = off[redraw_counts, np.arange(actions)]
-        orders = dice.permuted(np.tile(np.arange(len(steps)), (sweeps, 1)), axis=1)
-        tosses = coins(4, *orders.shape)
-        careful = np.tile(careful, (len(steps), 1))
-        willing = tosses[0] | tosses[1] & careful
-        lavish = tosses[2] & tosses[3] | ~careful
-        net.values[: net.inputs] = spare = packed([each.bits for each in starts])
-        for at, order in enumerate(orders):
-            willing[at] &= ~off[at].take(steps[order], axis=0)
-            net.call("sweep", *self._program, order, len(order), willing[at], lavish[at], spare)
-            table[:, WORDS * at : WORDS * (at + 1)] = net.values[: net.inputs]
-        return orders, willing
+        action_count = len(self._system.protocol.actions)
+        thrifty_lanes = random_masks()
+        disabled_lanes = random_masks(sweeps + 1, action_count) & (
+            random_masks() | random_masks() | random_masks(sweeps + 1, action_count)
+        )
+        redraw_counts = (rng.random((sweeps, action_count)) < _REDRAW_PROBABILITY).cumsum(axis=0)
+        disabled_lanes = disabled_lanes[redraw_counts, np.arange(action_count)]
+        orders = rng.permuted(np.tile(np.arange(len(action_of_step)), (sweeps, 1)), axis=1)
+        tosses = random_masks(4, *orders.shape)
+        thrifty_lanes = np.tile(thrifty_lanes, (len(action_of_step), 1))
+        # A thrifty lane is offered 3/4 of the steps, and may spend at 1/4 of them. Any other lane is offered half of
+        # the steps, and may always spend.
+        offered_lanes = tosses[0] | tosses[1] & thrifty_lanes
+        spending_lanes = tosses[2] & tosses[3] | ~thrifty_lanes
+        circuit.values[: circuit.inputs] = scratch = packed([sample.bits for sample in starts])
+        for sweep, order in enumerate(orders):
+            offered_lanes[sweep] &= ~disabled_lanes[sweep].take(action_of_step[order], axis=0)
+            # The loop overwrites the offered lanes with the lanes that took each step.
+            circuit.call(
+                "sweep", *self._program, order, len(order), offered_lanes[sweep], spending_lanes[sweep], scratch
+            )
+            table[:, WORDS * sweep : WORDS * (sweep + 1)] = circuit.values[: circuit.inputs]
+        return orders, offered_lanes
 
     def run_to(self, sample: Sample) -> tuple[State, list[Step]]:
-        """An initial state, and the steps from there."""
+        """Return an initial state, and the steps that lead from it to the sample."""
         protocol = self._system.protocol
-        ways = []
+        ancestry = []
         steps = list[Step]()
         while sample.parent is not None:
-            ways.append((sample.parent, sample.way))
+            ancestry.append((sample.parent, sample.way))
             sample = sample.parent
         start = self._system.decoded(sample.bits)
-        for parent, way in reversed(ways):
-            if isinstance(way, Swap):
-                start = protocol.permuted(start, way.permutation)
-                steps = [protocol.permuted_step(each, way.permutation) or each for each in steps]
-            elif isinstance(way, Transition):
-                steps.append(way.step)
-            elif way is not None:
-                seed, sweeps, lane = way
-                orders, took = self._sweeps([parent], seed, np.empty((len(parent.bits), WORDS * sweeps), np.int64))
-                taken = took[: lane // LANES + 1, :, lane % LANES // 64] >> lane % 64 & 1
-                steps += [protocol.steps[number] for number in orders[taken.nonzero()]]
+        for parent, derivation in reversed(ancestry):
+            if isinstance(derivation, Swap):
+                start = protocol.permuted(start, derivation.permutation)
+                steps = [protocol.permuted_step(step, derivation.permutation) or step for step in steps]
+            elif isinstance(derivation, Transition):
+                steps.append(derivation.step)
+            elif derivation is not None:
+                seed, sweeps, lane = derivation
+                orders, taking_lanes = self._sweeps(
+                    [parent], seed, np.empty((len(parent.bits), WORDS * sweeps), np.int64)
+                )
+                was_taken = taking_lanes[: lane // LANES + 1, :, lane % LANES // 64] >> lane % 64 & 1
+                steps += [protocol.steps[number] for number in orders[was_taken.nonzero()]]
         return start, steps
