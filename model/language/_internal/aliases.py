@@ -91,7 +91,8 @@ class Alias:
     def _follow(self) -> None:
         draft = self._draft
         draft._followed.append(Followed(draft._time - 1, here()))
-        self._times, self._followed = (draft._time,) * len(self._times), (*self._followed, draft._followed[-1])
+        self._times = (draft._time,) * len(self._times)
+        self._followed = (*self._followed, draft._followed[-1])
 
     def load(self, leaf: int) -> Expr:
         value = self._draft.load(leaf)
@@ -109,7 +110,7 @@ class Alias:
         draft = self._draft
         for use in self._followed:
             use.is_written = True
-        for each in self._replacements(leaf) if leaf in draft._replaced else ():
+        for each in self._replacements(leaf):
             is_stale = ex.conjunction((*when, each.condition))
             if is_stale is ex.TRUE:
                 raise ModelError(
@@ -132,16 +133,22 @@ class Alias:
         return {leaf: ex.negate(ex.disjunction(each.condition for each in self._replacements(leaf)))}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:
-        draft, place = self._draft, here()
+        draft = self._draft
+        place = here()
         for base, there in addresses.items():
             condition = ex.conjunction((draft._scope, there))
-            for leaf in range(base, base + width) if condition is not ex.FALSE else ():
+            if condition is ex.FALSE:
+                continue
+            for leaf in range(base, base + width):
                 replacement = Replacement(draft._time, len(self._times), condition, draft.cells[leaf], place)
                 draft._replaced.setdefault(leaf, []).append(replacement)
         draft._time += 1
 
     def _replacements(self, leaf: int) -> list[Replacement]:
         """Those of this value, or of one around it, since it was looked up; the earliest first."""
-        times, now = self._times, self._past[0] if self._past else self._draft._time
-        listed = self._draft._replaced.get(leaf, ())
+        listed = self._draft._replaced.get(leaf)
+        if not listed:
+            return []
+        times = self._times
+        now = self._past[0] if self._past else self._draft._time
         return [each for each in listed if each.depth <= len(times) and times[each.depth - 1] <= each.time < now]

@@ -91,7 +91,7 @@ def declared_by(function: Function, domains: Mapping[str, Scalar], variables: Ma
 def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]) -> Scalar | Kind:
     annotation = parameter.annotation
     found = _named(annotation, function, domains) if isinstance(annotation, str) else annotation
-    kinds = vars(found)["__kinds__"] if is_struct(found) else ()
+    kinds = is_struct(found) and vars(found)["__kinds__"]
     found = kinds[0] if kinds else as_domain(found)
     if isinstance(found, Scalar | Kind):
         return found

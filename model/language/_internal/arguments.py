@@ -72,10 +72,12 @@ def without_keys(action: Action, given: dict[str, Any]) -> dict[str, Any]:
 
 def individuals_of(protocol: Protocol, step: Step) -> list[str]:
     """Those that a step's parameters name, apart from messages."""
-    action, found = protocol.action_named[step.action], []
+    action = protocol.action_named[step.action]
+    found = []
     pairs = {each.name: (each, code) for each, code in zip(action.parameters, step.arguments, strict=True)}
     for parameter, code in without_keys(action, pairs).values():
-        domain, codes = parameter.domain, [code]
+        domain = parameter.domain
+        codes = [code]
         if isinstance(domain, Subsets):
             codes = domain.members_of(code)
             domain = domain.element
@@ -95,7 +97,8 @@ def numbered_nodes(protocol: Protocol) -> list[Scalar]:
 def node_domain(protocol: Protocol, domain: Scalar) -> Scalar | None:
     """The participants that a value names. Ballots may have the same range as nodes, so an equal range counts only
     if no parameter has the very object that the messages have."""
-    named, nodes = domain.without_none, numbered_nodes(protocol)
+    named = domain.without_none
+    nodes = numbered_nodes(protocol)
     if named not in nodes:
         return named if isinstance(named, Scalarset) else None
     same = {id(each) for each in nodes if each == named}

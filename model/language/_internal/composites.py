@@ -65,7 +65,8 @@ class Composite(StrictMethods):
         same = [ex.equal(ours, theirs) for ours, (theirs, _) in pairs]
         clash = any_occurs(clash for _, (_, clashes) in pairs for clash in clashes)
         if strays := stray_members(self):
-            others, clash = stray_members(other), ex.FALSE
+            others = stray_members(other)
+            clash = ex.FALSE
             same += [ex.equal(strays.get(code, ex.FALSE), others.get(code, ex.FALSE)) for code in strays | others]
         return Truth(Formula(Shape.ATOM, ex.conjunction((*same, ex.negate(clash))), place=here()))
 
@@ -101,7 +102,8 @@ class Composite(StrictMethods):
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _addresses(value):
                 draft_of("a set")._stored_back()
                 return  # the second half of `m[k] |= other`
-            moved, kept = dict(targets), []
+            moved = dict(targets)
+            kept = []
             for condition, origin in _origins(value):
                 addresses = _addresses(origin)
                 for cell in addresses.keys() & targets.keys():
@@ -147,7 +149,9 @@ def _origins(value: object) -> list[tuple[Expr, Composite]]:
     if not isinstance(value, Composite):
         return []
     if type(value._source) is not Either:
-        return [] if isinstance(value._source, Computed) else [(ex.TRUE, value)]
+        if isinstance(value._source, Computed):
+            return []
+        return [(ex.TRUE, value)]
     return [
         (condition, origin)
         for condition, origin, leaves in value._source.origins
@@ -191,7 +195,8 @@ def converted(value: object, domain: Domain) -> Leaves:
         return [(lift(value, domain), clashes_of(value, domain))]
     if isinstance(value, Composite) and value._domain == domain and stray_members(value):
         clashes = [Clash(ex.TRUE, 1, STRAY, flag) for flag in stray_members(value).values()]
-        return [(expr, [] if leaf else clashes) for leaf, expr in enumerate(load(value))]
+        first_flag, *other_flags = load(value)
+        return [(first_flag, clashes), *((flag, []) for flag in other_flags)]
     if isinstance(value, Composite):
         return [(expr, []) for expr in load(value)] if value._domain == domain else list(_recoded(value, domain))
     match domain:
@@ -227,7 +232,8 @@ def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clas
         if old_slot and new_slot:
             length, index, declared = new_slot
             used = ex.less(ex.constant(index), exprs[length])
-            clashes += _unnamed(expr, declared) if old_slot[2] != declared else []
+            if old_slot[2] != declared:
+                clashes += _unnamed(expr, declared)
             clashes = [clash.under(used) for clash in clashes]
             expr = expr if old.domain.low == new.domain.low else ex.choose(used, expr, lowest(new.domain))
         yield expr, clashes
@@ -235,7 +241,9 @@ def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clas
 
 def _unnamed(expr: Expr, declared: Scalar) -> list[Clash]:
     """A sequence of scalarset members has none in its unused places only."""
-    return [Clash(expr, -1, "assigns none to")] if isinstance(declared, Scalarset) else []
+    if isinstance(declared, Scalarset):
+        return [Clash(expr, -1, "assigns none to")]
+    return []
 
 
 def _lift_list(items: list[Any] | tuple[Any, ...], domain: Sequence) -> Leaves:

@@ -21,12 +21,16 @@ from tidegauge.model.language.shapes import leaves_of
 @contextmanager
 def only_if(condition: Truth) -> Iterator[None]:
     """What is assigned or required inside applies only in the states where the condition holds."""
-    draft, test = draft_of("only_if"), condition.expr
-    cells, guards, reliances = list(draft.cells), len(draft.guard), len(draft.reliances)
+    draft = draft_of("only_if")
+    test = condition.expr
+    cells = list(draft.cells)
+    guards = len(draft.guard)
+    reliances = len(draft.reliances)
     unread = {leaf: list(found) for leaf, found in draft._faults.unread.items()}
     draft._failed_before.append(draft._faults.failed(known_so_far))
     draft.guard.append(Condition(test, here()))
-    outer, draft._scope = draft._scope, ex.conjunction((draft._scope, test))
+    outer = draft._scope
+    draft._scope = ex.conjunction((draft._scope, test))
     try:
         yield
     except Impossible:
@@ -56,7 +60,8 @@ def unguarded(state: Any) -> Iterator[None]:
     """`require` has no effect inside. For an initial state, whose cells are constants."""
     draft = draft_of("unguarded")
     draft._domains = [leaf.domain for leaf in leaves_of(state._domain)]
-    was, draft.ignores_guards = draft.ignores_guards, True
+    was = draft.ignores_guards
+    draft.ignores_guards = True
     try:
         yield
     finally:
@@ -68,12 +73,10 @@ def unguarded(state: Any) -> Iterator[None]:
 def unless_it_needs_its_guard() -> Iterator[None]:
     """Inside `unguarded`: undoes a part that goes past a false guard, and reads or assigns out of range."""
     draft = draft_of("unguarded")
-    saved, faults, ignored, errors = (
-        _copied(vars(draft)),
-        _copied(vars(draft._faults)),
-        draft._guards_ignored,
-        _errors(draft),
-    )
+    saved = _copied(vars(draft))
+    faults = _copied(vars(draft._faults))
+    ignored = draft._guards_ignored
+    errors = _errors(draft)
     try:
         yield
     except ModelError:

@@ -87,7 +87,8 @@ class _Current(list[Any]):
 
     def __init__(self, entries: Callable[[], Iterator[Any]]) -> None:
         super().__init__(entries())
-        self._entries, self._first = entries, self[:]
+        self._entries = entries
+        self._first = self[:]
 
     def __iter__(self) -> Iterator[Any]:
         is_unchanged = len(self) == len(self._first) and all(map(is_, self[:], self._first))
@@ -138,7 +139,8 @@ class MapValue(Composite):
         return MapValue(self._domain, Computed(tuple(exprs)), 0)
 
     def _entry(self, key: object, otherwise: Callable[[int], Expr] | None = None) -> tuple[Source, int]:
-        domain, size = self._domain, width(self._domain.value)
+        domain = self._domain
+        size = width(self._domain.value)
         index = lift_key(key, domain.key)
         if index.is_constant and domain.key.low <= index.value <= domain.key.high:
             return self._source, self._base + (index.value - domain.key.low) * size
@@ -237,10 +239,12 @@ class SequenceValue(Composite, Generic[Element]):
         is_last = offset is None or (isinstance(offset, int) and offset == -1)
         index = length - 1 if is_last else number(lift(offset, length.domain))
         taken: Element = copy_of(self[index])
-        is_there, is_overfull = self.has(index).expr, (length > self.capacity).expr
+        is_there = self.has(index).expr
+        is_overfull = (length > self.capacity).expr
         self._source.forbid(self._base, Clash(is_there, 0, "pops an element that is not below", _effect=Effect.STOPS))
         self._source.forbid(self._base, Clash(is_overfull, 1, _OVERFLOW, _effect=Effect.STOPS))
-        old, size = self._places(), width(self._domain.slot)
+        old = self._places()
+        size = width(self._domain.slot)
         for leaf in range(self.capacity * size):
             stays = ex.less(ex.constant(leaf // size), index.expr)
             self._source.store(self._base + 1 + leaf, ex.choose(stays, old[leaf], old[leaf + size]))
@@ -256,7 +260,9 @@ class SequenceValue(Composite, Generic[Element]):
 
     def take(self, count: object) -> SequenceValue[Element]:
         """Python's `s[:count]`."""
-        kept, old, size = self._clamped(count), self._places(), width(self._domain.slot)
+        kept = self._clamped(count)
+        old = self._places()
+        size = width(self._domain.slot)
         leaves = range(self.capacity * size)
         new = (
             ex.choose(ex.less(ex.constant(leaf // size), kept), old[leaf], old[leaf % size - size]) for leaf in leaves
@@ -265,7 +271,9 @@ class SequenceValue(Composite, Generic[Element]):
 
     def drop(self, count: object) -> SequenceValue[Element]:
         """Python's `s[count:]`."""
-        dropped, new, size = self._clamped(count), self._places(), width(self._domain.slot)
+        dropped = self._clamped(count)
+        new = self._places()
+        size = width(self._domain.slot)
         self._need_all(ex.less(ex.constant(0), dropped), ex.less(dropped, self.length.expr))
         for done in self.offsets:
             moves = ex.less(ex.constant(done), dropped)
@@ -274,9 +282,11 @@ class SequenceValue(Composite, Generic[Element]):
 
     def _clamped(self, count: object) -> Expr:
         """The offset that a bound of a slice stands for."""
-        bound, length = lift(count, self.length.domain), self.length.expr
+        bound = lift(count, self.length.domain)
+        length = self.length.expr
         if bound.low < 0:
-            is_negative, from_end = ex.less(bound, ex.constant(0)), ex.add(length, bound)
+            is_negative = ex.less(bound, ex.constant(0))
+            from_end = ex.add(length, bound)
             facts = assuming(known_so_far(), [(is_negative, True)])
             if facts is not None and span(bound, facts)[0] < 0 < span(from_end, facts)[1]:
                 bound = ex.choose(is_negative, from_end, bound)
@@ -328,9 +338,8 @@ class SequenceValue(Composite, Generic[Element]):
             return self._source, self._slot_base(index.value)
         places = tuple((ex.equal(index, ex.constant(at)), self._slot_base(at)) for at in self.offsets)
         is_never_there = self.capacity > 0 and all(condition is ex.FALSE for condition, _ in places)
-        offsets = (
-            Range(0, self.capacity - 1) if is_never_there else number(index).domain
-        )  # what may be there may be read
+        # An offset that exists in some state may be read in any state.
+        offsets = Range(0, self.capacity - 1) if is_never_there else number(index).domain
         otherwise = _nothing(self._domain.slot, index, offsets, "the offset of this read", "Rule that out first")
         return _one_of(self._source, places, otherwise)
 

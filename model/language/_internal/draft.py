@@ -266,7 +266,9 @@ def known_so_far() -> Known:
 
 def popped() -> list[Expr]:
     """The new length of each sequence that the action being staged has popped from."""
-    return drafts[-1].popped if drafts else []
+    if not drafts:
+        return []
+    return drafts[-1].popped
 
 
 def has_overflowed() -> bool:

@@ -48,7 +48,9 @@ class Faults:
 
     def read_overflow(self, condition: Expr) -> None:
         """Where the condition holds, the step needs an element for which a sequence had no capacity left."""
-        for leaf, clash in self.overflows if condition is not ex.FALSE else ():
+        if condition is ex.FALSE:
+            return
+        for leaf, clash in self.overflows:
             self._use(leaf, clash.under(condition))
 
     def _use(self, leaf: int, clash: Clash) -> None:
@@ -95,7 +97,9 @@ def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
     if condition.op in (Op.AND, Op.OR):
         return (all if condition.op is Op.AND else any)(may_hold(part, local, depth - 1) for part in condition.args)
     atom = condition.args[0] if condition.op is Op.NOT else condition
-    for arg in atom.args if atom.op in (Op.LESS, Op.EQUAL) else ():
+    if atom.op not in (Op.LESS, Op.EQUAL):
+        return True
+    for arg in atom.args:
         low, high = span(arg, local)
         if low > high:
             return False

@@ -18,7 +18,8 @@ def may_be_satisfied(condition: Expr) -> bool:
     for _ in range(_MOST_EVALUATIONS // len(nodes)):
         if not boxes:
             break
-        box, spans = boxes.pop(), Known()
+        box = boxes.pop()
+        spans = Known()
         for node in nodes:
             spans[node] = box.get(node) or _span(node, [spans[each] for each in node.args])
         if spans[condition] == (1, 1):
@@ -32,13 +33,18 @@ def may_be_satisfied(condition: Expr) -> bool:
 
 def _open_cell(node: Expr, spans: Known) -> Expr:
     while node.args:
-        parts = (node.args[0], node.args[2 - spans[node.args[0]][0]]) if node.op is Op.IF else node.args[::-1]
+        if node.op is Op.IF:
+            test, then, otherwise = node.args
+            parts = [test, then if spans[test][0] else otherwise]
+        else:
+            parts = list(reversed(node.args))
         node = next(each for each in parts if spans[each][0] < spans[each][1])
     return node
 
 
 def _span(node: Expr, parts: list[Interval]) -> Interval:
-    lows, highs = [low for low, _ in parts], [high for _, high in parts]
+    lows = [low for low, _ in parts]
+    highs = [high for _, high in parts]
     match node.op:
         case Op.CONSTANT | Op.READ:
             return node.low, node.high
@@ -60,6 +66,8 @@ def _span(node: Expr, parts: list[Interval]) -> Interval:
             corners = [one * other for one in parts[0] for other in parts[1]]
             return min(corners), max(corners)
         case Op.IF:
-            return parts[2 - lows[0]] if lows[0] == highs[0] else (min(lows[1:]), max(highs[1:]))
+            if lows[0] == highs[0]:  # the test is decided
+                return parts[1] if lows[0] else parts[2]
+            return min(lows[1:]), max(highs[1:])
         case _:
             assert_never(node.op)

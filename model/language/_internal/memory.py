@@ -17,7 +17,8 @@ _END: Final = object()  # of the parts of one object, so that a part that moves 
 
 def seen_by(frame: FrameType) -> Callable[[], list[object]]:
     """The variables of a generator expression, without its own iterator and those that its later clauses assign."""
-    code, earlier = frame.f_code, [value for name, value in frame.f_locals.items() if name != ".0"]
+    code = frame.f_code
+    earlier = [value for name, value in frame.f_locals.items() if name != ".0"]
     return lambda: [*earlier, *map(frame.f_locals.get, code.co_freevars), *_globals(code, frame.f_globals)]
 
 
@@ -25,10 +26,12 @@ class Memory:
     """The Python objects that a turn can reach, as they are before it."""
 
     def __init__(self, roots: Callable[[], Iterable[object]]) -> None:
-        self._roots, self._before = roots, _reachable(roots())
+        self._roots = roots
+        self._before = _reachable(roots())
 
     def has_changed(self) -> bool:
-        before, after = self._before, _reachable(self._roots())
+        before = self._before
+        after = _reachable(self._roots())
         return len(before) != len(after) or not all(map(is_, before, after))
 
     def has_iterator(self) -> bool:
@@ -61,8 +64,9 @@ def _parts(value: Any) -> Iterable[object]:
         return ()
     if hasattr(value, "cache_info"):  # filling a cache changes no result
         return (value.__wrapped__,)
-    hidden = value if isinstance(value, dict | bytearray) else ()  # the collector skips strings as keys, and bytes
-    return (*hidden, *gc.get_referents(value))
+    if isinstance(value, dict | bytearray):  # the collector skips strings as keys, and bytes
+        return (*value, *gc.get_referents(value))
+    return gc.get_referents(value)
 
 
 def _globals(code: CodeType, namespace: Mapping[str, Any]) -> Iterator[object]:

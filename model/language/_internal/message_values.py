@@ -70,7 +70,8 @@ class KindValue(StrictMethods):
     size = length = property(lacks("size of messages", "Write count()"))
 
     def __init__(self, kind: Kind, net: Any) -> None:
-        self._kind, self._net = kind, net
+        self._kind = kind
+        self._net = net
 
     def send(self, /, **fields: Value) -> None:
         """Add a message. A set that has it is unchanged. It is a model error if its key has another payload, or if a
@@ -147,7 +148,8 @@ class KindValue(StrictMethods):
         return reduce(lambda table, key: table[key], keys, self._net._table(self._kind.name))
 
     def _message(self, keys: Keys) -> MessageValue:
-        slot, kind = self._slot(keys), self._kind
+        slot = self._slot(keys)
+        kind = self._kind
         payload = {name: copy_of(getattr(slot, name)) for name in kind.payload}
         as_read = copy_of(slot) if kind.per_pair else None
         return MessageValue(kind, dict(zip(kind.address, keys, strict=False)) | payload, keys, as_read)
@@ -211,7 +213,8 @@ class KindValue(StrictMethods):
 
     def _remove(self, fields: Fields) -> None:
         for keys, same in self._selected(fields, self._kind.keys):
-            slot, test = self._slot(keys), (same & self._carries(keys, fields)).expr
+            slot = self._slot(keys)
+            test = (same & self._carries(keys, fields)).expr
             old = load(slot)
             is_last = ex.less(old[0], ex.constant(2))
             for at, (each, low) in enumerate(zip(old, self._kind.empty, strict=True)):
@@ -309,7 +312,9 @@ def is_held(kind: Kind, slot: Value) -> Truth:
 
 def after_sending(kind: Kind, slot: Value) -> Value:
     """The number of copies."""
-    return slot.copies + 1 if kind.bound else maximum(slot.copies, 1) if kind.is_duplicating else 1
+    if kind.bound:
+        return slot.copies + 1
+    return maximum(slot.copies, 1) if kind.is_duplicating else 1
 
 
 def _is_named(value: Value, declared: Domain) -> Truth:
@@ -319,7 +324,9 @@ def _is_named(value: Value, declared: Domain) -> Truth:
             return all_of([_is_named(getattr(value, name), part) for name, part in fields.items()])
         case Map(value=part):
             return all_of(_is_named(value[key], part) for key in value)
-    return all_of([value != none] if isinstance(declared, Scalarset) else [])
+        case Scalarset():
+            return all_of([value != none])
+    return all_of([])
 
 
 def _want_known(kind: Kind, names: Any) -> None:
@@ -367,6 +374,7 @@ def _network_action(variable: str, kind: Kind, verb: str) -> ActionFunction:
             _require(messages._slot(m._keys).copies == 1)
             messages._put(m._keys, {name: m._fields[name] for name in kind.payload}, copies=2)
 
-    act.__name__, act.__annotations__ = f"{verb}_{kind.name}", {"m": kind}
+    act.__name__ = f"{verb}_{kind.name}"
+    act.__annotations__ = {"m": kind}
     act.__doc__ = f"The network {verb}s a message."
     return ActionFunction(act)

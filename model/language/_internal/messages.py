@@ -16,7 +16,10 @@ from tidegauge.model.language._internal.typed import Struct, is_struct
 from tidegauge.model.language._syntax.sites import drops_result
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set, leaves, slot_domain
 
-COPIES, PAYLOAD, SENDER, RECEIVER = "copies", "payload", "sender", "receiver"
+COPIES = "copies"
+PAYLOAD = "payload"
+SENDER = "sender"
+RECEIVER = "receiver"
 #: The last key of a `per_pair` kind: how many older messages the pair has.
 OVERTAKES: Final = "overtakes"
 _EXAMPLE: Final = "Write Messages(vote=Record(sender=Node, payload=Record(term=Term)))"
@@ -213,7 +216,8 @@ def _kind(name: str, declared: Any) -> Kind:
             raise ModelError(f"{declared.__name__} cannot be the kind {name}", where=here(), instead=instead)
         no_keys = [each for each, domain in fields.items() if not isinstance(domain, Scalar | str)]
         carried = Record(**{each: fields.pop(each) for each in dict.fromkeys((*declared.__payload__, *no_keys))})
-        declared.__kinds__.append(kind := _kind(name, Record(**fields, payload=carried)))
+        kind = _kind(name, Record(**fields, payload=carried))
+        declared.__kinds__.append(kind)
         return kind
     keys: dict[str, Any] = dict(declared.fields) if isinstance(declared, Record) else {PAYLOAD: None}
     payload = keys.pop(PAYLOAD, Record())

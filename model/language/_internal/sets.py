@@ -191,7 +191,8 @@ class SetValue(Composite):
         return Truth(Formula(shape, junction(part.expr for part in parts), tuple(parts), place=here()))
 
     def _element_of(self, item: object) -> Expr:
-        index, element = lift_key(item, self._domain.element), self._domain.element
+        index = lift_key(item, self._domain.element)
+        element = self._domain.element
         if _never_in(index, element) and not isinstance(item, Stray):
             raise ModelError(f"{shown_outside(element, index.low)} is never in {describe(self._domain)}", where=here())
         return index

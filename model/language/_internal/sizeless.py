@@ -62,16 +62,20 @@ def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> An
     """`where(condition, number, mark(number))`. The mark stands for a fault, so its constants are no thresholds."""
     if not (draft := symbolic_draft()):
         return where(condition, number, mark(number))
-    magnitude, largest = draft.magnitudes[term_of(number)], draft.largest
+    magnitude = draft.magnitudes[term_of(number)]
+    largest = draft.largest
     made = where(condition, number, mark(number))
-    draft.magnitudes[term_of(made)], draft.largest = magnitude, largest
+    draft.magnitudes[term_of(made)] = magnitude
+    draft.largest = largest
     return made
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:
     """`then if condition else otherwise`, for a condition on parameters. Unlike `where`, reports keep its parts."""
-    chosen: Truth = where(condition, then, otherwise) if is_symbolic(condition) else then if condition else otherwise
-    return chosen
+    if is_symbolic(condition):
+        choice: Truth = where(condition, then, otherwise)
+        return choice
+    return then if condition else otherwise
 
 
 def key_count(table: Any) -> Any:
@@ -126,6 +130,7 @@ def all_pairs(table: Any, holds: Callable[[Any, Any], Any]) -> Truth:
 def in_turn(keys: Any) -> Iterable[Any]:
     """For a `for` statement over offsets or the keys of a map, whose body has no effect but on the state. It must not
     `break`, nor replace a container that is referred to from outside."""
-    draft, frame = symbolic_draft(), sys._getframe(1)
+    draft = symbolic_draft()
+    frame = sys._getframe(1)
     turns: Iterable[Any] = draft.in_turn(keys, (frame.f_code, frame.f_lasti)) if draft else keys
     return turns

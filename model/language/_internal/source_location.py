@@ -82,7 +82,8 @@ def raised_at(traceback: TracebackType | None) -> SourceLocation | None:
 
 def returned_at(function: Callable[..., object], call_again: Callable[[], object]) -> SourceLocation | None:
     """The line on which a function returns. That is unknown once it has returned, so the function is called again."""
-    place, code = definition(function), getattr(function, "__code__", None)
+    place = definition(function)
+    code = getattr(function, "__code__", None)
     if code and is_language(code.co_filename):  # a wrapper that gives the function its messages
         code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
     observer: Any = sys.getprofile()

@@ -58,8 +58,11 @@ class StepInvariant(Predicate):
         return (*before[: len(self.cells)], *after[: len(self.cells)])
 
     def _in_domains(self, step: Step) -> Iterator[Expr]:
-        for update in (each for each in step.updates if not each.proved):
-            value, domain = update.value, self.cells[update.cell].domain
+        for update in step.updates:
+            if update.proved:
+                continue
+            value = update.value
+            domain = self.cells[update.cell].domain
             if value.sort == INT:
                 yield from (ex.at_most(ex.constant(domain.low), value), ex.at_most(value, ex.constant(domain.high)))
             elif value.sort != BOOL:
@@ -85,10 +88,11 @@ def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], is_tight: bo
             made[node] = values.get(node.value, node)
         elif args == node.args:
             made[node] = node
-        else:
-            extremes = (ex.minimum_of, ex.maximum_of) if is_tight and node.op is Op.IF and node.sort == INT else ()
-            same = [each for each in extremes if each(node.args[2], node.args[1]) is node]
+        elif is_tight and node.op is Op.IF and node.sort == INT:
+            same = [each for each in (ex.minimum_of, ex.maximum_of) if each(node.args[2], node.args[1]) is node]
             made[node] = same[0](args[2], args[1]) if same else rebuilt(node, args)
+        else:
+            made[node] = rebuilt(node, args)
     return made
 
 

@@ -38,7 +38,7 @@ def strays_of(item: Expr, element: Scalar) -> dict[int, Expr]:
         return {}
     known = known_so_far()
     low, high = span(item, known)
-    guard = [each.expr for each in drafts[-1].guard] if drafts else []
+    guard = [each.expr for draft in drafts[-1:] for each in draft.guard]
     found = {code: _has_code(item, code) for code in range(low, high + 1) if code not in element.codes()}
     return {code: flag for code, flag in found.items() if may_hold(ex.conjunction((*guard, flag)), known)}
 
@@ -56,7 +56,8 @@ def _has_code(item: Expr, code: int) -> Expr:
         if node.op is Op.IF:
             made[node] = ex.choose(node.args[0], made[node.args[1]], made[node.args[2]])
         elif (is_unused := _is_unused(node, record)) is not None:
-            made[node], reads_a_sequence = is_unused, True
+            made[node] = is_unused
+            reads_a_sequence = True
         else:
             made[node] = ex.equal(node, ex.constant(code, item.sort))
     return made[item] if reads_a_sequence else plain
@@ -72,4 +73,6 @@ def _is_unused(node: Expr, record: Record) -> Expr | None:
     if slot is None or not isinstance(slot[2], Scalarset):
         return None
     length, index, _ = slot
-    return ex.at_most(ex.read(node.value - leaf + length, INT, 0, leaves[length].domain.high), ex.constant(index))
+    length_cell = node.value - leaf + length
+    current_length = ex.read(length_cell, INT, 0, leaves[length].domain.high)
+    return ex.at_most(current_length, ex.constant(index))

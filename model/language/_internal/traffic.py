@@ -61,7 +61,8 @@ def contents(protocol: Protocol, state: State) -> dict[Letter, int]:
 
 def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Letter]:
     """The messages that a step is given, by the names of their parameters."""
-    action, found = protocol.action_named[step.action], {}
+    action = protocol.action_named[step.action]
+    found = {}
     given = dict(zip((each.name for each in action.parameters), step.arguments, strict=True))
     for name, wanted in action._messages.items():
         key = tuple(given[f"{name}_{each}"] for each in wanted.keys)
@@ -71,11 +72,14 @@ def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Lette
 
 
 def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traffic:
-    old, new = contents(protocol, before), contents(protocol, after)
+    old = contents(protocol, before)
+    new = contents(protocol, after)
     received = list(dict.fromkeys(parameters(protocol, step, before).values()))
     sent = [each for each, copies in new.items() for _ in range(copies - old.get(each, 0))]
     removed = [each for each, copies in old.items() for _ in range(copies - new.get(each, 0))]
-    state, read, emptied = before, list[Letter](), set[int]()
+    state = before
+    read: list[Letter] = []
+    emptied: set[int] = set()
     others = [each for each, copies in _slots(protocol, before) if copies and each not in received]
     for each in reversed(others):  # as few as will do, such as one quorum
         without = (*state[: each.cells.start], *each.kind.empty, *state[each.cells.stop :])

@@ -25,7 +25,8 @@ class Twins:
     same in another way is custom too."""
 
     def __init__(self, design: Protocol, original: Protocol) -> None:
-        self.original, self.moved = original, moved(original.expressions(), original, design)
+        self.original = original
+        self.moved = moved(original.expressions(), original, design)
         numbers = {(cell.path, cell.domain): cell.number for cell in design.cells}
         self._numbers = [numbers.get((cell.path, cell.domain)) for cell in original.cells]
         self._steps = {(each.action, each.arguments): self._on_design(each) for each in original.steps}

@@ -78,7 +78,8 @@ class Struct:
     def __init_subclass__(cls, written: str = "", payload: Collection[str] = ()) -> None:
         if cls.__bases__ != (Struct,):
             raise ModelError(f"{cls.__name__} has another base than Struct", instead="Make that class a field")
-        caller, fields = sys._getframe(1), {}
+        caller = sys._getframe(1)
+        fields = {}
         hints = inspect.get_annotations(cls, globals=caller.f_globals, locals=caller.f_locals, eval_str=True)
         for name, hint in hints.items():
             try:
@@ -89,7 +90,9 @@ class Struct:
                 raise ModelError(f"{cls.__name__}.{name}: {error.what}", instead=error.instead) from None
         for name in (each for each in payload if each not in fields):
             raise ModelError(f"{cls.__name__} has no field {name!r}", instead=nearest(name, fields))
-        cls.__record__, cls.__payload__, cls.__kinds__ = Record(**fields).written(written), payload, []
+        cls.__record__ = Record(**fields).written(written)
+        cls.__payload__ = payload
+        cls.__kinds__ = []
 
     if not TYPE_CHECKING:
 
@@ -112,8 +115,10 @@ def domain_of(hint: Any) -> Any:
         return hint
     if hint is bool or is_struct(hint):
         return Bool() if hint is bool else hint.__record__
-    origin, base = get_origin(hint), next(iter(get_args(hint)), hint)
-    match get_args(hint)[origin is Annotated :]:
+    origin = get_origin(hint)
+    arguments = get_args(hint)
+    base = arguments[0] if arguments else hint
+    match arguments[1:] if origin is Annotated else arguments:
         case [Range() as numbers, *label] if base is int and all(isinstance(each, str) for each in label):
             return Range(numbers.low, numbers.high, *label[-1:])  # `typing` takes ranges with other labels for equal
         case [Range(low=0, high=capacity)] if get_origin(base) in (list, BoundedList):

@@ -78,7 +78,8 @@ def _failing(draft: Draft, number: int, leaf: Leaf, errors: list[tuple[int, Clas
 
 
 def _update(draft: Draft, number: int, leaf: Leaf, known: Known) -> Update:
-    value, place = draft.cells[number], draft.assigned[number]
+    value = draft.cells[number]
+    place = draft.assigned[number]
     if leaf.domain.covers(value.low, value.high):
         return Update(number, value, place, proved=True)
     low, high = span(value, known)

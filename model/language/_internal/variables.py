@@ -34,7 +34,8 @@ def variables_of(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, 
 
 def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mapping[str, Domain]:
     """Refuse what is far too large before anything of its size is made."""
-    for name, domain in (variables := variables_of(declared)).items():
+    variables = variables_of(declared)
+    for name, domain in variables.items():
         want_outermost(domain)
         if (count := leaf_count(domain)) > most:
             what = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"

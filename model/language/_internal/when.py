@@ -30,8 +30,12 @@ def when(condition: Any) -> _When:
 
 class _When:
     def __init__(self, condition: Any) -> None:
-        self._draft, self._condition, self._place = draft_of("when()"), as_truth(condition), here()
-        self._unfinished = [] if self._draft.is_symbolic else self._draft._unfinished
+        self._draft = draft_of("when()")
+        self._condition = as_truth(condition)
+        self._place = here()
+        self._unfinished: list[ModelError] = []
+        if not self._draft.is_symbolic:
+            self._unfinished = self._draft._unfinished
         self._error = ModelError("when() needs exactly one block", where=self._place, instead=_ALONE)
         self._unfinished.append(self._error)
 
@@ -47,11 +51,13 @@ class _When:
         is_used = self._error not in self._unfinished
         if is_used or block is None or frame.f_code.co_flags & inspect.CO_GENERATOR:
             raise self._error
-        self._block, self._locals, self._memory = block, dict(frame.f_locals), Memory(seen_by(frame))
+        self._block = block
+        self._locals = dict(frame.f_locals)
+        self._memory = Memory(seen_by(frame))
         self._may_advance = self._memory.has_iterator() and self._uses_iterator(frame)
-        self._caches = (
-            [] if self._draft.is_symbolic else [_Cache(each, self) for each in self._memory.cached_functions()]
-        )
+        self._caches: list[_Cache] = []
+        if not self._draft.is_symbolic:
+            self._caches = [_Cache(each, self) for each in self._memory.cached_functions()]
         self._was_ruled_out = self._draft.is_ruled_out
         self._draft.allow_overwriting()
         self._scope = only_if(self._condition)
@@ -102,19 +108,23 @@ class _Cache:
     wrong there if the call had an effect, or read a value that has changed since."""
 
     def __init__(self, function: Any, block: _When) -> None:
-        self._function, self._block, self._before = function, block, function.cache_info()
+        self._function = function
+        self._block = block
+        self._before = function.cache_info()
         self._uses: list[tuple[int | None, object]] = []
         self._hits: int | None = None  # counted once the block has ended
         block._draft._watches.append(self._watch)
 
     def leave(self) -> None:
-        now, inner = self._function.cache_info(), Memory(lambda: [self._function]).cached_functions()
+        now = self._function.cache_info()
+        inner = Memory(lambda: [self._function]).cached_functions()
         self._hits = now.hits
         if now.misses != self._before.misses:  # it may have its result from another cache
             self._uses = [use for each in self._block._caches if each._function in inner for use in each._uses]
 
     def _watch(self, read: int | None) -> None:
-        now, cells = self._function.cache_info(), self._block._draft.cells
+        now = self._function.cache_info()
+        cells = self._block._draft.cells
         if self._hits is None:
             if now.misses - now.currsize != self._before.misses - self._before.currsize:  # a call is running
                 self._uses.append((read, None if read is None else cells[read]))

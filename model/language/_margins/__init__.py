@@ -65,11 +65,17 @@ def margin(uses: Uses, numbers: Known) -> float:
         known |= {
             read: (low, known[read][1]) for read, (low, _) in numbers.items() if known[read][0] < low <= known[read][1]
         }
-        (a, b), (c, d) = span(left, known), span(right, known)
+        a, b = span(left, known)
+        c, d = span(right, known)
         if a <= b and c <= d:
-            low, high = a - d, b - c
-            to_true = min(to_true, max(low, -high) if how == "==" else low + 1)
-            to_false = min(to_false, low == high == 0 if how == "==" else (how == "<>") - high)
+            min_difference = a - d
+            max_difference = b - c
+            if how == "==":
+                to_true = min(to_true, max(min_difference, -max_difference))
+                to_false = min(to_false, min_difference == max_difference == 0)
+            else:
+                to_true = min(to_true, min_difference + 1)
+                to_false = min(to_false, (how == "<>") - max_difference)
         if max(to_true, to_false) <= 0 or _meets_none(left, right, numbers) or _meets_none(right, left, numbers):
             return 0
     return max(to_true, to_false)
@@ -81,7 +87,8 @@ def _meets_none(one: Expr, other: Expr, numbers: Known) -> bool:
 
 def _calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
     """None if the comparison is in the shipped model."""
-    calls, within = [], b""
+    calls = []
+    within = b""
     frame: FrameType | None = sys._getframe(3)
     while frame and frame is not outermost:
         if _is_users(file := frame.f_code.co_filename):
