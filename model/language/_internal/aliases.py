@@ -1,12 +1,15 @@
-"""References to parts of the state, which behave like Python's.
+"""Makes references to parts of the symbolic state behave like Python's references.
 
-After `own = state.replicas[r]`, `own` reads and writes the state. Assigning to `state.replicas[r]` or `state.replicas`
-puts another value there, and `own` keeps the old one. With symbolic keys that happens in some states only, so the draft
-lists each replacement with its condition, and a reference knows when each step of its path was looked up.
+    me = state.nodes[n]      # `me` reads and writes the state
+    state.nodes[k] = fresh   # if k == n, `me` now keeps the old record
+
+An action runs once for all states, on a draft that holds an expression for each scalar (or leaf) of the state. So `k ==
+n` may hold in some states only. The draft therefore logs each replacement with its condition and a logical time. It
+hands out an `Alias` for each reference, which undoes the replacements made since the reference was looked up.
 
 There is one exception, on which released protocols rely. After `state.nodes[n] = where(newer, fresh, me)`, an action
-that goes on to assign through `me` means the place, because Python would lose the assignment. One that only reads `me`
-could mean either value, and is refused.
+that goes on to assign through `me` means `state.nodes[n]`, because Python would lose the assignment. The reference then
+follows its location. An action that only reads `me` could mean either value, and is refused.
 """
 
 from __future__ import annotations
@@ -25,7 +28,10 @@ from tidegauge.model.language.expr import Expr
 
 @dataclass(frozen=True, slots=True)
 class Replacement:
-    """Where `condition` holds, the container `depth` steps below the state was replaced, and a leaf held `old`."""
+    """A log entry: where `condition` holds, a container was replaced while one of its leaves held `old`.
+
+    `depth` is the length of the container's path, such as 2 for `state.nodes[k]`. `place` is the source line.
+    """
 
     time: int
     depth: int
@@ -36,7 +42,7 @@ class Replacement:
 
 @dataclass(slots=True)
 class Followed:
-    """How a reference was used after it stayed with its place through the replacement at `time`."""
+    """Records how a reference is used after it has followed its location through the replacement at `time`."""
 
     time: int
     place: SourceLocation | None
@@ -64,8 +70,11 @@ class _Draft(Source, Protocol):
 
 
 class Alias:
-    """The draft as a reference sees it. `times` has an entry for each step of the path. A frozen reference has the
-    `past`: the time and the cells when it was frozen."""
+    """The draft as one reference sees it. `sources.Source` documents the methods.
+
+    `times` says when each field or key of the reference's path was looked up. A frozen reference ignores later changes,
+    and its `past` holds the time and the cells at which it was frozen.
+    """
 
     __slots__ = ("_draft", "_followed", "_past", "_times")
 
@@ -95,32 +104,37 @@ class Alias:
         self._followed = (*self._followed, draft._followed[-1])
 
     def load(self, leaf: int) -> Expr:
+        """Return a leaf's value, or its old value in the states where its container has been replaced."""
         value = self._draft.load(leaf)
         if self._past:
             value = self._past[1][leaf]
         if leaf in self._draft._replaced:
-            for each in reversed(self._replacements(leaf)):
-                value = ex.choose(each.condition, each.old, value)
+            for replacement in reversed(self._replacements(leaf)):
+                value = ex.choose(replacement.condition, replacement.old, value)
             for use in self._followed:
-                if any(each.time == use.time and each.old is not value for each in self._draft._replaced[leaf]):
+                if any(
+                    replacement.time == use.time and replacement.old is not value
+                    for replacement in self._draft._replaced[leaf]
+                ):
                     use.read_at = use.read_at or here()
         return value
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:
+        """Assign to a leaf. That is a model error in the states where its container has been replaced."""
         draft = self._draft
         for use in self._followed:
             use.is_written = True
-        for each in self._replacements(leaf):
-            is_stale = ex.conjunction((*when, each.condition))
+        for replacement in self._replacements(leaf):
+            is_stale = ex.conjunction((*when, replacement.condition))
             if is_stale is ex.TRUE:
                 raise ModelError(
                     "this changes a value that was replaced, and is no longer part of the state",
                     where=here(),
-                    why=f"It was replaced at {each.place}",
+                    why=f"It was replaced at {replacement.place}",
                     instead="Look it up again after that assignment",
                 )
             draft.forbid(leaf, Clash(is_stale, 1, REPLACED, _effect=Effect.STOPS))
-            value = ex.choose(each.condition, draft.cells[leaf], value)
+            value = ex.choose(replacement.condition, draft.cells[leaf], value)
         draft.store(leaf, value)
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
@@ -130,25 +144,30 @@ class Alias:
         self._draft.forbid(leaf, clash)
 
     def _addresses(self, leaf: int) -> dict[int, Expr]:
-        return {leaf: ex.negate(ex.disjunction(each.condition for each in self._replacements(leaf)))}
+        return {leaf: ex.negate(ex.disjunction(replacement.condition for replacement in self._replacements(leaf)))}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:
+        """Log that the containers of `width` leaves at these addresses are being replaced."""
         draft = self._draft
-        place = here()
-        for base, there in addresses.items():
-            condition = ex.conjunction((draft._scope, there))
+        location = here()
+        for base, is_target in addresses.items():
+            condition = ex.conjunction((draft._scope, is_target))
             if condition is ex.FALSE:
                 continue
             for leaf in range(base, base + width):
-                replacement = Replacement(draft._time, len(self._times), condition, draft.cells[leaf], place)
+                replacement = Replacement(draft._time, len(self._times), condition, draft.cells[leaf], location)
                 draft._replaced.setdefault(leaf, []).append(replacement)
         draft._time += 1
 
     def _replacements(self, leaf: int) -> list[Replacement]:
-        """Those of this value, or of one around it, since it was looked up; the earliest first."""
-        listed = self._draft._replaced.get(leaf)
-        if not listed:
+        """List the replacements of this container, or of an enclosing one, since it was looked up, earliest first."""
+        log = self._draft._replaced.get(leaf)
+        if not log:
             return []
         times = self._times
-        now = self._past[0] if self._past else self._draft._time
-        return [each for each in listed if each.depth <= len(times) and times[each.depth - 1] <= each.time < now]
+        end_time = self._past[0] if self._past else self._draft._time
+        return [
+            replacement
+            for replacement in log
+            if replacement.depth <= len(times) and times[replacement.depth - 1] <= replacement.time < end_time
+        ]

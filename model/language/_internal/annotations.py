@@ -1,4 +1,9 @@
-"""What the parameters of an action range over. A message becomes one parameter for each of its key fields."""
+"""Reads the annotations of an action's parameters, to find the finite domain that each parameter ranges over.
+
+`staging` and `_symbolic/staging` need the domains to run the action for every choice of arguments. The arguments of a
+step must be scalars, so a parameter that is a message is flattened into the key fields that identify the message. For
+example, `m: Net.vote`, with the key fields `sender` and `term`, becomes the parameters `m_sender` and `m_term`.
+"""
 
 from __future__ import annotations
 
@@ -23,111 +28,122 @@ from tidegauge.model.language.protocol import Parameter
 _NAME_A_DOMAIN = (
     "Annotate it with a scalar domain of its module or a Set of one, or name the domain in protocol(domains={...})"
 )
-#: The parameters of a function after the state, as it declares them.
+#: The parameters of a function after the state, each with its scalar domain or its kind of message.
 Declared: TypeAlias = Mapping[str, Scalar | Kind]
 
 
 def flat_parameters(function: Function, declared: Declared) -> tuple[Parameter, ...]:
     """List one parameter for each scalar, and for each key field of a message."""
-    found = [each for pair in declared.items() for each in flattened(*pair)]
-    for name in (each.name for each in found if [other.name for other in found].count(each.name) > 1):
-        what = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
-        raise ModelError(what, where=definition(function), instead="Rename it")
-    return tuple(found)
+    parameters = [parameter for declaration in declared.items() for parameter in flattened(*declaration)]
+    for name in (
+        parameter.name for parameter in parameters if [other.name for other in parameters].count(parameter.name) > 1
+    ):
+        problem = f"the parameter {name!r} of {function.__name__} is also the key field of a message"
+        raise ModelError(problem, where=definition(function), instead="Rename it")
+    return tuple(parameters)
 
 
 def flattened(name: str, domain: Scalar | Kind) -> list[Parameter]:
+    """Return the scalar parameters that stand for one declared parameter."""
     if isinstance(domain, Kind):
-        return [Parameter(f"{name}_{key}", each) for key, each in domain.keys.items()]
+        return [Parameter(f"{name}_{key}", key_domain) for key, key_domain in domain.keys.items()]
     return [Parameter(name, domain)]
 
 
 def messages_of(declared: Declared) -> dict[str, Kind]:
-    return {name: each for name, each in declared.items() if isinstance(each, Kind)}
+    return {name: domain for name, domain in declared.items() if isinstance(domain, Kind)}
 
 
 def flat_names(names: tuple[str, ...] | None, declared: Declared) -> tuple[str, ...] | None:
-    """Give `fair_each` with the parameters for its key fields in place of each message. Under `per_pair`, fairness is
-    for the pair. Fairness for each slot would rule out the runs that deliver in order."""
+    """Flatten the parameter names in an action's `fair_each` option, where None means all parameters.
+
+    A `per_pair` kind keeps a list of messages for each sender and receiver. Fairness is then for the pair, since
+    fairness for each position in the list would rule out the runs that deliver in order.
+    """
     messages = messages_of(declared)
     if names is None and any(kind.per_pair for kind in messages.values()):
         names = tuple(declared)
     keys = {name: [f"{name}_{key}" for key in kind.address] for name, kind in messages.items()}
-    return names and tuple(each for name in names for each in keys.get(name, [name]))
+    return names and tuple(flat_name for name in names for flat_name in keys.get(name, [name]))
 
 
 def with_messages(function: Function, declared: Declared, is_action: bool = True) -> Function:
-    """Make it a function of the flattened parameters. An action then requires that its messages are there. A condition
-    with an action's parameters requires nothing."""
+    """Wrap a function so that it takes the flattened parameters, and is passed the messages that they identify.
+
+    An action then requires that its messages are in the network. A condition with an action's parameters requires
+    nothing.
+    """
 
     @wraps(function)
-    def regrouped(state: object, *arguments: object, **rules: object) -> object:
-        rest = iter(arguments)
-        given = [
-            received(state, each, tuple(next(rest) for _ in each.keys), is_action)
-            if isinstance(each, Kind)
-            else next(rest)
-            for each in declared.values()
+    def call_with_messages(state: object, *arguments: object, **rules: object) -> object:
+        remaining = iter(arguments)
+        original_arguments = [
+            received(state, domain, tuple(next(remaining) for _ in domain.keys), is_action)
+            if isinstance(domain, Kind)
+            else next(remaining)
+            for domain in declared.values()
         ]
-        return function(state, *given, **rules)
+        return function(state, *original_arguments, **rules)
 
-    vars(regrouped)["takes_messages"] = True
-    return regrouped if messages_of(declared) else function
+    vars(call_with_messages)["takes_messages"] = True
+    return call_with_messages if messages_of(declared) else function
 
 
 def declared_by(function: Function, domains: Mapping[str, Scalar], variables: Mapping[str, Domain]) -> Declared:
-    declared = list(inspect.signature(function).parameters.values())
-    positional = [p for p in declared if p.kind is not inspect.Parameter.KEYWORD_ONLY]
+    """Return the domain of each positional parameter after the state."""
+    parameters = list(inspect.signature(function).parameters.values())
+    positional = [parameter for parameter in parameters if parameter.kind is not inspect.Parameter.KEYWORD_ONLY]
     if not positional:
         raise ModelError(
             f"{function.__name__} does not take the state",
             where=definition(function),
             instead=f"Write def {function.__name__}(state, ...)",
         )
-    found = {p.name: _domain(function, p, domains) for p in positional[1:]}
-    return found | {name: as_held(kind, variables) for name, kind in messages_of(found).items()}
+    domain_by_name = {parameter.name: _domain(function, parameter, domains) for parameter in positional[1:]}
+    return domain_by_name | {name: as_held(kind, variables) for name, kind in messages_of(domain_by_name).items()}
 
 
 def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]) -> Scalar | Kind:
     annotation = parameter.annotation
-    found = _named(annotation, function, domains) if isinstance(annotation, str) else annotation
-    kinds = is_struct(found) and vars(found)["__kinds__"]
-    found = kinds[0] if kinds else as_domain(found)
-    if isinstance(found, Scalar | Kind):
-        return found
-    if isinstance(found, Messages):
-        what = f"the parameter {parameter.name!r} of {function.__name__} names no kind of message"
-        raise ModelError(what, where=definition(function), instead=f"Add one: .{', .'.join(found.fields)}")
-    if isinstance(found, Set):
-        if found.element.size >= MOST_SUBSETS.bit_length():
-            what = f"the parameter {parameter.name!r} of {function.__name__} has more than {MOST_SUBSETS:,} values"
-            raise ModelError(what, where=definition(function), instead="Use a smaller domain for its members")
-        return Subsets(found.element)
-    if isinstance(found, Map | Record | Sequence):
+    domain = _named(annotation, function, domains) if isinstance(annotation, str) else annotation
+    message_kinds = is_struct(domain) and vars(domain)["__kinds__"]
+    domain = message_kinds[0] if message_kinds else as_domain(domain)
+    if isinstance(domain, Scalar | Kind):
+        return domain
+    if isinstance(domain, Messages):
+        problem = f"the parameter {parameter.name!r} of {function.__name__} names no kind of message"
+        raise ModelError(problem, where=definition(function), instead=f"Add one: .{', .'.join(domain.fields)}")
+    if isinstance(domain, Set):
+        if domain.element.size >= MOST_SUBSETS.bit_length():
+            problem = f"the parameter {parameter.name!r} of {function.__name__} has more than {MOST_SUBSETS:,} values"
+            raise ModelError(problem, where=definition(function), instead="Use a smaller domain for its members")
+        return Subsets(domain.element)
+    if isinstance(domain, Map | Record | Sequence):
         raise ModelError(
-            f"the parameter {parameter.name!r} of {function.__name__} is a {type(found).__name__}, not a scalar",
+            f"the parameter {parameter.name!r} of {function.__name__} is a {type(domain).__name__}, not a scalar",
             where=definition(function),
             instead="Take a scalar or a Set for each part",
         )
-    shown = "nothing" if annotation is inspect.Parameter.empty else repr(annotation)
+    annotation_text = "nothing" if annotation is inspect.Parameter.empty else repr(annotation)
     raise ModelError(
-        f"the parameter {parameter.name!r} of {function.__name__} is annotated with {shown}, which is not a domain",
+        f"the parameter {parameter.name!r} of {function.__name__} is annotated with {annotation_text}, which is not a domain",
         where=definition(inspect.unwrap(function)),
         instead=nearest(str(annotation), domains) if domains else _NAME_A_DOMAIN,
     )
 
 
 def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> object:
+    """Evaluate an annotation that is a string, such as `Node`, `Set(Node)` or `Net.vote`. Return None if that fails."""
     if name in domains:
         return domains[name]
-    if inner := re.fullmatch(r"Set\((\w+)\)", name):
-        element = as_domain(_named(inner[1], function, domains))
+    if match := re.fullmatch(r"Set\((\w+)\)", name):
+        element = as_domain(_named(match[1], function, domains))
         return Set(element) if isinstance(element, Scalar) else None
-    if inner := re.fullmatch(r"(\w+)\.(\w+)", name):
-        messages = _named(inner[1], function, domains)
-        return messages._kinds.get(inner[2]) if isinstance(messages, Messages) else None
-    for each in (function, inspect.unwrap(function)):  # a wrapper has the annotations of what it wraps
-        for scope in (inspect.getclosurevars(each).nonlocals, each.__globals__):
+    if match := re.fullmatch(r"(\w+)\.(\w+)", name):
+        messages = _named(match[1], function, domains)
+        return messages._kinds.get(match[2]) if isinstance(messages, Messages) else None
+    for candidate in (function, inspect.unwrap(function)):  # a wrapper has the annotations of what it wraps
+        for scope in (inspect.getclosurevars(candidate).nonlocals, candidate.__globals__):
             if name in scope:
                 return cast(object, scope[name])
     with suppress(Exception):  # a postponed type, such as `Node | None`

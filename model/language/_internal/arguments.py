@@ -1,4 +1,10 @@
-"""The arguments of a step: a set as staging sees it, and all of them as plain values."""
+"""Decodes the arguments of a step, which are stored as integer codes.
+
+A step is an action with a value for each parameter. Staging, which runs the action on symbolic values, needs an
+argument that is a set as a `SetValue`. Reports and diagrams need the arguments as plain Python values, and the names of
+the participants that they mention: `replicate(follower=1, leader=0)` involves B and A. A participant is a member of a
+scalarset (interchangeable individuals, such as replicas), or any value that sends or receives messages.
+"""
 
 from __future__ import annotations
 
@@ -25,8 +31,8 @@ class _FixedSet(SetValue):
         return (member(self._domain.element, code) for code, flag in self._flags() if flag is ex.TRUE)
 
     def __contains__(self, item: object) -> bool:
-        found = self.has(item)
-        return bool(found) if found.expr.is_constant else super().__contains__(item)
+        is_member = self.has(item)
+        return bool(is_member) if is_member.expr.is_constant else super().__contains__(item)
 
     def __bool__(self) -> bool:
         return len(self) > 0
@@ -37,73 +43,88 @@ class _FixedSet(SetValue):
 
 def _subset(domain: Subsets, code: int) -> SetValue:
     members = domain.members_of(code)
-    flags = tuple(ex.truth(each in members) for each in domain.element.codes())
+    flags = tuple(ex.truth(member_code in members) for member_code in domain.element.codes())
     return _FixedSet(Set(domain.element), Computed(flags), 0)
 
 
-Subsets._member = _subset  # domains are defined before symbolic values, and make theirs through this
+# `Subsets` cannot import symbolic values, so it makes its members through this hook.
+Subsets._member = _subset
 
 
 def is_argument(value: object, domain: Scalar, code: int) -> ex.Expr:
-    """That a symbolic value equals one value of a parameter."""
+    """Return the condition that a symbolic value equals the argument with this code."""
     if isinstance(domain, Subsets):
         return as_truth(_subset(domain, code) == value).expr
     return ex.equal(lift(value, domain), ex.constant(code, domain.sort))
 
 
 def plain_value(domain: Scalar, code: int) -> Any:
+    """Decode a scalar into None, a bool, a number, a name or, for a subset, a list."""
     if isinstance(domain, Option) and code == domain.none:
         return None
     if isinstance(domain, Subsets):
-        return [plain_value(domain.element, each) for each in domain.members_of(code)]
+        return [plain_value(domain.element, member_code) for member_code in domain.members_of(code)]
     inner = domain.without_none
     return inner.show(code) if isinstance(inner, Range) and inner.label != "{}" else inner.to_json(code)
 
 
 def arguments_of(protocol: Protocol, step: Step) -> dict[str, Any]:
     parameters = protocol.action_named[step.action].parameters
-    return {p.name: plain_value(p.domain, code) for p, code in zip(parameters, step.arguments, strict=True)}
+    return {
+        parameter.name: plain_value(parameter.domain, code)
+        for parameter, code in zip(parameters, step.arguments, strict=True)
+    }
 
 
 def without_keys(action: Action, given: dict[str, Any]) -> dict[str, Any]:
+    """Leave out the arguments that only identify a message, such as `m_sender` for a message parameter `m`."""
     keys = {f"{name}_{key}" for name, kind in action._messages.items() for key in kind.keys}
-    return {name: each for name, each in given.items() if name not in keys}
+    return {name: value for name, value in given.items() if name not in keys}
 
 
 def individuals_of(protocol: Protocol, step: Step) -> list[str]:
-    """Those that a step's parameters name, apart from messages."""
+    """List the participants that a step's arguments name, apart from those in its messages."""
     action = protocol.action_named[step.action]
-    found = []
-    pairs = {each.name: (each, code) for each, code in zip(action.parameters, step.arguments, strict=True)}
-    for parameter, code in without_keys(action, pairs).values():
+    participants = []
+    arguments = {
+        parameter.name: (parameter, code) for parameter, code in zip(action.parameters, step.arguments, strict=True)
+    }
+    for parameter, code in without_keys(action, arguments).values():
         domain = parameter.domain
         codes = [code]
         if isinstance(domain, Subsets):
             codes = domain.members_of(code)
             domain = domain.element
-        if (named := node_domain(protocol, domain)) is not None:
-            found += [name for each, name in node_names(protocol, named).items() if each in codes]
-    return list(dict.fromkeys(found))
+        if (nodes := node_domain(protocol, domain)) is not None:
+            participants += [name for node_code, name in node_names(protocol, nodes).items() if node_code in codes]
+    return list(dict.fromkeys(participants))
 
 
 def numbered_nodes(protocol: Protocol) -> list[Scalar]:
-    """The domains of senders and receivers that are no scalarsets."""
-    kinds = (kind for each in networks(protocol.variables).values() for kind in each._kinds.values())
-    ends = (kind.record.fields.get(role) for kind in kinds for role in (SENDER, RECEIVER))
-    domains = (each.without_none for each in ends if isinstance(each, Scalar))
-    return [each for each in domains if not isinstance(each, Scalarset)]
+    """List the domains of senders and receivers that are not scalarsets, such as a range of node ids."""
+    kinds = (kind for network in networks(protocol.variables).values() for kind in network._kinds.values())
+    endpoint_domains = (kind.record.fields.get(role) for kind in kinds for role in (SENDER, RECEIVER))
+    domains = (domain.without_none for domain in endpoint_domains if isinstance(domain, Scalar))
+    return [domain for domain in domains if not isinstance(domain, Scalarset)]
 
 
 def node_domain(protocol: Protocol, domain: Scalar) -> Scalar | None:
-    """The participants that a value names. Ballots may have the same range as nodes, so an equal range counts only
-    if no parameter has the very object that the messages have."""
-    named = domain.without_none
-    nodes = numbered_nodes(protocol)
-    if named not in nodes:
-        return named if isinstance(named, Scalarset) else None
-    same = {id(each) for each in nodes if each == named}
-    used = (id(each.domain) for action in protocol.actions if not action._messages for each in action.parameters)
-    return named if id(named) in same or same.isdisjoint(used) else None
+    """Return the domain of the participants that values of `domain` name, or None if they name no participants.
+
+    Ballots may have the same range as nodes. So a range that is merely equal to that of the senders or receivers counts
+    only if no parameter is annotated with the very object that the messages use.
+    """
+    base_domain = domain.without_none
+    node_domains = numbered_nodes(protocol)
+    if base_domain not in node_domains:
+        return base_domain if isinstance(base_domain, Scalarset) else None
+    node_domain_ids = {id(candidate) for candidate in node_domains if candidate == base_domain}
+    parameter_domain_ids = (
+        id(parameter.domain) for action in protocol.actions if not action._messages for parameter in action.parameters
+    )
+    return (
+        base_domain if id(base_domain) in node_domain_ids or node_domain_ids.isdisjoint(parameter_domain_ids) else None
+    )
 
 
 def node_names(protocol: Protocol, domain: Scalar) -> dict[int, str]:
@@ -112,6 +133,6 @@ def node_names(protocol: Protocol, domain: Scalar) -> dict[int, str]:
 
 
 def individuals(protocol: Protocol, scalarset: Scalarset) -> tuple[str, ...]:
-    """The members of a scalarset as participants: `A`, or `Client A` where several scalarsets have an A."""
-    alone = len(protocol.scalarsets) == 1
-    return tuple(member if alone else f"{scalarset.name} {member}" for member in scalarset.members)
+    """Return the display names of a scalarset's members: `A`, or `Client A` if there are several scalarsets."""
+    is_only_scalarset = len(protocol.scalarsets) == 1
+    return tuple(member if is_only_scalarset else f"{scalarset.name} {member}" for member in scalarset.members)

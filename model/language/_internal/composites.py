@@ -1,8 +1,13 @@
-"""What symbolic records, maps, sets and sequences have in common, and which values convert to one.
+"""The base class of symbolic records, maps, sets and sequences, and the conversion of other values to them.
 
-A composite value is a view of consecutive leaves (see `domains.leaves`) in a *source*: the state being staged, a value
-computed from it, or a choice among several places by a symbolic key. Reading a part gives another view; assigning to a
-part of the state updates its leaves.
+A model's functions compute with these values while they are staged, which means run once for all states. A composite
+value is flattened into scalars, called leaves: a sequence of up to two numbers has three, its length and two slots.
+`Composite` is a view of consecutive leaves in a `Source`, which is the state being staged, a value computed from it, or
+a choice among several locations by a symbolic key. Reading a part gives another view, and assigning to a part of the
+state updates its leaves. `containers` and `sets` have the subclasses.
+
+A conversion may be wrong in some states only, as when none is copied to a domain that uses its code for a number. So
+each converted leaf comes with a list of `Clash` objects, which say where that happens.
 """
 
 from __future__ import annotations
@@ -57,18 +62,25 @@ class Composite(StrictMethods):
         _set_base(self, base)
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
-        pairs = list(zip(load(self), converted(other, self._domain), strict=True))
+        leaf_pairs = list(zip(load(self), converted(other, self._domain), strict=True))
+        # If both sides have outgrown a sequence's capacity, the answer depends on the elements that were lost.
         if has_overflowed():
-            for (ours, (theirs, _)), leaf in zip(pairs, leaves_of(self._domain), strict=True):
+            for (self_leaf, (other_leaf, _)), leaf in zip(leaf_pairs, leaves_of(self._domain), strict=True):
                 if isinstance(leaf.path.parts[-1], Length):
-                    read_overflow(ex.conjunction(ex.less(ex.constant(leaf.domain.high), n) for n in (ours, theirs)))
-        same = [ex.equal(ours, theirs) for ours, (theirs, _) in pairs]
-        clash = any_occurs(clash for _, (_, clashes) in pairs for clash in clashes)
+                    read_overflow(
+                        ex.conjunction(
+                            ex.less(ex.constant(leaf.domain.high), length) for length in (self_leaf, other_leaf)
+                        )
+                    )
+        equalities = [ex.equal(self_leaf, other_leaf) for self_leaf, (other_leaf, _) in leaf_pairs]
+        has_clash = any_occurs(clash for _, (_, clashes) in leaf_pairs for clash in clashes)
         if strays := stray_members(self):
-            others = stray_members(other)
-            clash = ex.FALSE
-            same += [ex.equal(strays.get(code, ex.FALSE), others.get(code, ex.FALSE)) for code in strays | others]
-        return Truth(Formula(Shape.ATOM, ex.conjunction((*same, ex.negate(clash))), place=here()))
+            other_strays = stray_members(other)
+            has_clash = ex.FALSE
+            equalities += [
+                ex.equal(strays.get(code, ex.FALSE), other_strays.get(code, ex.FALSE)) for code in strays | other_strays
+            ]
+        return Truth(Formula(Shape.ATOM, ex.conjunction((*equalities, ex.negate(has_clash))), place=here()))
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
         return ~(self == other)
@@ -90,11 +102,14 @@ class Composite(StrictMethods):
         return self.__copy__()
 
     def _assign(self, domain: Domain, offset: int, value: object) -> None:
-        """Change leaves in place: references to them see it."""
+        """Change leaves in place, so that existing references to the container see the change."""
         self._store(domain, offset, value, converted(value, domain))
 
     def _replace(self, domain: Domain, offset: int, value: object) -> None:
-        """Assign to a field or an entry: references to the container that was there keep it."""
+        """Assign to a field or an entry. As in Python, references to the container that was there keep its old value.
+
+        A container is not replaced in the states where it is assigned to its own location. See `aliases`.
+        """
         leaves = converted(value, domain)
         if not isinstance(domain, Scalar):
             source = self._source._part()
@@ -102,21 +117,24 @@ class Composite(StrictMethods):
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _addresses(value):
                 draft_of("a set")._stored_back()
                 return  # the second half of `m[k] |= other`
-            moved = dict(targets)
-            kept = []
+            replaced_where = dict(targets)
+            following = []
             for condition, origin in _origins(value):
                 addresses = _addresses(origin)
                 for cell in addresses.keys() & targets.keys():
-                    there = ex.TRUE if addresses[cell] is targets[cell] else addresses[cell]
-                    moved[cell] = ex.conjunction((moved[cell], ex.negate(ex.conjunction((condition, there)))))
+                    is_same_cell = ex.TRUE if addresses[cell] is targets[cell] else addresses[cell]
+                    replaced_where[cell] = ex.conjunction(
+                        (replaced_where[cell], ex.negate(ex.conjunction((condition, is_same_cell))))
+                    )
                 if addresses == targets and origin is not value:
-                    kept.append(origin)
-            source._release(moved, len(leaves))
-            for origin in kept:
+                    following.append(origin)
+            source._release(replaced_where, len(leaves))
+            for origin in following:
                 origin._source._follow()
         self._store(domain, offset, value, leaves)
 
     def _store(self, domain: Domain, offset: int, value: object, leaves: Leaves) -> None:
+        """Write converted leaves to the source, and register their clashes as model errors."""
         if isinstance(domain, Option) and isinstance(value, int) and looks_like_none(value, domain):
             self._source.rely_on(lift(value, domain), domain.inner, "the assigned value")
         for leaf, (expr, clashes) in enumerate(leaves):
@@ -133,19 +151,22 @@ _set_base, _set_domain, _set_source = (vars(Composite)[name].__set__ for name in
 
 
 class Either(Computed):
-    """What `where` makes of containers. It remembers each, with its condition and the leaves that it had."""
+    """The leaves of `where(test, then, otherwise)` on containers.
+
+    It remembers each container of the state that it may be, with the condition and the leaves that the container had.
+    """
 
     def __init__(self, value: Composite, test: Expr, then: object, otherwise: object) -> None:
         super().__init__(load(value), stray_members(value))
         self.origins = [
-            (ex.conjunction((taken, condition)), origin, load(origin))
-            for taken, branch in ((test, then), (ex.negate(test), otherwise))
+            (ex.conjunction((is_taken, condition)), origin, load(origin))
+            for is_taken, branch in ((test, then), (ex.negate(test), otherwise))
             for condition, origin in _origins(branch)
         ]
 
 
 def _origins(value: object) -> list[tuple[Expr, Composite]]:
-    """The containers of the state that a value may be, each with its condition."""
+    """List the containers of the state that a value may be, each with its condition."""
     if not isinstance(value, Composite):
         return []
     if type(value._source) is not Either:
@@ -160,11 +181,12 @@ def _origins(value: object) -> list[tuple[Expr, Composite]]:
 
 
 def _addresses(value: object) -> dict[int, Expr]:
+    """Map each cell of the state at which the value may begin to the condition under which it does."""
     return value._source._addresses(value._base) if isinstance(value, Composite) else {}
 
 
 def stray_members(value: object) -> dict[int, Expr]:
-    """The members of a computed set that are outside its domain, by code, each with its condition."""
+    """Map each member of a computed set that is outside its domain, such as none, to the condition that it is there."""
     return value._source._strays if isinstance(value, Composite) and hasattr(value._source, "_strays") else {}
 
 
@@ -174,8 +196,11 @@ def load(value: Composite) -> tuple[Expr, ...]:
 
 
 def lift_composite(value: object, domain: Domain, condition: Expr = ex.TRUE) -> tuple[Expr, ...]:
-    """The leaves of a computed value, which is used where `condition` holds. It has no cell to report a clash for, so
-    one that ranges do not rule out is refused, or for a set is an error of the whole step."""
+    """Convert a value that is used where `condition` holds, but is not assigned, to the leaves of a domain.
+
+    There is no cell to report a clash for. So a clash that interval analysis cannot rule out is refused, or for a set
+    becomes an error of the whole step.
+    """
     leaves = converted(value, domain)
     for (_, clashes), leaf in zip(leaves, leaves_of(domain), strict=True):
         for clash in clashes:
@@ -184,13 +209,15 @@ def lift_composite(value: object, domain: Domain, condition: Expr = ex.TRUE) -> 
             if clash.what == STRAY:
                 draft_of("a set").forbid(NO_CELL, replace(clash.under(condition), _effect=Effect.STOPS))
             else:
-                what = f"none and {clash.code} cannot be told apart in this value of {leaf.domain}"
-                raise ModelError(what, where=here(), instead="Rule that out first, or use one domain for both")
+                problem = f"none and {clash.code} cannot be told apart in this value of {leaf.domain}"
+                raise ModelError(problem, where=here(), instead="Rule that out first, or use one domain for both")
     return tuple(expr for expr, _ in leaves)
 
 
 def converted(value: object, domain: Domain) -> Leaves:
-    """The leaves of anything that can stand for a value of `domain`: a symbolic value, `record(...)`, a set, a list."""
+    """Convert a symbolic value, a `record(...)`, a Python set or a list to the leaves of `domain`, with their
+    clashes.
+    """
     if isinstance(domain, Scalar):
         return [(lift(value, domain), clashes_of(value, domain))]
     if isinstance(value, Composite) and value._domain == domain and stray_members(value):
@@ -220,28 +247,35 @@ _INSTEAD: dict[type[Domain], str] = {
 
 
 def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clash]]]:
-    """Unused places of a sequence hold the lowest value of their domain, which may differ between the two."""
+    """Convert a value to another domain of the same shape.
+
+    Unused slots of a sequence hold the lowest value of their domain, which may differ between the two domains.
+    """
     if shape_of(value._domain) != shape_of(domain):
         message = f"{describe(value._domain)} cannot be compared with or assigned to {describe(domain)}"
         raise ModelError(message, where=here())
     exprs = load(value)
     shapes = leaves_of(value._domain), leaves_of(domain), slots_of(value._domain), slots_of(domain)
-    for expr, old, new, old_slot, new_slot in zip(exprs, *shapes, strict=True):
-        want_same_none(old.domain, new.domain)
-        clashes = clashes_of(wrap(expr, old.domain), new.domain)
+    for expr, old_leaf, new_leaf, old_slot, new_slot in zip(exprs, *shapes, strict=True):
+        want_same_none(old_leaf.domain, new_leaf.domain)
+        clashes = clashes_of(wrap(expr, old_leaf.domain), new_leaf.domain)
         if old_slot and new_slot:
-            length, index, declared = new_slot
-            used = ex.less(ex.constant(index), exprs[length])
-            if old_slot[2] != declared:
-                clashes += _unnamed(expr, declared)
-            clashes = [clash.under(used) for clash in clashes]
-            expr = expr if old.domain.low == new.domain.low else ex.choose(used, expr, lowest(new.domain))
+            length_leaf, index, element_domain = new_slot
+            is_used = ex.less(ex.constant(index), exprs[length_leaf])
+            if old_slot[2] != element_domain:
+                clashes += _unnamed(expr, element_domain)
+            clashes = [clash.under(is_used) for clash in clashes]
+            expr = (
+                expr
+                if old_leaf.domain.low == new_leaf.domain.low
+                else ex.choose(is_used, expr, lowest(new_leaf.domain))
+            )
         yield expr, clashes
 
 
-def _unnamed(expr: Expr, declared: Scalar) -> list[Clash]:
-    """A sequence of scalarset members has none in its unused places only."""
-    if isinstance(declared, Scalarset):
+def _unnamed(expr: Expr, element_domain: Scalar) -> list[Clash]:
+    """Forbid none (code -1) as an element of a sequence of scalarset members, where it marks the unused slots."""
+    if isinstance(element_domain, Scalarset):
         return [Clash(expr, -1, "assigns none to")]
     return []
 

@@ -1,4 +1,11 @@
-"""Parts of a step that take effect in some states only, for code that runs the functions of others."""
+"""Context managers that make a block of an action take effect in some states only, or ignore its guards.
+
+An action runs once for all states, on a `Draft` that collects its guard and an expression for each cell of the state.
+So a conditional block always runs, and its effects are made conditional afterwards. Under `only_if(c)`, `state.x = 1`
+becomes `x = 1 if c else x`, and `require(p)` becomes "c implies p". Both `when` and a plain `if` are built on this.
+
+`@or_symbolic` hands a call over to the draft of `_symbolic` when the model is staged with unknown bounds.
+"""
 
 from __future__ import annotations
 
@@ -20,85 +27,92 @@ from tidegauge.model.language.shapes import leaves_of
 @or_symbolic
 @contextmanager
 def only_if(condition: Truth) -> Iterator[None]:
-    """What is assigned or required inside applies only in the states where the condition holds."""
+    """Apply what the block assigns or requires only in the states where the condition holds."""
     draft = draft_of("only_if")
     test = condition.expr
-    cells = list(draft.cells)
-    guards = len(draft.guard)
-    reliances = len(draft.reliances)
-    unread = {leaf: list(found) for leaf, found in draft._faults.unread.items()}
+    old_cells = list(draft.cells)
+    guard_count = len(draft.guard)
+    reliance_count = len(draft.reliances)
+    unread_errors = {leaf: list(errors) for leaf, errors in draft._faults.unread.items()}
+    # The condition joins the guard while the block runs, so that interval analysis can use it.
     draft._failed_before.append(draft._faults.failed(known_so_far))
     draft.guard.append(Condition(test, here()))
-    outer = draft._scope
+    outer_scope = draft._scope
     draft._scope = ex.conjunction((draft._scope, test))
     try:
         yield
     except Impossible:
+        # A `require` in the block always fails. Undo the block, and enable the step only where it is skipped.
         draft.is_ruled_out = draft.impossible = False
-        draft.cells[:] = cells
-        del draft.guard[guards:], draft._failed_before[guards:], draft.reliances[reliances:]
+        draft.cells[:] = old_cells
+        del draft.guard[guard_count:], draft._failed_before[guard_count:], draft.reliances[reliance_count:]
         draft.require(~condition)
     else:
-        known = known_so_far() if draft.reliances[reliances:] else {}
+        # A reliance is an obligation that a value is in range. Discharge those that the condition implies.
+        known_ranges = known_so_far() if draft.reliances[reliance_count:] else {}
         draft._faults.failed(known_so_far)  # while the facts still include the condition
-        del draft._failed_before[guards]
-        draft.reliances[reliances:] = [each for each in draft.reliances[reliances:] if not each.is_met(known)]
-        for leaf in draft.assigned:
-            draft.cells[leaf] = ex.choose(test, draft.cells[leaf], cells[leaf])
-        draft.guard[guards:] = [
-            replace(each, expr=ex.disjunction((ex.negate(test), each.expr)), formula=None)
-            for each in draft.guard[guards + 1 :]
+        del draft._failed_before[guard_count]
+        draft.reliances[reliance_count:] = [
+            reliance for reliance in draft.reliances[reliance_count:] if not reliance.is_met(known_ranges)
         ]
-    draft._scope = outer
-    for leaf, found in unread.items():  # a read inside says nothing about the other states
-        draft._faults.unread[leaf] = list(dict.fromkeys((*found, *draft._faults.unread.get(leaf, ()))))
+        for leaf in draft.assigned:
+            draft.cells[leaf] = ex.choose(test, draft.cells[leaf], old_cells[leaf])
+        draft.guard[guard_count:] = [
+            replace(conjunct, expr=ex.disjunction((ex.negate(test), conjunct.expr)), formula=None)
+            for conjunct in draft.guard[guard_count + 1 :]
+        ]
+    draft._scope = outer_scope
+    for leaf, errors in unread_errors.items():  # a read inside says nothing about the other states
+        draft._faults.unread[leaf] = list(dict.fromkeys((*errors, *draft._faults.unread.get(leaf, ()))))
 
 
 @or_symbolic
 @contextmanager
 def unguarded(state: Any) -> Iterator[None]:
-    """`require` has no effect inside. For an initial state, whose cells are constants."""
+    """Ignore `require` in the block. This is for building an initial state, whose cells are constants."""
     draft = draft_of("unguarded")
     draft._domains = [leaf.domain for leaf in leaves_of(state._domain)]
-    was = draft.ignores_guards
+    was_ignoring = draft.ignores_guards
     draft.ignores_guards = True
     try:
         yield
     finally:
-        draft.ignores_guards = was
+        draft.ignores_guards = was_ignoring
 
 
 @or_symbolic
 @contextmanager
 def unless_it_needs_its_guard() -> Iterator[None]:
-    """Inside `unguarded`: undoes a part that goes past a false guard, and reads or assigns out of range."""
+    """Inside `unguarded`, undo the block if it goes past a false guard and also reads or assigns out of range."""
     draft = draft_of("unguarded")
-    saved = _copied(vars(draft))
-    faults = _copied(vars(draft._faults))
-    ignored = draft._guards_ignored
-    errors = _errors(draft)
+    saved_draft = _copied(vars(draft))
+    saved_faults = _copied(vars(draft._faults))
+    ignored_before = draft._guards_ignored
+    errors_before = _errors(draft)
     try:
         yield
     except ModelError:
-        if draft._guards_ignored == ignored:
+        if draft._guards_ignored == ignored_before:
             raise
     else:
-        if draft._guards_ignored == ignored or _errors(draft) == errors:
+        if draft._guards_ignored == ignored_before or _errors(draft) == errors_before:
             return
-    vars(draft).update(saved)
-    vars(draft._faults).update(faults)
+    vars(draft).update(saved_draft)
+    vars(draft._faults).update(saved_faults)
 
 
 def _errors(draft: Draft) -> int:
     faults = draft._faults
-    clashes = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())
-    outside = sum(not domain.covers(*span(cell, {})) for cell, domain in zip(draft.cells, draft._domains, strict=True))
-    unmet = sum(not each.is_met({}) for each in draft.reliances)
-    return outside + unmet + len(draft.reads) + len(faults.overflows) + sum(map(len, clashes))
+    error_lists = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())
+    out_of_range_count = sum(
+        not domain.covers(*span(cell, {})) for cell, domain in zip(draft.cells, draft._domains, strict=True)
+    )
+    unmet_count = sum(not reliance.is_met({}) for reliance in draft.reliances)
+    return out_of_range_count + unmet_count + len(draft.reads) + len(faults.overflows) + sum(map(len, error_lists))
 
 
 def _copied(value: Any) -> Any:
-    """Containers are copied, and what they hold is shared."""
+    """Copy nested dicts, and the lists and sets in them. All other objects are shared."""
     if isinstance(value, dict):
-        return {key: _copied(each) for key, each in value.items()}
+        return {key: _copied(entry) for key, entry in value.items()}
     return value.copy() if isinstance(value, list | set) else value

@@ -1,4 +1,13 @@
-"""Symbolic values that hold others: records, maps and sequences."""
+"""The records, maps and sequences that a model's functions see while they are staged (run once for all states).
+
+A value is flattened into scalars, called leaves, each of which holds an expression. The classes here are views of the
+leaves of a `Source`, from the position `_base` on. A sequence has its length as its first leaf, followed by a fixed
+number of slots. `staging` calls `view` to make the `state` argument, and all other views are reached from there.
+
+A key or an offset may depend on the state. `state.nodes[state.leader]` then reads as "node A if the leader is A, else
+node B if …". An error that occurs in some states only, such as popping from an empty sequence, is not raised. It is
+registered with its condition, by `forbid(leaf, Clash(...))`.
+"""
 
 from __future__ import annotations
 
@@ -61,12 +70,12 @@ class RecordValue(Composite):
     def __getattr__(self, name: str) -> Value:
         if name.startswith("__"):
             raise AttributeError(name)
-        place = self._domain.places.get(name)
-        return _part(place[0], self._source, self._base + place[1]) if place else self._undeclared(name)
+        layout = self._domain.places.get(name)
+        return _part(layout[0], self._source, self._base + layout[1]) if layout else self._undeclared(name)
 
     def __setattr__(self, name: str, value: object) -> None:
-        if place := self._domain.places.get(name):
-            self._replace(*place, value)
+        if layout := self._domain.places.get(name):
+            self._replace(*layout, value)
         else:
             self._undeclared(name, value)
 
@@ -74,16 +83,20 @@ class RecordValue(Composite):
         return self._field(name)  # raises; the compatibility code may derive the field instead
 
     def _field(self, wanted: str) -> tuple[Domain, int]:
-        place = self._domain.places.get(wanted)
-        if place is None:
-            what = f"there is no variable or field {wanted!r}"
-            raise ModelError(what, where=here(), instead=nearest(wanted, self._domain.fields))
-        return place
+        """Return a field's domain and the offset of its first leaf."""
+        layout = self._domain.places.get(wanted)
+        if layout is None:
+            problem = f"there is no variable or field {wanted!r}"
+            raise ModelError(problem, where=here(), instead=nearest(wanted, self._domain.fields))
+        return layout
 
 
 class _Current(list[Any]):
-    """Like the views of a dict, iterating gives each entry as it is when its turn comes. Once it has been changed,
-    it is a plain list."""
+    """The list that `values()` and `items()` return.
+
+    Like a dict's view, it gives each entry as it is when the iteration reaches it. Once the list itself has been
+    changed, it behaves as a plain list.
+    """
 
     def __init__(self, entries: Callable[[], Iterator[Any]]) -> None:
         super().__init__(entries())
@@ -119,16 +132,19 @@ class MapValue(Composite):
 
     def get(self, key: object, default: object) -> Value:
         """The entry, or `default` where the map does not have the key."""
-        entry = self._domain.value
-        if isinstance(entry, Scalar) and clashes_of(default, entry):
-            found = view(entry, *self._entry(key, lambda _: lowest(entry)))
-            present = full_set(self._domain.key).has(key).expr
-            option = entry if isinstance(entry, Option) else cast(Choice, default).domain
-            chosen = ex.choose(present, found.expr, lift(default, option))
-            return Choice(chosen, cast(Option, option), (present, found, default))
-        leaves = lift_composite(default, self._domain.value)
-        is_there = self._domain.key.covers(*span(lift_key(key, self._domain.key), known_so_far()))
-        return _part(entry, *self._entry(key, leaves.__getitem__ if is_there else Default(leaves)))
+        entry_domain = self._domain.value
+        # If the conversion could confuse none with a number, a `Choice` keeps the two cases apart.
+        if isinstance(entry_domain, Scalar) and clashes_of(default, entry_domain):
+            stored_value = view(entry_domain, *self._entry(key, lambda _: lowest(entry_domain)))
+            has_key = full_set(self._domain.key).has(key).expr
+            option = entry_domain if isinstance(entry_domain, Option) else cast(Choice, default).domain
+            result_expr = ex.choose(has_key, stored_value.expr, lift(default, option))
+            return Choice(result_expr, cast(Option, option), (has_key, stored_value, default))
+        default_leaves = lift_composite(default, self._domain.value)
+        always_has_key = self._domain.key.covers(*span(lift_key(key, self._domain.key), known_so_far()))
+        return _part(
+            entry_domain, *self._entry(key, default_leaves.__getitem__ if always_has_key else Default(default_leaves))
+        )
 
     def __setitem__(self, key: object, value: object) -> None:
         Composite(self._domain.value, *self._entry(key))._replace(self._domain.value, 0, value)
@@ -139,18 +155,19 @@ class MapValue(Composite):
         return MapValue(self._domain, Computed(tuple(exprs)), 0)
 
     def _entry(self, key: object, otherwise: Callable[[int], Expr] | None = None) -> tuple[Source, int]:
+        """Return the source and the first leaf of a key's entry. `otherwise` gives the leaves for a missing key."""
         domain = self._domain
-        size = width(self._domain.value)
+        entry_width = width(self._domain.value)
         index = lift_key(key, domain.key)
         if index.is_constant and domain.key.low <= index.value <= domain.key.high:
-            return self._source, self._base + (index.value - domain.key.low) * size
-        places = tuple(
-            (ex.equal(index, ex.constant(code, index.sort)), self._base + position * size)
+            return self._source, self._base + (index.value - domain.key.low) * entry_width
+        candidates = tuple(
+            (ex.equal(index, ex.constant(code, index.sort)), self._base + position * entry_width)
             for position, code in enumerate(domain.key.codes())
         )
         if otherwise is None:
             otherwise = _nothing(domain.value, index, domain.key, "the key of this read", _GIVE_A_DEFAULT)
-        return _one_of(self._source, places, otherwise, (index, domain.key))
+        return _one_of(self._source, candidates, otherwise, (index, domain.key))
 
 
 class SequenceValue(Composite, Generic[Element]):
@@ -184,15 +201,15 @@ class SequenceValue(Composite, Generic[Element]):
     def has(self, offset: object) -> Truth:
         """Whether there is an element at `offset`."""
         index = number(lift(offset, length_domain(self._domain)))
-        inside = (index >= 0) & (index < self.length)
-        return Truth(Formula(Shape.ATOM, inside.expr, place=here()))
+        is_inside = (index >= 0) & (index < self.length)
+        return Truth(Formula(Shape.ATOM, is_inside.expr, place=here()))
 
     def __getitem__(self, offset: object) -> Element:
         if isinstance(offset, slice):
             instead = "Write s.take(n) for s[:n], s.drop(n) for s[n:], or s.pop(0) to remove the first element"
             raise ModelError("a sequence cannot be sliced", where=here(), instead=instead)
         source, base = self._slot(offset)
-        length = self.length.expr  # its errors are the elements' too
+        length = self.length.expr  # reading an element counts as reading the length, with its errors
         if has_overflowed():
             index = lift(offset, length_domain(self._domain))
             read_overflow(ex.conjunction((ex.at_most(ex.constant(self.capacity), index), ex.less(index, length))))
@@ -215,7 +232,7 @@ class SequenceValue(Composite, Generic[Element]):
 
     @property
     def last(self) -> Element:
-        """The last element; of an empty sequence, what an unused place holds."""
+        """The last element or, for an empty sequence, what an unused slot holds."""
         return self[self.length - 1]
 
     def append(self, element: object) -> None:
@@ -223,11 +240,13 @@ class SequenceValue(Composite, Generic[Element]):
         length = self.length
         source, base = self._slot(length)
         if length.expr.is_constant and length.expr.value < self.capacity:
-            load(self)  # after clear(), the place is overwritten on purpose
-        stored = leaves_of(self._domain.slot)
-        leaves = zip(converted(element, self._domain.element), leaves_of(self._domain.element), stored, strict=True)
+            load(self)  # after clear(), the slot is overwritten on purpose
+        slot_leaves = leaves_of(self._domain.slot)
+        leaves = zip(
+            converted(element, self._domain.element), leaves_of(self._domain.element), slot_leaves, strict=True
+        )
         for (expr, _), declared, slot in leaves:
-            if declared.domain != slot.domain:  # only an unused place may name no individual
+            if declared.domain != slot.domain:  # only an unused slot may hold none for an individual
                 self._source.rely_on(expr, declared.domain, "the appended value")
         Composite(self._domain.element, source, base)._assign(self._domain.element, 0, element)
         self._source.store(self._base, (length + 1).expr)
@@ -238,19 +257,21 @@ class SequenceValue(Composite, Generic[Element]):
         length = self.length
         is_last = offset is None or (isinstance(offset, int) and offset == -1)
         index = length - 1 if is_last else number(lift(offset, length.domain))
-        taken: Element = copy_of(self[index])
-        is_there = self.has(index).expr
+        element: Element = copy_of(self[index])
+        has_element = self.has(index).expr
         is_overfull = (length > self.capacity).expr
-        self._source.forbid(self._base, Clash(is_there, 0, "pops an element that is not below", _effect=Effect.STOPS))
+        self._source.forbid(
+            self._base, Clash(has_element, 0, "pops an element that is not below", _effect=Effect.STOPS)
+        )
         self._source.forbid(self._base, Clash(is_overfull, 1, _OVERFLOW, _effect=Effect.STOPS))
-        old = self._places()
-        size = width(self._domain.slot)
-        for leaf in range(self.capacity * size):
-            stays = ex.less(ex.constant(leaf // size), index.expr)
-            self._source.store(self._base + 1 + leaf, ex.choose(stays, old[leaf], old[leaf + size]))
+        old_leaves = self._places()
+        slot_width = width(self._domain.slot)
+        for leaf in range(self.capacity * slot_width):
+            stays = ex.less(ex.constant(leaf // slot_width), index.expr)
+            self._source.store(self._base + 1 + leaf, ex.choose(stays, old_leaves[leaf], old_leaves[leaf + slot_width]))
         self._source.store(self._base, (length - 1).expr)
         popped().append(self.length.expr)
-        return taken
+        return element
 
     def __delitem__(self, offset: object) -> None:
         self.pop(offset)
@@ -260,28 +281,39 @@ class SequenceValue(Composite, Generic[Element]):
 
     def take(self, count: object) -> SequenceValue[Element]:
         """Python's `s[:count]`."""
-        kept = self._clamped(count)
-        old = self._places()
-        size = width(self._domain.slot)
-        leaves = range(self.capacity * size)
-        new = (
-            ex.choose(ex.less(ex.constant(leaf // size), kept), old[leaf], old[leaf % size - size]) for leaf in leaves
+        kept_count = self._clamped(count)
+        old_leaves = self._places()
+        slot_width = width(self._domain.slot)
+        leaves = range(self.capacity * slot_width)
+        new_leaves = (
+            ex.choose(
+                ex.less(ex.constant(leaf // slot_width), kept_count),
+                old_leaves[leaf],
+                old_leaves[leaf % slot_width - slot_width],
+            )
+            for leaf in leaves
         )
-        return SequenceValue(self._domain, Computed((kept, *new)), 0)
+        return SequenceValue(self._domain, Computed((kept_count, *new_leaves)), 0)
 
     def drop(self, count: object) -> SequenceValue[Element]:
         """Python's `s[count:]`."""
-        dropped = self._clamped(count)
-        new = self._places()
-        size = width(self._domain.slot)
-        self._need_all(ex.less(ex.constant(0), dropped), ex.less(dropped, self.length.expr))
-        for done in self.offsets:
-            moves = ex.less(ex.constant(done), dropped)
-            new[:-size] = [ex.choose(moves, new[leaf + size], new[leaf]) for leaf in range(self.capacity * size)]
-        return SequenceValue(self._domain, Computed((ex.subtract(self.length.expr, dropped), *new[:-size])), 0)
+        dropped_count = self._clamped(count)
+        new_leaves = self._places()
+        slot_width = width(self._domain.slot)
+        self._need_all(ex.less(ex.constant(0), dropped_count), ex.less(dropped_count, self.length.expr))
+        # The count is symbolic, so shift by one slot at a time, in the states where more remain to be dropped.
+        for shifts_done in self.offsets:
+            moves = ex.less(ex.constant(shifts_done), dropped_count)
+            new_leaves[:-slot_width] = [
+                ex.choose(moves, new_leaves[leaf + slot_width], new_leaves[leaf])
+                for leaf in range(self.capacity * slot_width)
+            ]
+        return SequenceValue(
+            self._domain, Computed((ex.subtract(self.length.expr, dropped_count), *new_leaves[:-slot_width])), 0
+        )
 
     def _clamped(self, count: object) -> Expr:
-        """The offset that a bound of a slice stands for."""
+        """Turn a bound of a slice into an offset from 0 to the length. A negative bound counts from the end."""
         bound = lift(count, self.length.domain)
         length = self.length.expr
         if bound.low < 0:
@@ -298,11 +330,11 @@ class SequenceValue(Composite, Generic[Element]):
             read_overflow(ex.conjunction(((self.length > self.capacity).expr, *conditions)))
 
     def _places(self) -> list[Expr]:
-        """The leaves of every place, and of one unused place after them."""
+        """Return the leaves of every slot, followed by those of one unused slot."""
         return [*load(self)[1:], *(lowest(leaf.domain) for leaf in leaves_of(self._domain.slot))]
 
     def contains(self, element: object) -> Truth:
-        return self.any(lambda each: each == element)
+        return self.any(lambda candidate: candidate == element)
 
     def any(self, holds: Callable[[Element], Any]) -> Truth:
         """Whether some element satisfies `holds`."""
@@ -318,15 +350,15 @@ class SequenceValue(Composite, Generic[Element]):
 
     def truncate(self, to: object) -> None:
         """Keep the elements below offset `to`; there need not be others. A negative offset is a model error."""
-        kept = lift(to, length_domain(self._domain))
+        kept_count = lift(to, length_domain(self._domain))
         unused = [lowest(leaf.domain) for leaf in leaves_of(self._domain.slot)]
         for offset in self.offsets:
-            stays = ex.less(ex.constant(offset), kept)
+            stays = ex.less(ex.constant(offset), kept_count)
             base = self._slot_base(offset)
-            for leaf, nothing in enumerate(unused):
-                self._source.store(base + leaf, ex.choose(stays, self._source.load(base + leaf), nothing))
-        self._source.store(self._base, ex.minimum_of(self.length.expr, kept))
-        is_negative = ex.less(kept, ex.constant(0))
+            for leaf, unused_value in enumerate(unused):
+                self._source.store(base + leaf, ex.choose(stays, self._source.load(base + leaf), unused_value))
+        self._source.store(self._base, ex.minimum_of(self.length.expr, kept_count))
+        is_negative = ex.less(kept_count, ex.constant(0))
         self._source.forbid(self._base, Clash(ex.TRUE, 1, "assigns a negative number to", is_negative, Effect.LEAVES))
 
     def _slot_base(self, offset: int) -> int:
@@ -336,40 +368,44 @@ class SequenceValue(Composite, Generic[Element]):
         index = lift(offset, length_domain(self._domain))
         if index.is_constant and 0 <= index.value < self.capacity:
             return self._source, self._slot_base(index.value)
-        places = tuple((ex.equal(index, ex.constant(at)), self._slot_base(at)) for at in self.offsets)
-        is_never_there = self.capacity > 0 and all(condition is ex.FALSE for condition, _ in places)
+        candidates = tuple(
+            (ex.equal(index, ex.constant(position)), self._slot_base(position)) for position in self.offsets
+        )
+        is_never_there = self.capacity > 0 and all(condition is ex.FALSE for condition, _ in candidates)
         # An offset that exists in some state may be read in any state.
         offsets = Range(0, self.capacity - 1) if is_never_there else number(index).domain
         otherwise = _nothing(self._domain.slot, index, offsets, "the offset of this read", "Rule that out first")
-        return _one_of(self._source, places, otherwise)
+        return _one_of(self._source, candidates, otherwise)
 
 
 _OVERFLOW: Final = "appends beyond the limit of"
 _GIVE_A_DEFAULT: Final = "Rule that out first, or give a default: .get(key, default)"
 
 
-def _nothing(domain: Domain, key: Expr, keys: Scalar, what: str, instead: str) -> Callable[[int], Expr]:
-    """The leaves of a value of `domain` that is read at a key which is not there; a key outside `keys` never should be
-    read."""
-    scalars = [leaf.domain for leaf in leaves_of(domain)]
+def _nothing(domain: Domain, key: Expr, keys: Scalar, description: str, instead: str) -> Callable[[int], Expr]:
+    """Return a function that gives the leaves of a missing entry or element, which are the lowest values.
+
+    If `key` may be outside `keys`, each read is also recorded, so that staging can check that nothing depends on it.
+    """
+    leaf_domains = [leaf.domain for leaf in leaves_of(domain)]
     if keys.covers(key.low, key.high):
-        return lambda leaf: lowest(scalars[leaf])
-    read = Reliance(key, keys, what, here(), instead)
-    return lambda leaf: read_nothing(read, scalars[leaf])
+        return lambda leaf: lowest(leaf_domains[leaf])
+    obligation = Reliance(key, keys, description, here(), instead)
+    return lambda leaf: read_nothing(obligation, leaf_domains[leaf])
 
 
 def _one_of(
     source: Source,
-    places: tuple[Candidate, ...],
+    candidates: tuple[Candidate, ...],
     otherwise: Callable[[int], Expr],
     key: tuple[Expr, Scalar] | None = None,
 ) -> tuple[Source, int]:
-    """The place whose condition holds: the only one left, when staging can determine that."""
-    for condition, base in places:
+    """Return the source and first leaf of the candidate whose condition holds, which may depend on the state."""
+    for condition, base in candidates:
         if condition is ex.TRUE:
             return source, base
-    live = tuple((condition, base) for condition, base in places if condition is not ex.FALSE)
-    return Chosen(source, live, otherwise, key), 0
+    possible = tuple((condition, base) for condition, base in candidates if condition is not ex.FALSE)
+    return Chosen(source, possible, otherwise, key), 0
 
 
 #: The classes of values whose domains derive from `Record`.
@@ -392,7 +428,7 @@ def view(domain: Domain, source: Source, base: int) -> Value:
 
 
 def _part(domain: Domain, source: Source, base: int) -> Value:
-    """A field or an entry."""
+    """Return a field or an entry. A container gets a source of its own, which notices if it is later replaced."""
     return wrap(source.load(base), domain) if isinstance(domain, Scalar) else view(domain, source._part(), base)
 
 

@@ -1,6 +1,11 @@
-"""The state while an action is staged: an expression for each cell, and what the action has required so far.
+"""Records what an action does while it is staged, which means run once on symbolic values that stand for all states.
 
-`require` applies to the draft being staged, so this is the one place of the language that has a context.
+A `Draft` holds an expression for each cell (one scalar of the state, also called a leaf), and the guard so far. After
+`require(state.n < 3); state.n += 1`, the guard is `n < 3` and the cell holds `n + 1`. `staging` makes a draft for each
+call of a model's function, and `updates.step_of` turns an action's draft into a step.
+
+`require` takes no state argument, so the current draft is kept on the global stack `drafts`. That stack may also hold a
+draft of the package `_symbolic`, which stages the same functions without values for the bounds.
 """
 
 from __future__ import annotations
@@ -34,7 +39,7 @@ from tidegauge.model.language.scalars import Truth, as_truth
 
 @dataclass(frozen=True, slots=True)
 class Reliance:
-    """What is assigned or read makes sense only where `value`, which is `what`, lies in `domain`."""
+    """An obligation that `value` lies in `domain`, as a map's key must. The other fields are for the error message."""
 
     value: Expr
     domain: Scalar
@@ -43,15 +48,15 @@ class Reliance:
     instead: str = ""
 
     def is_met(self, known: Known) -> bool:
-        """Whether ranges show it where the facts hold."""
+        """Return whether interval analysis proves the obligation, given the `known` ranges of expressions."""
         return self.domain.covers(*span(self.value, known))
 
 
 class Draft(Source):
     """The state being staged: one expression for each cell, and the guard collected so far.
 
-    `reads` are those that may look where there is nothing. They give the lowest value or, if the draft `shows_gaps`, a
-    gap (see `gaps`). `staged` is what conditions may ask about (see `asking`).
+    `reads` lists the reads that may find nothing, such as a map's at a missing key. They give the lowest value or, if
+    the draft `shows_gaps`, a fresh unknown (see `gaps`). `staged` has the actions that `enabled()` may ask about.
     """
 
     is_symbolic = False
@@ -64,6 +69,7 @@ class Draft(Source):
         self.shows_gaps = shows_gaps
         self.reads: list[Reliance] = []
         self.guard: list[Condition] = []
+        # The conditions of branches, for coverage reports.
         self.choices: list[Choice] = []
         self.assigned: dict[int, SourceLocation | None] = {}
         self._overwritten: list[tuple[int, SourceLocation | None]] = []
@@ -71,13 +77,16 @@ class Draft(Source):
         self.popped: list[Expr] = []
         self._record: Record | None = None  # the variables, where the cells began as reads of them
         self._faults = Faults()
+        # The model errors that occur in some states only, by cell.
         self.clashes = self._faults.reported
         self._augmented: set[int] = set()  # changed only by `local |= other`, which a property may do to its own draft
         self._in_place: list[SourceLocation | None] = []  # the lines that did so
         self._ambiguities: list[Caution] = []
         self._raises: list[Clash] = []  # where plain Python would raise
-        self._awaited_store: Container[int] = ()  # where the last of them assigns, as in `state.members |= other`
-        self._failed_before: list[Expr] = []  # for each condition of the guard: where it no longer counts
+        # bytecode offsets of the last `|=`, which stores its result
+        self._awaited_store: Container[int] = ()
+        self._failed_before: list[Expr] = []  # for each conjunct of the guard, where an error precedes it
+        # What `aliases` needs to make references behave like Python's.
         self._replaced: dict[int, list[Replacement]] = {}
         self._followed: list[Followed] = []
         self._scope = ex.TRUE  # where the statements being staged take effect
@@ -87,6 +96,7 @@ class Draft(Source):
         self.ignores_guards = False
         self._guards_ignored = 0  # how many of the ignored conditions did not hold
         self._domains: list[Scalar] = []  # of the cells, while guards are ignored
+        # The cells that have not been read since they were assigned.
         self._unread: set[int] = set()
         self._unfinished: list[ModelError] = []  # one for each `when` block that has not ended properly
         self._watches: list[Callable[[int | None], None]] = []  # called with the cell of a read, or None for an effect
@@ -123,7 +133,9 @@ class Draft(Source):
             watch(read)
 
     def _stored_back(self) -> None:
-        """The set that `|=` changed is assigned to its own place."""
+        """Note that a set changed by `|=` was assigned to its own location, as in `state.a |= b`, which needs no
+        warning.
+        """
         self._augmented.clear()
         if instruction()[1] in self._awaited_store:
             self._in_place.pop()
@@ -137,48 +149,55 @@ class Draft(Source):
         self.reliances.append(Reliance(value, domain, what, here()))
 
     def forbid(self, leaf: int, clash: Clash) -> None:
+        """Make the step a model error in the states where the clash occurs."""
         self._faults.add(leaf, clash if self._scope is ex.TRUE else clash.under(self._scope))
 
     def errors(self, leaf: int, known: Known) -> tuple[tuple[Expr, str], ...]:
-        """The clashes of a cell that ranges do not rule out: the condition and the text of each."""
-        return tuple((each.occurs, each.what) for each in self.clashes.get(leaf, ()) if each.is_possible(known))
+        """Return the condition and text of each error of a cell that interval analysis does not rule out."""
+        return tuple((clash.occurs, clash.what) for clash in self.clashes.get(leaf, ()) if clash.is_possible(known))
 
     def _only_reads(self) -> bool:
-        """Whether the function may be a property. That has no step to report an error in, so one is refused here."""
+        """Return whether the function neither assigned nor required anything, as a property must not.
+
+        A property has no step in which to report an error, so a possible error is raised here.
+        """
         if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
             return False
-        for clash in (each for listed in self.clashes.values() for each in listed if each.is_possible({})):
+        for clash in (error for errors in self.clashes.values() for error in errors if error.is_possible({})):
             if not isinstance(clash.what, Raised):
                 raise ModelError(MAY_STRAY, where=clash._place, instead="Rule that out first")
         for clash in self._raises:
             if isinstance(clash.what, Raised) and may_be_satisfied(clash.occurs):
-                what = f"there may be a state in which this {clash.what}"
+                problem = f"there may be a state in which this {clash.what}"
                 why = "A property must have a value in every state, reachable or not"
-                raise ModelError(what, where=clash._place, why=why, instead=clash.what.instead)
+                raise ModelError(problem, where=clash._place, why=why, instead=clash.what.instead)
         return True
 
     def _part(self) -> Source:
         return Alias(self, (self._time,))
 
     def read_nothing(self, read: Reliance, domain: Scalar) -> Expr:
-        """What a place of that domain gives that is not there."""
+        """Record a read that may find nothing, and return the value that stands in for the missing one."""
         self.reads.append(read)
         return gap(len(self.reads), domain) if self.shows_gaps else lowest(domain)
 
     def require(self, condition: Truth) -> None:
+        """Add a condition to the guard. It must not hide an earlier error, so record where the step has already
+        failed.
+        """
         self._want_open()
         self._notify(None)
         self._guards_ignored += self.ignores_guards and condition.expr is not ex.TRUE
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
-        failed = self._faults.failed(lambda: facts(each.expr for each in self.guard))
-        if condition.expr is ex.FALSE and failed is ex.FALSE:
+        has_failed = self._faults.failed(lambda: facts(conjunct.expr for conjunct in self.guard))
+        if condition.expr is ex.FALSE and has_failed is ex.FALSE:
             self.is_ruled_out = True
             self.impossible = condition.fixed
         else:
             self.guard.append(Condition(condition.expr, here(), condition.formula))
-            self._failed_before.append(failed)
-            self._faults.widens_guard |= failed is not ex.FALSE
+            self._failed_before.append(has_failed)
+            self._faults.widens_guard |= has_failed is not ex.FALSE
         if condition.expr is ex.FALSE:
             raise Impossible
 
@@ -210,14 +229,14 @@ def symbolic_draft() -> Any:
 
 
 def or_symbolic(function: _Function) -> _Function:
-    """A symbolic draft has its own version of this function, under the same name."""
+    """Decorate a function so that, under a draft of `_symbolic`, the draft's method of the same name runs instead."""
 
     @functools.wraps(function)
-    def either(*arguments: Any, **keywords: Any) -> Any:
-        chosen = getattr(drafts[-1], function.__name__) if drafts and drafts[-1].is_symbolic else function
-        return chosen(*arguments, **keywords)
+    def dispatch(*arguments: Any, **keywords: Any) -> Any:
+        implementation = getattr(drafts[-1], function.__name__) if drafts and drafts[-1].is_symbolic else function
+        return implementation(*arguments, **keywords)
 
-    return cast(_Function, either)
+    return cast(_Function, dispatch)
 
 
 def _members(domain: Scalar, frame: FrameType) -> Iterator[Any]:
@@ -226,6 +245,7 @@ def _members(domain: Scalar, frame: FrameType) -> Iterator[Any]:
     return members
 
 
+# `domains` cannot import this module, so `for node in Node` gets its members through this hook.
 Scalar._members = _members
 
 
@@ -238,9 +258,9 @@ def require(*conditions: Any) -> None:
 
 
 def note_ambiguity(text: str, *, only_warns: bool = False) -> None:
-    """The user's line runs with Python's meaning, which may not be the intended one."""
-    if drafts and not drafts[-1].is_symbolic and (place := here()):
-        drafts[-1]._ambiguities.append(Caution(place, text, is_ambiguity=not only_warns))
+    """Record a warning that the user's line runs with Python's meaning, which may not be the intended one."""
+    if drafts and not drafts[-1].is_symbolic and (location := here()):
+        drafts[-1]._ambiguities.append(Caution(location, text, is_ambiguity=not only_warns))
 
 
 def current_draft() -> Draft | None:
@@ -248,19 +268,19 @@ def current_draft() -> Draft | None:
 
 
 def draft_of(what: str) -> Draft:
-    """The draft being staged, for `what` makes no sense without one."""
+    """Return the current draft. If there is none, raise an error that names the operation `what`."""
     if not drafts:
         raise ModelError(f"{what} works only inside a function that is being staged", where=here())
     return drafts[-1]
 
 
 def read_nothing(read: Reliance, domain: Scalar) -> Expr:
-    """What a place of that domain gives where the read does not make sense."""
+    """Return the value that stands in for a missing one, and record the read in the current draft, if any."""
     return drafts[-1].read_nothing(read, domain) if drafts else lowest(domain)
 
 
 def known_so_far() -> Known:
-    """What the action being staged has required up to here."""
+    """Return the ranges of expressions that follow from what the current action has required so far."""
     return facts(condition.expr for condition in drafts[-1].guard) if drafts else {}
 
 
@@ -277,19 +297,20 @@ def has_overflowed() -> bool:
 
 
 def read_overflow(condition: Expr) -> None:
+    """Record that, where the condition holds, the action needs an element that was appended to a full sequence."""
     drafts[-1]._faults.read_overflow(condition)
 
 
 def note_choice(condition: Expr, case: int) -> None:
-    """The action being staged, if there is one, has a value that hangs on this condition."""
+    """Record, for coverage reports, that the current action branches on this condition."""
     if drafts and not condition.is_constant:
-        place, position = instruction()
-        drafts[-1].choices.append(Choice(condition, place, (position, case)))
+        location, position = instruction()
+        drafts[-1].choices.append(Choice(condition, location, (position, case)))
 
 
 @contextmanager
 def being_staged(draft: Draft) -> Iterator[None]:
-    """`require` applies to this draft; afterwards the draft can no longer be changed."""
+    """Make this the current draft, to which `require` applies. Afterwards the draft can no longer be used."""
     drafts.append(draft)
     try:
         yield
@@ -312,7 +333,7 @@ def _want_finished(draft: Draft) -> None:
 
 @contextmanager
 def located(function: Function) -> Iterator[None]:
-    """Turn whatever goes wrong in a protocol's function into one sentence with its line."""
+    """Turn any exception from a protocol's function into a `ModelError` with the user's line."""
     want_loaded(function)
     try:
         yield
@@ -324,7 +345,7 @@ def located(function: Function) -> Iterator[None]:
         raise
     except BaseException as error:
         if isinstance(error, GeneratorExit) and not (error.__traceback__ and error.__traceback__.tb_next):
-            raise  # no function raised it: a limit struck as the block was entered
+            raise  # no function raised it: a resource limit struck as the block was entered
         name = getattr(function, "__name__", "a function")
-        where = raised_at(error.__traceback__) or definition(function)
-        raise explained(error, name, " while it was staged", where) from error
+        location = raised_at(error.__traceback__) or definition(function)
+        raise explained(error, name, " while it was staged", location) from error

@@ -1,7 +1,11 @@
-"""The model errors of one step, kept so that the rest of the step cannot hide them.
+"""Tracks the model errors of one step while it is staged, so that the rest of the step cannot hide them.
 
-The search notices an error as a cell outside its domain after an enabled step. A later assignment could bring the cell
-back, and a later `require` could disable the step because of a value that is already wrong.
+The search notices an error as a cell (a scalar of the state, or leaf) that is outside its domain after an enabled step.
+That alone would miss some. For example, a step may append to a full log, read the lost element, and truncate the log,
+which brings the length back into range. Or a later `require` may disable the step because of the wrong value.
+
+Each error is a `Clash`, which has the condition under which it occurs. `Draft` reports errors and reads to `Faults`,
+and `updates` builds the errors that matter into the step.
 """
 
 from __future__ import annotations
@@ -18,14 +22,20 @@ from tidegauge.model.language.ranges import Known, assuming, span
 
 
 class Faults:
-    """Clashes by leaf, in the stages that `Effect` describes."""
+    """The possible errors of one step, by leaf. An error's `Effect` says whether it counts at once or when it is
+    read.
+    """
 
     def __init__(self) -> None:
+        # The errors that are reported whatever the step does next.
         self.reported: dict[int, list[Clash]] = {}
+        # The wrong values that the step has not read yet.
         self.unread: dict[int, list[Clash]] = {}
         self.overflows: list[tuple[int, Clash]] = []
+        # Whether a `require` follows a possible error. The step is then enabled wherever that error occurs.
         self.widens_guard = False
         self._outside: dict[int, list[Clash]] = {}  # need reporting only if the leaf returns to its domain
+        # The conditions under which the step has gone wrong, before and after interval analysis has filtered them.
         self._suspected: list[Expr] = []
         self._failures: list[Expr] = []
 
@@ -43,11 +53,12 @@ class Faults:
             self.unread.setdefault(leaf, []).append(clash)
 
     def read(self, leaf: int) -> None:
+        """Record that the step reads a leaf that may hold a wrong value."""
         for clash in self.unread.pop(leaf):
             self._use(leaf, clash)
 
     def read_overflow(self, condition: Expr) -> None:
-        """Where the condition holds, the step needs an element for which a sequence had no capacity left."""
+        """Record that, where the condition holds, the step needs an element that did not fit into its sequence."""
         if condition is ex.FALSE:
             return
         for leaf, clash in self.overflows:
@@ -59,48 +70,53 @@ class Faults:
             self._outside.setdefault(leaf, []).append(clash)
 
     def failed(self, known: Callable[[], Known]) -> Expr:
-        """Where the step has gone wrong so far."""
+        """Return the condition under which the step has gone wrong so far."""
         if self._suspected:
-            facts = known()
-            self._failures += [each for each in self._suspected if may_hold(each, facts)]
+            known_ranges = known()
+            self._failures += [condition for condition in self._suspected if may_hold(condition, known_ranges)]
             self._suspected.clear()
         return ex.disjunction(self._failures) if self._failures else ex.FALSE
 
     def of(self, leaf: int, value: Expr, domain: Scalar, known: Known) -> list[Clash]:
-        """The clashes that must be reported for a leaf that ends with this value."""
+        """List the errors that must be signalled explicitly for a leaf that ends with this value."""
         if leaf not in self.reported and leaf not in self._outside:
             return []
-        found = [each for each in self.reported.get(leaf, ()) if self.is_possible(each, known)]
+        errors = [clash for clash in self.reported.get(leaf, ()) if self.is_possible(clash, known)]
         known = self.trusted(known)
-        for each in self._outside.get(leaf, ()):
-            if may_hold(each.occurs, known) and (local := assuming(known, [(each.occurs, True)])) is not None:
-                low, high = span(value, local)
+        for clash in self._outside.get(leaf, ()):
+            if (
+                may_hold(clash.occurs, known)
+                and (narrowed_ranges := assuming(known, [(clash.occurs, True)])) is not None
+            ):
+                low, high = span(value, narrowed_ranges)
                 if max(low, domain.low) <= min(high, domain.high):
-                    found.append(each)
-        return found
+                    errors.append(clash)
+        return errors
 
     def is_possible(self, clash: Clash, known: Known) -> bool:
         return clash.is_possible(self.trusted(known))
 
     def trusted(self, known: Known) -> Known:
-        """The facts of a guard do not hold where the step is enabled only because it has failed."""
+        """Drop the ranges that the guard implies if the step may be enabled only because it has failed."""
         return {} if self.widens_guard else known
 
 
 def may_hold(condition: Expr, known: Known, depth: int = 3) -> bool:
-    """False if ranges rule it out."""
-    local = None if condition is ex.FALSE else assuming(known, [(condition, True)])
-    if local is None or depth == 0:
-        return local is not None
+    """Return False if interval analysis, looking `depth` levels into the condition, shows that it cannot hold."""
+    narrowed_ranges = None if condition is ex.FALSE else assuming(known, [(condition, True)])
+    if narrowed_ranges is None or depth == 0:
+        return narrowed_ranges is not None
     if condition.op is Op.NOT and condition.args[0].op is Op.AND:
-        return any(may_hold(ex.negate(part), local, depth - 1) for part in condition.args[0].args)
+        return any(may_hold(ex.negate(part), narrowed_ranges, depth - 1) for part in condition.args[0].args)
     if condition.op in (Op.AND, Op.OR):
-        return (all if condition.op is Op.AND else any)(may_hold(part, local, depth - 1) for part in condition.args)
+        return (all if condition.op is Op.AND else any)(
+            may_hold(part, narrowed_ranges, depth - 1) for part in condition.args
+        )
     atom = condition.args[0] if condition.op is Op.NOT else condition
     if atom.op not in (Op.LESS, Op.EQUAL):
         return True
     for arg in atom.args:
-        low, high = span(arg, local)
+        low, high = span(arg, narrowed_ranges)
         if low > high:
             return False
     return True

@@ -1,4 +1,12 @@
-"""Whether some state satisfies a condition, by splitting the ranges of its cells. The model has no solver."""
+"""Decides whether some state satisfies a condition, by branch and bound with interval arithmetic.
+
+`Draft` uses this to refuse a property that could raise an exception in some state. The model package imports only the
+standard library, so it cannot ask a solver.
+
+A box gives an interval to some cells (the scalars of the state), and the others keep their full range. Evaluating the
+condition on a box yields (1, 1) for true, (0, 0) for false, or (0, 1) for undecided. An undecided box is split: x in
+0..3 becomes x = 0 and x in 1..3.
+"""
 
 from __future__ import annotations
 
@@ -12,37 +20,39 @@ _MOST_EVALUATIONS: Final = 300_000
 
 
 def may_be_satisfied(condition: Expr) -> bool:
-    """False only if no state does. The last conjunct is decided first."""
+    """Return False only if no state satisfies the condition. If the budget runs out, the answer is True."""
     nodes = list(ex.walk([condition]))
     boxes: list[Known] = [{}]
     for _ in range(_MOST_EVALUATIONS // len(nodes)):
         if not boxes:
             break
         box = boxes.pop()
-        spans = Known()
+        intervals = Known()
         for node in nodes:
-            spans[node] = box.get(node) or _span(node, [spans[each] for each in node.args])
-        if spans[condition] == (1, 1):
+            intervals[node] = box.get(node) or _span(node, [intervals[operand] for operand in node.args])
+        if intervals[condition] == (1, 1):
             return True
-        if spans[condition] == (0, 1):
-            cell = _open_cell(condition, spans)
-            low, high = spans[cell]
+        if intervals[condition] == (0, 1):
+            cell = _open_cell(condition, intervals)
+            low, high = intervals[cell]
             boxes += [box | {cell: (low + 1, high)}, box | {cell: (low, low)}]
     return bool(boxes)
 
 
-def _open_cell(node: Expr, spans: Known) -> Expr:
+def _open_cell(node: Expr, intervals: Known) -> Expr:
+    """Follow undecided operands down to a cell. An `if` offers its test first, and other nodes their last operand."""
     while node.args:
         if node.op is Op.IF:
             test, then, otherwise = node.args
-            parts = [test, then if spans[test][0] else otherwise]
+            candidates = [test, then if intervals[test][0] else otherwise]
         else:
-            parts = list(reversed(node.args))
-        node = next(each for each in parts if spans[each][0] < spans[each][1])
+            candidates = list(reversed(node.args))
+        node = next(operand for operand in candidates if intervals[operand][0] < intervals[operand][1])
     return node
 
 
 def _span(node: Expr, parts: list[Interval]) -> Interval:
+    """Return a node's interval, given those of its operands. For a condition, it is (must hold, may hold)."""
     lows = [low for low, _ in parts]
     highs = [high for _, high in parts]
     match node.op:
@@ -63,7 +73,7 @@ def _span(node: Expr, parts: list[Interval]) -> Interval:
         case Op.SUBTRACT:
             return lows[0] - highs[1], highs[0] - lows[1]
         case Op.MULTIPLY:
-            corners = [one * other for one in parts[0] for other in parts[1]]
+            corners = [factor * other_factor for factor in parts[0] for other_factor in parts[1]]
             return min(corners), max(corners)
         case Op.IF:
             if lows[0] == highs[0]:  # the test is decided

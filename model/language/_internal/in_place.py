@@ -1,4 +1,9 @@
-"""The warning for `local |= other` on a set of the state. Programs for 0.2.0 expect only the name to change."""
+"""Supports the warning for `members |= other`, where `members` is a local name for a set of the state.
+
+As in Python, that changes the state, but programs written for release 0.2.0 expect only the local name to change.
+`state.members |= other` needs no warning. `SetValue` and `Draft` recognise that form because it stores the set back
+into the state within the same statement.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,13 @@ IN_PLACE: Final = (
 
 @lru_cache(maxsize=256)
 def within_statement(code: CodeType, offset: int) -> frozenset[int]:
-    """The offsets whose source lies in the augmented assignment at this offset."""
-    spans = [((line or 0, column or 0), (last or 0, end or 0)) for line, last, column, end in code.co_positions()]
+    """Return the bytecode offsets whose source text lies within the augmented assignment at this offset."""
+    spans = [
+        ((line or 0, column or 0), (end_line or 0, end_column or 0))
+        for line, end_line, column, end_column in code.co_positions()
+    ]
+    # There is one span for every two bytes of code.
     start, stop = spans[offset // 2]
-    return frozenset(2 * at for at, (first, last) in enumerate(spans) if start <= first and last <= stop)
+    return frozenset(
+        2 * index for index, (span_start, span_end) in enumerate(spans) if start <= span_start and span_end <= stop
+    )

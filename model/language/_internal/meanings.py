@@ -1,4 +1,7 @@
-"""What a protocol's variables mean, for readers."""
+"""Validates `protocol(meanings=...)`, the descriptions of variables that `tidegauge show` prints.
+
+A description is keyed by the variable's path without the keys of maps: `nodes.term` stands for `nodes[n].term`.
+"""
 
 from __future__ import annotations
 
@@ -10,12 +13,14 @@ from tidegauge.model.language.domains import Domain, Map, Record
 
 
 def checked_meanings(variables: Mapping[str, Domain], meanings: Mapping[str, str]) -> dict[str, str]:
-    """Raises `ModelError` for a name that is no variable or field, and for a meaning that is no text."""
-    known = list(_names(variables))
+    """Return a copy of the descriptions. Raise `ModelError` for an unknown name, or a description that is not a
+    string.
+    """
+    valid_names = list(_names(variables))
     for name, meaning in meanings.items():
-        if name not in known:
+        if name not in valid_names:
             raise ModelError(
-                f"there is no variable {name!r} to explain", where=here(), instead=nearest(str(name), known)
+                f"there is no variable {name!r} to explain", where=here(), instead=nearest(str(name), valid_names)
             )
         if not isinstance(meaning, str):
             raise ModelError(f"the meaning of {name} is {meaning!r}", where=here(), instead="Give a string")
@@ -28,7 +33,7 @@ def _names(fields: Mapping[str, Domain]) -> Iterator[str]:
         while isinstance(domain, Map):
             domain = domain.value
         if isinstance(domain, Record):
-            yield from (f"{name}.{inner}" for inner in _names(domain.fields))
+            yield from (f"{name}.{field_name}" for field_name in _names(domain.fields))
 
 
 #: The title of the initial states, among those of actions and properties.

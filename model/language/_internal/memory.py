@@ -1,4 +1,10 @@
-"""The Python objects that staged code can reach, and so can keep from one turn of a loop, or a block, to the next."""
+"""Detects whether a piece of a user's code changes any Python object.
+
+The body of a `when` block runs once for all states, and the body of a loop of unknown length runs once for all
+iterations. That is sound only if the body has no side effect in Python, such as `seen.append(node)`. So `when` and
+`_symbolic/loops` take a `HeapSnapshot` before the body, and refuse the code if the snapshot differs afterwards. A
+snapshot lists all reachable objects in breadth-first order, and two lists are compared by identity.
+"""
 
 from __future__ import annotations
 
@@ -12,18 +18,22 @@ from typing import Any, Final
 
 _OURS: Final = "tidegauge."
 _CACHED: Final = type(cache(len))
-_END: Final = object()  # of the parts of one object, so that a part that moves to the next one is noticed
+# Separates the referents of two objects, so that a referent that moves from one to the next is noticed.
+_END: Final = object()
 
 
 def seen_by(frame: FrameType) -> Callable[[], list[object]]:
-    """The variables of a generator expression, without its own iterator and those that its later clauses assign."""
+    """Return a function that lists what a frame can see: its locals as of now, its closure and its globals.
+
+    For a generator expression, this leaves out its own iterator (`.0`) and the variables that later clauses assign.
+    """
     code = frame.f_code
-    earlier = [value for name, value in frame.f_locals.items() if name != ".0"]
-    return lambda: [*earlier, *map(frame.f_locals.get, code.co_freevars), *_globals(code, frame.f_globals)]
+    initial_locals = [value for name, value in frame.f_locals.items() if name != ".0"]
+    return lambda: [*initial_locals, *map(frame.f_locals.get, code.co_freevars), *_globals(code, frame.f_globals)]
 
 
 class Memory:
-    """The Python objects that a turn can reach, as they are before it."""
+    """The Python objects that are reachable from some roots at the time of its creation."""
 
     def __init__(self, roots: Callable[[], Iterable[object]]) -> None:
         self._roots = roots
@@ -35,27 +45,28 @@ class Memory:
         return len(before) != len(after) or not all(map(is_, before, after))
 
     def has_iterator(self) -> bool:
-        """An iterator does not show whether it has moved."""
+        """Return whether an iterator is reachable. `has_changed` cannot tell whether an iterator has advanced."""
         return any(hasattr(kind, "__next__") for kind in set(map(type, self._before)))
 
     def cached_functions(self) -> list[Any]:
-        return [each for each in self._before if type(each) is _CACHED]
+        return [value for value in self._before if type(value) is _CACHED]
 
 
 def _reachable(roots: Iterable[object]) -> list[object]:
-    found = list(roots)
-    seen = set()
-    for value in found:  # which grows
-        if id(value) not in seen:
-            seen.add(id(value))
-            found += (*_parts(value), _END)
-    return found
+    objects = list(roots)
+    seen_ids = set()
+    for value in objects:  # the list grows during the loop
+        if id(value) not in seen_ids:
+            seen_ids.add(id(value))
+            objects += (*_parts(value), _END)
+    return objects
 
 
 def _parts(value: Any) -> Iterable[object]:
+    """List the objects that a value refers to. Modules, imported classes and tidegauge's objects are not entered."""
     if isinstance(value, FunctionType):
-        held = (value.__closure__, value.__defaults__, value.__kwdefaults__, *vars(value).values())
-        return (*held, *_globals(value.__code__, value.__globals__))
+        attributes = (value.__closure__, value.__defaults__, value.__kwdefaults__, *vars(value).values())
+        return (*attributes, *_globals(value.__code__, value.__globals__))
     if isinstance(value, type) and getattr(sys.modules.get(value.__module__), value.__name__, None) is not value:
         return (*vars(value).values(), *value.__bases__)  # custom code is never in sys.modules
     if isinstance(value, type | ModuleType) or type(value).__module__.startswith(_OURS):
@@ -70,8 +81,8 @@ def _parts(value: Any) -> Iterable[object]:
 
 
 def _globals(code: CodeType, namespace: Mapping[str, Any]) -> Iterator[object]:
-    """Those that custom code names."""
+    """Yield the globals that a user's code, or any function nested in it, mentions."""
     if not namespace.get("__name__", "").startswith(_OURS):
         yield from map(namespace.get, code.co_names)
-        for inner in (each for each in code.co_consts if isinstance(each, CodeType)):
-            yield from _globals(inner, namespace)
+        for nested_code in (constant for constant in code.co_consts if isinstance(constant, CodeType)):
+            yield from _globals(nested_code, namespace)

@@ -1,4 +1,12 @@
-"""Operations on messages, during staging. `_symbolic.messages` overrides those that look at cells."""
+"""Implements `state.net.vote.send(...)` and the other operations on messages, for a model that is being staged.
+
+Staging runs a model's function once on symbolic values, so every operation here builds expressions. Each kind of
+message is stored as a table with one slot for each combination of its key fields. A slot holds the number of copies,
+which is 0 if the slot is empty, and the remaining fields, called the payload. For example, `vote.any(term=2)`, with the
+key `sender`, becomes "slot A has a copy and its term is 2, or slot B has …".
+
+`_symbolic/messages` overrides the methods that work on single cells of the state, since its tables have unknown sizes.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +49,7 @@ class MessageValue:
     _kind: Kind
     _fields: Fields
     _keys: Keys
-    _as_read: Value  # a copy of that slot
+    _as_read: Value  # a copy of that slot, under `per_pair`
     __hash__ = None  # type: ignore[assignment]  # equality is symbolic
     __setattr__ = lacks("assignment to a message", "Discard it, and send another")
     __bool__ = lacks("truth of a message", "Compare one of its fields")
@@ -56,7 +64,7 @@ class MessageValue:
         return self._fields[name]
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
-        return all_of([self._fields[name] == each for name, each in _fields_of(other, self._kind).items()])
+        return all_of([self._fields[name] == value for name, value in _fields_of(other, self._kind).items()])
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
         return ~(self == other)
@@ -90,9 +98,9 @@ class KindValue(StrictMethods):
         if receivers is not None and not hasattr(receivers, "has"):
             instead = "Write full_set(Node).without(me), or another set of the language"
             raise ModelError("the receivers are not a set", where=here(), instead=instead)
-        for each in list(self._kind.keys[RECEIVER]):
-            with nullcontext() if receivers is None else only_if(receivers.has(each)):
-                self.send(receiver=each, **fields)
+        for receiver in list(self._kind.keys[RECEIVER]):
+            with nullcontext() if receivers is None else only_if(receivers.has(receiver)):
+                self.send(receiver=receiver, **fields)
 
     def discard(self, message: Any = ..., /, **fields: Value) -> None:
         """Remove one copy of the message, or of each message that the keywords select."""
@@ -110,10 +118,14 @@ class KindValue(StrictMethods):
     def count(self, holds: Test = lambda _: True, /, **fields: Value) -> Number:
         """How many messages satisfy `holds`. In a bag, each copy counts."""
 
-        def has(least: int) -> Callable[[Keys], Any]:
-            return lambda keys: self._is_such(keys, fields, holds) & (least == 1 or self._slot(keys).copies >= least)
+        def has_copies(min_copies: int) -> Callable[[Keys], Any]:
+            return lambda keys: (
+                self._is_such(keys, fields, holds) & (min_copies == 1 or self._slot(keys).copies >= min_copies)
+            )
 
-        return reduce(lambda a, b: a + b, (self._count(fields, has(n + 1)) for n in range(self._kind.bound or 1)))
+        return reduce(
+            lambda a, b: a + b, (self._count(fields, has_copies(n + 1)) for n in range(self._kind.bound or 1))
+        )
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
         return as_truth(self._slot(()) == (other._slot(()) if isinstance(other, KindValue) else other))
@@ -123,23 +135,23 @@ class KindValue(StrictMethods):
 
     def _add(self, keys: Keys, payload: Fields) -> None:
         kind = self._kind
-        old = copy_of(self._slot(keys))
+        old_slot = copy_of(self._slot(keys))
         self._put(keys, payload)
-        new = self._slot(keys)
+        new_slot = self._slot(keys)
         for name in kind.payload:
-            self._want_named(keys, new, name)
+            self._want_named(keys, new_slot, name)
             instead = f"Move {name} from the payload of {kind.name} into its key, or discard the old message first"
             if not kind.lacking_ends:
                 instead = f'To keep both, write .per_pair(2, "{kind.name}") after Messages(…)'
             advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
-            self._fail(keys, is_held(kind, old) & (getattr(old, name) != getattr(new, name)), advice)
+            self._fail(keys, is_held(kind, old_slot) & (getattr(old_slot, name) != getattr(new_slot, name)), advice)
         if kind.bound:
             instead = "Raise the bound in bag(...), or send under `if` or `with when(...):` while count(...) is less"
-            self._fail(keys, old.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
+            self._fail(keys, old_slot.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
-    def _want_named(self, keys: Keys, new: Value, name: str) -> None:
+    def _want_named(self, keys: Keys, new_slot: Value, name: str) -> None:
         advice = Misuse(f"sends none as the {name} of", "Require that it is not none, or declare an Option")
-        self._fail(keys, ~_is_named(getattr(new, name), self._kind.payload[name]), advice)
+        self._fail(keys, ~_is_named(getattr(new_slot, name), self._kind.payload[name]), advice)
 
     def _copy_of(self) -> KindValue:
         return type(self)(self._kind, copy(self._net))
@@ -151,8 +163,8 @@ class KindValue(StrictMethods):
         slot = self._slot(keys)
         kind = self._kind
         payload = {name: copy_of(getattr(slot, name)) for name in kind.payload}
-        as_read = copy_of(slot) if kind.per_pair else None
-        return MessageValue(kind, dict(zip(kind.address, keys, strict=False)) | payload, keys, as_read)
+        slot_copy = copy_of(slot) if kind.per_pair else None
+        return MessageValue(kind, dict(zip(kind.address, keys, strict=False)) | payload, keys, slot_copy)
 
     def _has(self, keys: Keys, fields: Fields) -> Truth:
         return is_held(self._kind, self._slot(keys)) & self._carries(keys, fields)
@@ -166,68 +178,82 @@ class KindValue(StrictMethods):
         return self._has(keys, fields) & self._passes(keys, holds)
 
     def _passes(self, keys: Keys, holds: Test) -> Truth:
-        """The test runs for empty slots too, so what it assigned or required would be for messages never sent."""
+        """Run a user's predicate on a slot's message. It runs for empty slots too, so it must not assign or require."""
         draft = draft_of("a test of messages")
 
         def effects() -> object:
             return draft.is_symbolic or (*draft.cells, len(draft.guard), draft.is_ruled_out)
 
-        before = effects()
+        effects_before = effects()
         try:
             return as_truth(holds(self._message(keys)))
         finally:
-            if effects() != before:
+            if effects() != effects_before:
                 instead = "Take the message as a parameter, or test ….any(field=…) for each key, in `if` or `when`"
                 raise ModelError("a test of messages cannot assign, send or require", where=here(), instead=instead)
 
-    # On cells
+    # The methods that work on single cells
 
     def _selected(self, fields: Fields, domains: Mapping[str, Scalar]) -> Iterator[tuple[Keys, Truth]]:
-        """The keys that may have the given values, each with the condition that it does."""
+        """Yield each combination of keys that may match the fields, with the condition that it does."""
         _want_known(self._kind, fields)
         choices = []
         for name, domain in domains.items():
-            cases = [(each, as_truth(name not in fields or each == fields[name])) for each in domain]
-            choices.append([(each, same) for each, same in cases if same.expr is not ex.FALSE])
-        for chosen in product(*choices):
-            yield tuple(each for each, _ in chosen), all_of([same for _, same in chosen])
+            cases = [(key, as_truth(name not in fields or key == fields[name])) for key in domain]
+            choices.append([(key, keys_match) for key, keys_match in cases if keys_match.expr is not ex.FALSE])
+        for combination in product(*choices):
+            yield tuple(key for key, _ in combination), all_of([keys_match for _, keys_match in combination])
 
     def _quantified(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Truth:
         parts = []
-        for keys, same in self._selected(fields, self._kind.keys):
-            formula = (implies(same, body(keys)) if is_all else same & body(keys)).formula
+        for keys, keys_match in self._selected(fields, self._kind.keys):
+            formula = (implies(keys_match, body(keys)) if is_all else keys_match & body(keys)).formula
             parts.append(Truth(replace(formula, bindings=tuple(map(Binding, self._kind.address, map(repr, keys))))))
         return all_of(parts) if is_all else any_of(parts)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Number:
-        return count([same & body(keys) for keys, same in self._selected(fields, self._kind.keys)])
+        return count([keys_match & body(keys) for keys, keys_match in self._selected(fields, self._kind.keys)])
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
+        """Write a message to its slot, and oblige staging to show that its keys are in their domains."""
         for (name, domain), key in zip(self._kind.keys.items(), keys, strict=True):
-            what = f"the field {name} of {self._kind.name}"
+            description = f"the field {name} of {self._kind.name}"
             instead = "Rule that out above this line. For a value x that may be None, write require(x is not None)"
-            draft_of("a message").reliances.append(Reliance(lift_key(key, domain), domain, what, here(), instead))
+            draft_of("a message").reliances.append(
+                Reliance(lift_key(key, domain), domain, description, here(), instead)
+            )
         slot = self._slot(keys)
         load(slot)  # it is overwritten on purpose
         slot._assign(slot._domain, 0, {COPIES: copies or after_sending(self._kind, slot), **payload})
 
     def _remove(self, fields: Fields) -> None:
-        for keys, same in self._selected(fields, self._kind.keys):
+        """Remove one copy from each matching slot. The first cell counts the copies, and the last copy clears the
+        slot.
+        """
+        for keys, keys_match in self._selected(fields, self._kind.keys):
             slot = self._slot(keys)
-            test = (same & self._carries(keys, fields)).expr
-            old = load(slot)
-            is_last = ex.less(old[0], ex.constant(2))
-            for at, (each, low) in enumerate(zip(old, self._kind.empty, strict=True)):
-                new = ex.choose(is_last, ex.constant(low, each.sort), each if at else ex.add(each, ex.constant(-1)))
-                slot._source.store(slot._base + at, ex.choose(test, new, each))
+            is_selected = (keys_match & self._carries(keys, fields)).expr
+            old_cells = load(slot)
+            is_last_copy = ex.less(old_cells[0], ex.constant(2))
+            for offset, (old_cell, empty_code) in enumerate(zip(old_cells, self._kind.empty, strict=True)):
+                new_cell = ex.choose(
+                    is_last_copy,
+                    ex.constant(empty_code, old_cell.sort),
+                    old_cell if offset else ex.add(old_cell, ex.constant(-1)),
+                )
+                slot._source.store(slot._base + offset, ex.choose(is_selected, new_cell, old_cell))
 
     def _fail(self, keys: Keys, condition: Truth, what: Misuse) -> None:
+        """Make the step a model error in the states where the condition holds."""
         slot = self._slot(keys)
         slot._source.forbid(slot._base, Clash(condition.expr, 1, what, _effect=Effect.STOPS))
 
 
 class PairsValue(KindValue):
-    """The messages of a `per_pair` kind. A `pair` is the keys of one list."""
+    """The messages of a `per_pair` kind, which has a list of slots for each sender and receiver, oldest message first.
+
+    A `pair` argument has the keys of one such list.
+    """
 
     def discard(self, message: Any = ..., /, **fields: Value) -> None:
         """Remove the message, or every message that the keywords select."""
@@ -237,42 +263,47 @@ class PairsValue(KindValue):
             self._drop(_fields_of(message, self._kind), lambda pair: self._where_is(message, pair))
 
     def _where_is(self, message: MessageValue, pair: Keys) -> list[Truth]:
-        """For each slot, that it has the message. If the step has moved it, the oldest equal one stands for it."""
+        """Return, for each slot, the condition that it has the message.
+
+        If the step has moved the message since it was read, the oldest equal message stands for it.
+        """
         has_stayed = self._slot(message._keys) == message._as_read
         is_equal = [self._slot(keys) == message._as_read for keys in self._keys_of(pair)]
-        found = []
-        for at, each in enumerate(is_equal):
-            is_oldest = each & ~any_of(is_equal[:at])
-            found.append((has_stayed & (message._keys[-1] == at)) | (~has_stayed & is_oldest))
-        return found
+        conditions = []
+        for index, slot_is_equal in enumerate(is_equal):
+            is_oldest = slot_is_equal & ~any_of(is_equal[:index])
+            conditions.append((has_stayed & (message._keys[-1] == index)) | (~has_stayed & is_oldest))
+        return conditions
 
     def _add(self, keys: Keys, payload: Fields) -> None:
-        new = self._append(keys, payload)
+        new_slot = self._append(keys, payload)
         for name in payload:
-            self._want_named(self._keys_of(keys)[-1], new, name)
+            self._want_named(self._keys_of(keys)[-1], new_slot, name)
 
     def _remove(self, fields: Fields) -> None:
         self._drop(fields, lambda pair: [self._carries(keys, fields) for keys in self._keys_of(pair)])
 
     def _keys_of(self, pair: Keys) -> list[Keys]:
-        return [(*pair, at) for at in range(self._kind.per_pair)]
+        return [(*pair, index) for index in range(self._kind.per_pair)]
 
-    # On cells
+    # The methods that work on single cells
 
     def _append(self, pair: Keys, payload: Fields) -> Value:
         """Add a message, and return a slot that has it."""
-        old = self._cells(pair)
-        last = self._keys_of(pair)[-1]
-        self._put(last, payload)  # an assignment converts and checks the fields
-        new = copy_of(self._slot(last))
-        self._store(pair, pairs.appended(old, [*map(pairs.has_message, old)], load(new), pairs.choose_cells))
-        return new
+        old_slots = self._cells(pair)
+        last_keys = self._keys_of(pair)[-1]
+        self._put(last_keys, payload)  # an assignment converts and checks the fields
+        new_slot = copy_of(self._slot(last_keys))
+        self._store(
+            pair, pairs.appended(old_slots, [*map(pairs.has_message, old_slots)], load(new_slot), pairs.choose_cells)
+        )
+        return new_slot
 
     def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Truth]]) -> None:
         """Remove the chosen messages of each pair that the fields select."""
         empty = [lowest(leaf.domain) for leaf in leaves_of(self._kind.slot)]
-        for pair, same in self._selected(fields, self._kind.address):
-            tests = [(same & each).expr for each in chosen(pair)]
+        for pair, keys_match in self._selected(fields, self._kind.address):
+            tests = [(keys_match & is_chosen).expr for is_chosen in chosen(pair)]
             self._store(pair, pairs.without(self._cells(pair), tests, empty, pairs.choose_cells))
 
     def _cells(self, pair: Keys) -> list[Sequence[ex.Expr]]:
@@ -280,11 +311,13 @@ class PairsValue(KindValue):
 
     def _store(self, pair: Keys, slots: Sequence[Sequence[ex.Expr]]) -> None:
         row = self._slot(pair)
-        for at, value in enumerate(chain(*slots)):
-            row._source.store(row._base + at, value)
+        for index, value in enumerate(chain(*slots)):
+            row._source.store(row._base + index, value)
 
 
 class MessagesValue(RecordValue):
+    """A variable of messages, such as `state.net`, with an attribute for each kind."""
+
     __slots__ = ()
     _domain: Messages
 
@@ -306,20 +339,25 @@ RECORDS[Messages] = MessagesValue
 
 
 def is_held(kind: Kind, slot: Value) -> Truth:
-    """That a slot has a message. The second part always follows, but ranges would not show it."""
-    return all_of([slot.copies > 0, *(_is_named(getattr(slot, name), each) for name, each in kind.payload.items())])
+    """Return the condition that a slot has a message.
+
+    An occupied slot never has none for an individual. The condition says so, since interval analysis would not know.
+    """
+    return all_of([slot.copies > 0, *(_is_named(getattr(slot, name), domain) for name, domain in kind.payload.items())])
 
 
 def after_sending(kind: Kind, slot: Value) -> Value:
-    """The number of copies."""
+    """Return a slot's new number of copies. A bag counts every send, and a set keeps a duplicate that the network
+    made.
+    """
     if kind.bound:
         return slot.copies + 1
     return maximum(slot.copies, 1) if kind.is_duplicating else 1
 
 
-def _is_named(value: Value, declared: Domain) -> Truth:
-    """A slot has none in place of an individual only while it is empty."""
-    match declared:
+def _is_named(value: Value, domain: Domain) -> Truth:
+    """Return the condition that no part that is declared as a scalarset member is none, as it is in an empty slot."""
+    match domain:
         case Record(fields=fields):
             return all_of([_is_named(getattr(value, name), part) for name, part in fields.items()])
         case Map(value=part):
@@ -344,23 +382,25 @@ def _fields_of(message: object, kind: Kind) -> Fields:
 
 
 def received(state: Value, kind: Kind, keys: Keys, is_required: bool) -> MessageValue:
-    """The message that a parameter stands for."""
+    """Return the message that an action's parameter stands for. If it `is_required`, guard the step by its presence."""
     messages: KindValue = getattr(getattr(state, holder_of(kind, state._domain.fields)), kind.name)
     _require(messages._has(keys, {}) | (not is_required))
     return messages._message(keys)
 
 
 def _require(condition: Truth) -> None:
-    """A guard that has no line in the user's file."""
+    """Add a guard that has no line in the user's file."""
     draft = draft_of("a message")
-    before = len(draft.guard)
+    guard_count = len(draft.guard)
     require(condition)
     if not draft.is_symbolic:
-        draft.guard[before:] = [replace(each, place=None, formula=None) for each in draft.guard[before:]]
+        draft.guard[guard_count:] = [
+            replace(conjunct, place=None, formula=None) for conjunct in draft.guard[guard_count:]
+        ]
 
 
 def network_actions(variables: Mapping[str, Domain]) -> Iterator[ActionFunction]:
-    """Loss and duplication, where they are switched on."""
+    """Yield the actions `lose_KIND` and `duplicate_KIND` for the kinds that are lossy or duplicating."""
     for variable, domain in networks(variables).items():
         yield from (_network_action(variable, kind, verb) for kind in domain._kinds.values() for verb in kind.faults)
 

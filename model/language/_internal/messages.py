@@ -1,4 +1,10 @@
-"""The domain of messages. It is a record of tables, one for each kind, so back ends see only ordinary cells."""
+"""Defines `Messages`, the domain with which a model declares its network, and how messages are laid out in a state.
+
+A state is a fixed number of small integers, called cells. So each kind of message is a table with one slot for each
+combination of its key fields. A slot holds the number of copies and the other fields, called the payload. For example,
+`vote=Record(sender=Node, payload=Record(term=Term))` is stored as `Map(Node, Record(copies=…, term=Term))`. Searches
+and provers therefore see only ordinary cells. `message_values` has the operations, such as `send`.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +32,7 @@ _EXAMPLE: Final = "Write Messages(vote=Record(sender=Node, payload=Record(term=T
 
 
 class Held(NamedTuple):
-    """One slot of a state. `cells` are its cells, the number of copies first; `codes` are a value of `Kind.record`."""
+    """One slot in a concrete state. `cells` are its cells' numbers, and `codes` encode a value of `Kind.record`."""
 
     cells: range
     codes: tuple[int, ...]
@@ -36,34 +42,38 @@ class Held(NamedTuple):
 
 @dataclass(frozen=True, eq=False)
 class Kind:
-    """`ends` names a sender or receiver that is the same for all messages. `bound` is 0 for a set. `origin` stays the
-    same when a method of `Messages` changes the kind. With `per_pair`, the keys are the ends and `OVERTAKES`."""
+    """One kind of message, such as `vote`, with the layout of its table."""
 
     name: str
     keys: Mapping[str, Scalar]
     payload: Mapping[str, Domain]
+    # The fixed name of the sender or the receiver, if it is the same for all messages.
     ends: Mapping[str, str]
+    # How many equal messages a bag may hold, or 0 if the messages form a set.
     bound: int = 0
     is_lossy: bool = False
     is_duplicating: bool = False
+    # A token that identifies the kind across the changed copies that the methods of `Messages` make.
     origin: object = field(default_factory=object)
+    # If not 0, how many messages each sender and receiver may have. The keys are then those two and `OVERTAKES`.
     per_pair: int = 0
 
     @property
     def most(self) -> int:
+        """The largest number of copies in one slot."""
         return self.bound or 1 + self.is_duplicating
 
     @cached_property
     def address(self) -> Mapping[str, Scalar]:
         """The keys that are fields of a message."""
-        return {name: each for name, each in self.keys.items() if not (self.per_pair and name == OVERTAKES)}
+        return {name: domain for name, domain in self.keys.items() if not (self.per_pair and name == OVERTAKES)}
 
     @property
     def lacking_ends(self) -> list[str]:
         """The roles, of sender and receiver, for which it has neither a fixed name nor a scalar field."""
         fields = self.record.fields
         return [
-            each for each in (SENDER, RECEIVER) if each not in self.ends and not isinstance(fields.get(each), Scalar)
+            role for role in (SENDER, RECEIVER) if role not in self.ends and not isinstance(fields.get(role), Scalar)
         ]
 
     @property
@@ -75,8 +85,13 @@ class Kind:
 
     @cached_property
     def slot(self) -> Record:
-        """Without copies it has the lowest payload, which names no individual, so equal contents are equal states."""
-        return Record(copies=Range(0, self.most), **{name: slot_domain(each) for name, each in self.payload.items()})
+        """The domain of one slot.
+
+        An empty slot has the lowest payload, with none for individuals, so that equal contents are equal states.
+        """
+        return Record(
+            copies=Range(0, self.most), **{name: slot_domain(domain) for name, domain in self.payload.items()}
+        )
 
     @cached_property
     def table(self) -> Domain:
@@ -85,40 +100,41 @@ class Kind:
 
     @cached_property
     def record(self) -> Record:
-        """One message."""
+        """The domain of one message, with its key fields and its payload."""
         return Record(**self.address, **{name: self.slot.fields[name] for name in self.payload})
 
     @cached_property
     def empty(self) -> tuple[int, ...]:
+        """The codes of an empty slot."""
         return tuple(leaf.domain.low for leaf in leaves(self.slot))
 
     def every_key(self) -> Iterator[tuple[int, ...]]:
-        return product(*(each.codes() for each in self.keys.values()))
+        return product(*(domain.codes() for domain in self.keys.values()))
 
     def slots(self, codes: Iterator[int], start: int = 0) -> Iterator[Held]:
-        """Reads a table whose first cell has this number."""
-        size = len(self.empty)
-        for at, key in enumerate(self.every_key()):
-            copies, *payload = (next(codes) for _ in range(size))
-            cells = range(start + at * size, start + (at + 1) * size)
+        """Decode the slots of a table from its codes. `start` is the number of the table's first cell."""
+        slot_width = len(self.empty)
+        for index, key in enumerate(self.every_key()):
+            copies, *payload = (next(codes) for _ in range(slot_width))
+            cells = range(start + index * slot_width, start + (index + 1) * slot_width)
             yield Held(cells, (*key[: len(self.address)], *payload), copies, key)
 
     def unpacked(self, codes: Iterator[int]) -> list[tuple[int, ...]]:
-        """The messages of a table, each as often as it has copies."""
-        return [each.codes for each in self.slots(codes) for _ in range(each.copies)]
+        """List the messages of a table, each as often as it has copies."""
+        return [slot.codes for slot in self.slots(codes) for _ in range(slot.copies)]
 
     def packed(self, messages: list[tuple[int, ...]], name: str) -> Iterator[int]:
-        """The inverse of `unpacked`. Raises `ValueError` for messages that no table holds."""
+        """Encode messages as a table, the inverse of `unpack`. Raise `ValueError` if they do not fit."""
         for key in self.every_key():
             address = key[: len(self.address)]
-            found = [each[len(address) :] for each in messages if each[: len(address)] == address]
-            if self.per_pair and len(found) > self.per_pair:
+            payloads = [message[len(address) :] for message in messages if message[: len(address)] == address]
+            if self.per_pair and len(payloads) > self.per_pair:
                 raise ValueError(f"{name} has too many messages for one pair")
             if self.per_pair:
-                found = found[key[-1] :][:1]
-            if len(set(found)) > 1 or len(found) > self.most:
+                payloads = payloads[key[-1] :][:1]
+            if len(set(payloads)) > 1 or len(payloads) > self.most:
                 raise ValueError(f"{name} has too many messages with the same key")
-            yield from (len(found), *found[0]) if found else self.empty
+            yield from (len(payloads), *payloads[0]) if payloads else self.empty
 
 
 class Messages(Record):
@@ -134,15 +150,15 @@ class Messages(Record):
     def __init__(self, /, **kinds: Record | type[Struct]) -> None:
         for name in filter({*dir(Messages), *Record.__dataclass_fields__}.__contains__, kinds):
             raise ModelError(f"a kind of message cannot be named {name!r}", where=here(), instead="Rename it")
-        self._hold({name: _kind(name, each) for name, each in kinds.items()}, here())
+        self._hold({name: _kind(name, declaration) for name, declaration in kinds.items()}, here())
 
     def _hold(self, kinds: Mapping[str, Kind], place: SourceLocation | None) -> Messages:
-        Record.__init__(self, **{name: each.table for name, each in kinds.items()})
+        Record.__init__(self, **{name: kind.table for name, kind in kinds.items()})
         vars(self).update(kinds, _kinds=kinds, _place=place)
         return self
 
     def __getstate__(self) -> dict[str, object]:
-        return {name: each for name, each in vars(self).items() if name != "_hash"}
+        return {name: value for name, value in vars(self).items() if name != "_hash"}
 
     def bag(self, copies: Any, *kinds: str) -> Messages:
         """The same domain, in which these kinds, by default all, count up to `copies` equal messages."""
@@ -167,6 +183,7 @@ class Messages(Record):
         return self._changed(kinds, partial(replace, is_duplicating=True))
 
     def _changed(self, names: Iterable[object], change: Callable[[Kind], Kind]) -> Messages:
+        """Return a copy in which the named kinds are changed. Refuse a user's call that throws the copy away."""
         if drops_result(sys._getframe(2)):
             instead = f"Write Net = Net.{sys._getframe(1).f_code.co_name}(...) before Net is given to a variable"
             raise ModelError("this returns a new domain, which is not used", where=here(), instead=instead)
@@ -181,14 +198,14 @@ class Messages(Record):
 
 def _want_consistent(kind: Kind) -> None:
     if kind.per_pair and (kind.bound or kind.is_duplicating):
-        what = f"{kind.name} is per_pair, and so can be neither a bag nor duplicating"
-        raise ModelError(what, where=here(), instead="For a second copy, send it again or do not discard it")
+        problem = f"{kind.name} is per_pair, and so can be neither a bag nor duplicating"
+        raise ModelError(problem, where=here(), instead="For a second copy, send it again or do not discard it")
     if kind.is_duplicating and kind.most < 2:
         raise ModelError(f"a bag of one {kind.name} has no room for a duplicate", where=here(), instead="Allow 2")
 
 
 def _in_pairs(kind: Kind, most: int) -> Kind:
-    """Make the ends its keys, and all other fields its payload."""
+    """Return the kind keyed by sender, receiver and position in their list, with all other fields as its payload."""
     for role in kind.lacking_ends:
         instead = f'Give it a field such as {role}: Replica, or a fixed name such as {role}: Literal["Controller"]'
         raise ModelError(f"per_pair needs the {role} of {kind.name}", where=here(), instead=instead)
@@ -197,69 +214,83 @@ def _in_pairs(kind: Kind, most: int) -> Kind:
         raise ModelError(
             f"per_pair takes the name {OVERTAKES!r} in {kind.name}", where=here(), instead="Rename the field"
         )
-    keys = {name: each for name, each in fields.items() if name in (SENDER, RECEIVER)}
-    payload = {name: each for name, each in fields.items() if name not in keys}
+    keys = {name: domain for name, domain in fields.items() if name in (SENDER, RECEIVER)}
+    payload = {name: domain for name, domain in fields.items() if name not in keys}
     return replace(kind, keys={**keys, OVERTAKES: Range(0, most - 1)}, payload=payload, is_lossy=True, per_pair=most)
 
 
 def with_more_per_pair(domain: Messages, more: int) -> Messages:
     """Raise the limit of each `per_pair` kind."""
-    raised = {name: _in_pairs(kind, kind.per_pair + more) for name, kind in domain._kinds.items() if kind.per_pair}
-    return Messages()._hold({**domain._kinds, **raised}, domain._place)
+    larger_kinds = {
+        name: _in_pairs(kind, kind.per_pair + more) for name, kind in domain._kinds.items() if kind.per_pair
+    }
+    return Messages()._hold({**domain._kinds, **larger_kinds}, domain._place)
 
 
-def _kind(name: str, declared: Any) -> Kind:
-    if is_struct(declared):  # it annotates a parameter too, so it stands for one kind
-        fields = dict(declared.__record__.fields)
-        if declared.__kinds__ or PAYLOAD in fields:
+def _kind(name: str, declaration: Any) -> Kind:
+    if is_struct(declaration):  # the class also annotates parameters, so it can stand for only one kind
+        fields = dict(declaration.__record__.fields)
+        if declaration.__kinds__ or PAYLOAD in fields:
             instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'
-            raise ModelError(f"{declared.__name__} cannot be the kind {name}", where=here(), instead=instead)
-        no_keys = [each for each, domain in fields.items() if not isinstance(domain, Scalar | str)]
-        carried = Record(**{each: fields.pop(each) for each in dict.fromkeys((*declared.__payload__, *no_keys))})
-        kind = _kind(name, Record(**fields, payload=carried))
-        declared.__kinds__.append(kind)
+            raise ModelError(f"{declaration.__name__} cannot be the kind {name}", where=here(), instead=instead)
+        composite_fields = [field_name for field_name, domain in fields.items() if not isinstance(domain, Scalar | str)]
+        payload_record = Record(
+            **{
+                field_name: fields.pop(field_name)
+                for field_name in dict.fromkeys((*declaration.__payload__, *composite_fields))
+            }
+        )
+        kind = _kind(name, Record(**fields, payload=payload_record))
+        declaration.__kinds__.append(kind)
         return kind
-    keys: dict[str, Any] = dict(declared.fields) if isinstance(declared, Record) else {PAYLOAD: None}
+    keys: dict[str, Any] = dict(declaration.fields) if isinstance(declaration, Record) else {PAYLOAD: None}
     payload = keys.pop(PAYLOAD, Record())
     if not isinstance(payload, Record):
         raise ModelError(f"the kind {name}, or its payload, is not a Record", where=here(), instead=_EXAMPLE)
-    for each in (*keys, *payload.fields):
-        if each == COPIES or (each in keys and each in payload.fields):
-            raise ModelError(f"the name {each!r} is taken in the kind {name}", where=here(), instead="Rename the field")
-    ends = {each: keys.pop(each) for each in (SENDER, RECEIVER) if isinstance(keys.get(each), str)}
-    for each in (each for each, domain in keys.items() if not isinstance(domain, Scalar)):
-        instead = f"Write payload=Record({each}=…), or use Bool(), Range, Enum or Scalarset"
-        raise ModelError(f"the key field {each} of {name} is not a scalar domain", where=here(), instead=instead)
-    return Kind(name, keys, payload.fields, ends)
+    for field_name in (*keys, *payload.fields):
+        if field_name == COPIES or (field_name in keys and field_name in payload.fields):
+            raise ModelError(
+                f"the name {field_name!r} is taken in the kind {name}", where=here(), instead="Rename the field"
+            )
+    fixed_ends = {
+        field_name: keys.pop(field_name) for field_name in (SENDER, RECEIVER) if isinstance(keys.get(field_name), str)
+    }
+    for field_name in (field_name for field_name, domain in keys.items() if not isinstance(domain, Scalar)):
+        instead = f"Write payload=Record({field_name}=…), or use Bool(), Range, Enum or Scalarset"
+        raise ModelError(f"the key field {field_name} of {name} is not a scalar domain", where=here(), instead=instead)
+    return Kind(name, keys, payload.fields, fixed_ends)
 
 
 def networks(variables: Mapping[str, Domain]) -> dict[str, Messages]:
-    return {name: each for name, each in variables.items() if isinstance(each, Messages)}
+    return {name: domain for name, domain in variables.items() if isinstance(domain, Messages)}
 
 
 def holder_of(kind: Kind, variables: Mapping[str, Domain]) -> str:
-    """The variable that has the messages of a parameter."""
-    holders = networks(variables).items()
-    found = [name for name, each in holders if kind.origin in [other.origin for other in each._kinds.values()]]
-    if len(found) != 1:
-        what = f"{len(found)} variables hold this parameter's kind of message, {kind.name}"
-        raise ModelError(what, instead="Give each Messages(...) to exactly one variable")
-    return found[0]
+    """Return the name of the variable that holds this kind of message."""
+    candidates = networks(variables).items()
+    names = [name for name, network in candidates if kind.origin in [other.origin for other in network._kinds.values()]]
+    if len(names) != 1:
+        problem = f"{len(names)} variables hold this parameter's kind of message, {kind.name}"
+        raise ModelError(problem, instead="Give each Messages(...) to exactly one variable")
+    return names[0]
 
 
 def as_held(kind: Kind, variables: Mapping[str, Domain]) -> Kind:
     """Find a kind in the variables. An annotation may name it as it was before `per_pair` changed its keys."""
-    kinds = (other for each in networks(variables).values() for other in each._kinds.values())
+    kinds = (other for network in networks(variables).values() for other in network._kinds.values())
     return next((other for other in kinds if other.origin is kind.origin), kind)
 
 
 def without_defaults(arguments: dict[str, str], messages: Mapping[str, Kind]) -> dict[str, str]:
-    """Leave out that a message parameter overtakes nothing, so that a pair alone names its oldest message."""
+    """Leave `m_overtakes=0` out of a step's arguments, so that a sender and receiver alone name their oldest
+    message.
+    """
     defaults = [(f"{name}_{OVERTAKES}", "0") for name, kind in messages.items() if kind.per_pair]
     return {name: text for name, text in arguments.items() if (name, text) not in defaults}
 
 
 def want_outermost(domain: Domain, is_variable: bool = True) -> None:
+    """Raise `ModelError` if `Messages` is nested inside a variable's domain."""
     match domain:
         case Messages() if not is_variable:
             instead = "Make it a variable of its own, with a key field such as receiver"

@@ -1,4 +1,9 @@
-"""Functions and methods that must be called. To Python, `votes.count == 2` is always false, and `if quiet` true."""
+"""Catches a model that uses a function or method of the language without calling it.
+
+To Python, `votes.count == 2` is always false and `if quiet:` is always true, so a forgotten `()` would silently change
+the model. The language marks its functions with `@strict`, and its containers derive from `StrictMethods`. Both wrap
+the callable in an object that raises or warns when it is compared or tested.
+"""
 
 from __future__ import annotations
 
@@ -17,12 +22,13 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 class _Bound(partial[Any]):
-    """A `partial` adds no Python frame to a call."""
+    """The wrapper. It derives from `partial`, which adds no Python frame to a call."""
 
     def _refuse(self, _other: object = None) -> Any:
         raise ModelError(f"{self!r} is used without being called", where=here(), instead=f"Write {self.__name__}(...)")
 
     def __eq__(self, other: object) -> Any:
+        # `drafts` is not empty while a model's function runs on symbolic values.
         if drafts and isinstance(other, int | float | Scalarlike | Nothing | StrictMethods):
             self._refuse()
         is_same = self.func == (other.func if isinstance(other, _Bound) else other)
@@ -35,6 +41,7 @@ class _Bound(partial[Any]):
         return True
 
     def _warn(self, use: str) -> None:
+        """Warn of a comparison or a test, unless the language itself or the standard library has made it."""
         if is_the_authors(sys._getframe(2).f_code.co_filename):
             note_ambiguity(
                 f"{self!r} is {use} without being called. Write {self.__name__}(...), or, to ask about the function "
@@ -54,6 +61,8 @@ class _Bound(partial[Any]):
 
 
 class _Named(_Bound):
+    """A wrapper that, like a function, is pickled by name and becomes a method when it is put in a class."""
+
     def __reduce__(self) -> Any:
         return self.__qualname__
 
@@ -62,11 +71,13 @@ class _Named(_Bound):
 
 
 def strict(function: _Function) -> _Function:
-    """While a function is staged, comparing the marked one with a value is an error, and testing it warns."""
+    """Decorate a function so that a model gets an error for comparing it with a value, and a warning for testing it."""
     return cast(_Function, update_wrapper(_Named(function), function))
 
 
 class _Method:
+    """A descriptor that wraps a method each time it is looked up on an instance."""
+
     def __init__(self, function: FunctionType) -> None:
         self._function = function
 

@@ -1,4 +1,9 @@
-"""Messages that outlast a step. A protocol lists those of a state, and pictures follow each from state to state."""
+"""Types with which a protocol tells sequence diagrams about messages that take several steps to arrive.
+
+Kafka's model has no queues, so it supplies a `Network` function that works out from a state which messages are in
+flight. `_explain/diagram.py` compares the lists of consecutive states, to draw each message from the step that sends it
+to the step that receives or loses it. None of this affects a verdict.
+"""
 
 from __future__ import annotations
 
@@ -14,20 +19,19 @@ StepTest: TypeAlias = Callable[[str, Mapping[str, Any], Any], bool]
 
 @dataclass(frozen=True, slots=True)
 class InFlight:
-    """A message is sent by the step after which it is first listed. If it leaves the list without `arrives` being true
-    of the step, it is lost, as it is when a step `replaces` it by an equal one.
-
-    `is_uncertain` is for a state that does not tell whether the message has been sent or received. It then counts only
-    if it was in flight before the step, or if the step draws a message between the same participants.
-    `may_be_skipped` is for one that a later message usually makes obsolete: that does not count as being late.
-    `has_parts` is for a response that is received piece by piece: what is listed right after a receipt is its rest.
-    """
+    """A message in flight. It counts as sent by the step after which it is first listed."""
 
     message: Message
+    # Whether a step receives the message. If it leaves the list in any other step, it is lost.
     arrives: StepTest
+    # Whether a step loses the message by sending an equal one, which the list alone would not show.
     replaces: StepTest = lambda *_: False
+    # True if the state does not tell whether the message has been sent or received. It then counts only if it was in
+    # flight before the step, or if the step draws a message between the same participants.
     is_uncertain: bool = False
+    # True if a later message usually makes this one obsolete, which then does not count as being late.
     may_be_skipped: bool = False
+    # True for a response that is received piece by piece. What is listed right after a receipt is its remainder.
     has_parts: bool = False
 
 

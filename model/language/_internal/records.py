@@ -1,4 +1,8 @@
-"""Where a record is, as conditions on the state. A counterexample that loses one reports its history from these."""
+"""Conditions on the state that say where a Kafka record is.
+
+`model/kafka/_staging/whereabouts.py` builds them for each record. The report of a counterexample that loses a record
+evaluates them along the trace, to tell when the record was stored, committed and lost.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from tidegauge.model.language.expr import Expr
 
 @dataclass(frozen=True, slots=True)
 class Whereabouts:
-    """`stored` and `down` have a condition for each replica, by name."""
+    """The conditions for one record. `stored` and `down` have a condition for each replica, by the replica's name."""
 
     acknowledged: Expr
     committed: Expr

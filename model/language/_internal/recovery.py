@@ -1,4 +1,9 @@
-"""The staged form of `Recoverability`, which `model/kafka/_protocol/recoverability.py` defines."""
+"""The data that represents the property `Recoverability`: the cluster can always get back to working order.
+
+A state is stuck if no run of fault-free (benign) steps leads from it to the goal of recovery.
+`model/kafka/_protocol/recoverability.py` defines the goal, and builds these objects as expressions over the state. The
+checker reads them to search for a stuck state, or to prove that there is none.
+"""
 
 from __future__ import annotations
 
@@ -15,46 +20,55 @@ RECOVERABILITY: Final = "Recoverability"
 
 @dataclass(frozen=True, eq=False)
 class Clause:
-    """From every reachable state that `qualifies`, some run of benign steps satisfies all `milestones` at once.
+    """The claim that from every reachable state that `qualifies`, some fault-free run satisfies all subgoals at
+    once.
+    """
 
-    `benign` has each step that may help, with the condition under which it counts. A milestone's summary says what
-    never happens if it is missed. Where `at_bound` holds, a benign step may be disabled by a bound alone."""
-
+    # The subgoals. The summary of each says what never happens if it is missed.
     milestones: tuple[Predicate, ...]
+    # Each step that may help, with the condition under which it counts as fault-free.
     benign: tuple[tuple[Step, Expr], ...]
     qualifies: Expr = TRUE
+    # Where this holds, a fault-free step may be disabled only because a bound of the model is used up.
     at_bound: Expr = FALSE
     #: The circumstances, as the start of a sentence.
     setting: str = ""
-    #: The last milestone asks that one of these is enabled where its condition holds.
+    #: The last subgoal asks that one of these steps is enabled where its condition holds.
     writes: tuple[tuple[Step, Expr], ...] = ()
-    #: For reports: the custom steps that could count in more states if they were fair.
+    #: For reports: the user's steps that could count in more states if they were marked as fair.
     unmarked: tuple[Step, ...] = ()
-    #: By its number, where a real system may not take a benign step. No proof uses it there, and no state that it helps
-    #: is stuck. This follows from the steps, so it is no part of the content hash.
+    #: By step number, the states in which a real system might not take a fault-free step. No proof uses the step there,
+    #: but a state that it helps is not reported as stuck. This follows from the steps, so the content hash omits it.
     unclear: Mapping[int, Expr] = field(default_factory=dict)
 
     @cached_property
     def goal(self) -> Expr:
-        return conjunction(each.expr for each in self.milestones)
+        return conjunction(subgoal.expr for subgoal in self.milestones)
 
     @cached_property
     def for_proofs(self) -> Clause:
-        sure = tuple((e, conjunction((when, negate(self.unclear.get(e.number, FALSE))))) for e, when in self.benign)
-        return replace(self, benign=sure, unclear={}) if self.unclear else self
+        """The same clause, with each step counting only where it is not `unclear`."""
+        certain_steps = tuple(
+            (step, conjunction((condition, negate(self.unclear.get(step.number, FALSE)))))
+            for step, condition in self.benign
+        )
+        return replace(self, benign=certain_steps, unclear={}) if self.unclear else self
 
 
 @dataclass(frozen=True, slots=True)
 class Recovery(LivenessProperty):
-    """Its `clauses` must all hold. Its formula is the first one's goal, and is false in every stuck state.
+    """The whole property, whose `clauses` must all hold.
 
-    A proof raises the bounds by `spare`, and covers the states that then satisfy `has_room`. `custom` names the benign
-    actions that are not Kafka's, and `caveats` says what the use of some of Kafka's assumes."""
+    Its formula is the first clause's goal, and is false in every stuck state.
+    """
 
     clauses: tuple[Clause, ...] = field(default=(), compare=False, repr=False)
+    # A proof raises the named bounds by the amounts in `spare`, and covers the states that then satisfy `has_room`.
     has_room: Expr = TRUE
     spare: tuple[tuple[str, int], ...] = ()
+    # The names of the fault-free actions that are not Kafka's.
     custom: tuple[str, ...] = ()
+    # What a recovery assumes by using certain actions of Kafka's.
     caveats: tuple[tuple[str, str], ...] = ()
 
     def expressions(self) -> Iterator[Expr]:
@@ -65,11 +79,11 @@ class Recovery(LivenessProperty):
 
 
 class _Staged(Protocol):
-    """A staged protocol, whose module imports this one."""
+    """Stands in for the language's `Protocol`, which cannot be imported because its module imports this one."""
 
     @property
     def progress(self) -> tuple[LivenessProperty, ...]: ...
 
 
 def recovery_of(protocol: _Staged) -> Recovery:
-    return next(each for each in protocol.progress if isinstance(each, Recovery))
+    return next(liveness for liveness in protocol.progress if isinstance(liveness, Recovery))

@@ -1,4 +1,9 @@
-"""A function that is listed among a protocol's lemmas, and gives a meaning to a term in shipped ones."""
+"""Separates a protocol's lemmas from the redefinitions that are listed among them.
+
+Kafka's shipped lemmas (helper invariants for proofs) are written with named helper functions, called terms. A user
+whose design changes the meaning of a term can restate it, through `model/kafka/argument.py`, and list the new
+definition in `protocol(lemmas=[...])`. Staging takes these definitions out of the list, since they are not lemmas.
+"""
 
 from __future__ import annotations
 
@@ -13,16 +18,20 @@ from tidegauge.model.language.marks import Function, PredicateFunction
 
 @dataclass(frozen=True, slots=True)
 class Restated(PredicateFunction):
+    """A user's function that replaces the definition of `term` in the shipped lemmas."""
+
     term: str = field(kw_only=True)
 
 
 def terms_among(lemmas: Iterable[Any]) -> dict[str, Function]:
-    found: dict[str, Function] = {}
-    for each in (each for each in lemmas if isinstance(each, Restated)):
-        if found.setdefault(each.term, each.function) is not each.function:
-            raise ModelError(f"{each.term} is restated twice", where=definition(each.function), instead="Remove one")
-    return found
+    definitions: dict[str, Function] = {}
+    for restatement in (entry for entry in lemmas if isinstance(entry, Restated)):
+        if definitions.setdefault(restatement.term, restatement.function) is not restatement.function:
+            raise ModelError(
+                f"{restatement.term} is restated twice", where=definition(restatement.function), instead="Remove one"
+            )
+    return definitions
 
 
-def terms_and_lemmas(listed: Sequence[Any]) -> tuple[dict[str, Function], list[Any]]:
-    return terms_among(listed), [each for each in listed if not isinstance(each, Restated)]
+def terms_and_lemmas(entries: Sequence[Any]) -> tuple[dict[str, Function], list[Any]]:
+    return terms_among(entries), [entry for entry in entries if not isinstance(entry, Restated)]

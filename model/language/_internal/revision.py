@@ -1,4 +1,8 @@
-"""A change of a shipped model's reductions. A checkpoint from before the change resumes without it."""
+"""Describes a later change to the state-space reductions of a shipped model.
+
+A search must resume from a checkpoint with the reductions that it began with. So Kafka's model lists a `Revision`
+beside its older reductions, and `reductions.Stager` can build the set with or without the change.
+"""
 
 from __future__ import annotations
 
@@ -9,10 +13,13 @@ from typing import Any
 
 @dataclass(frozen=True, slots=True)
 class Revision:
-    """`function` names it. `added` goes before the other declarations, and the normalisers named in `replaced` are left
-    out. `lemmas` names those of the declared lemmas that are new."""
+    """The difference between the older and the current reductions."""
 
+    # Serves only to name the revision.
     function: Callable[..., object]
-    added: tuple[Any, ...]  # late conditions and normalisers
+    # New `@late` conditions and `@normaliser` functions, which go before the other declarations.
+    added: tuple[Any, ...]
+    # The names of the older normalisers that are left out.
     replaced: tuple[str, ...]
+    # The names of the declared lemmas that are new.
     lemmas: tuple[str, ...]

@@ -1,4 +1,11 @@
-"""Symbolic sets: subsets of a scalar domain, one Boolean for each of its members."""
+"""The sets that a model's functions see while they are staged (run once on symbolic values, for all states).
+
+A set has one Boolean expression, or flag, for each value of its element domain. Values are identified by integer codes.
+For example, `isr.has(leader)` becomes "leader is A and A's flag is set, or leader is B and B's flag is set, …".
+
+A computed set may also have stray members, which are outside its domain: `isr.including(leader)` contains none in the
+states without a leader. Strays have flags of their own, and are an error only if the set is assigned to the state.
+"""
 
 from __future__ import annotations
 
@@ -57,12 +64,12 @@ class SetValue(Composite):
         element = self._domain.element
         index = lift_key(item, element)
         if _never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
-            read = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
-            return Truth(Formula(Shape.ATOM, read_nothing(read, Bool()), place=here()))
-        hits = (ex.conjunction((self._is(index, code), flag)) for code, flag in self._flags())
+            obligation = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
+            return Truth(Formula(Shape.ATOM, read_nothing(obligation, Bool()), place=here()))
+        matches = (ex.conjunction((self._is(index, code), flag)) for code, flag in self._flags())
         if index.is_constant and type(item) is Member:  # as in most calls
-            hits = (flag for code, flag in self._flags() if code == index.value)
-        return Truth(Formula(Shape.ATOM, ex.disjunction(hits), place=here()))
+            matches = (flag for code, flag in self._flags() if code == index.value)
+        return Truth(Formula(Shape.ATOM, ex.disjunction(matches), place=here()))
 
     def including(self, item: object) -> SetValue:
         """The set with one more member. That may be outside the domain, as long as the set is not assigned."""
@@ -108,14 +115,17 @@ class SetValue(Composite):
         return self._become(self - other)
 
     def _become(self, result: SetValue) -> SetValue:
-        """A set in the state changes in place, as Python's does; a computed one is like a frozenset."""
+        """Finish `|=`, `&=` or `-=`. A set in the state changes in place, and a computed set behaves like a
+        frozenset.
+        """
         if not self._source._addresses(self._base):
             return result
         draft = draft_of("a set")
-        assigned = draft.assigned.keys() - draft._augmented
+        assigned_before = draft.assigned.keys() - draft._augmented
         self._assign(self._domain, 0, result)
-        draft._augmented = draft.assigned.keys() - assigned
+        draft._augmented = draft.assigned.keys() - assigned_before
         self._is_updated = True
+        # The line gets a warning, unless the same statement stores the set back into the state (see `in_place`).
         frame = sys._getframe(2)
         draft._in_place.append(here())
         draft._awaited_store = within_statement(frame.f_code, frame.f_lasti)
@@ -165,8 +175,8 @@ class SetValue(Composite):
         if stray_members(self):
             return self == self.just(item)
         index = self._element_of(item)
-        same = self == empty_set(self._domain.element)._including(index)
-        return same if self._domain.element.covers(index.low, index.high) else same & ~self.is_empty
+        is_equal = self == empty_set(self._domain.element)._including(index)
+        return is_equal if self._domain.element.covers(index.low, index.high) else is_equal & ~self.is_empty
 
     def all(self, holds: Callable[[Value], Truth | bool]) -> Truth:
         """Whether every member satisfies `holds`."""
@@ -177,20 +187,24 @@ class SetValue(Composite):
         return self._quantified(Shape.ANY, holds)
 
     def _quantified(self, shape: Shape, holds: Callable[[Value], Truth | bool]) -> Truth:
-        name = next(iter(inspect.signature(holds).parameters), "")
+        """Build `all` or `any`, with one labelled part for each member, so that a report can name the member at
+        fault.
+        """
+        variable_name = next(iter(inspect.signature(holds).parameters), "")
         parts = []
         for code, flag in self._flags():
-            held = as_truth(holds(self._member(code)))
+            body = as_truth(holds(self._member(code)))
             guard = ex.negate(flag) if shape is Shape.ALL else flag
             combine = ex.disjunction if shape is Shape.ALL else ex.conjunction
-            bindings = (Binding(name, repr(self._member(code))),)
-            inner = (Formula(Shape.ATOM, flag, place=here()), held.formula)
-            kind = Shape.IMPLIES if shape is Shape.ALL else Shape.ALL
-            parts.append(Formula(kind, combine((guard, held.expr)), inner, bindings, here()))
+            bindings = (Binding(variable_name, repr(self._member(code))),)
+            subformulas = (Formula(Shape.ATOM, flag, place=here()), body.formula)
+            part_shape = Shape.IMPLIES if shape is Shape.ALL else Shape.ALL
+            parts.append(Formula(part_shape, combine((guard, body.expr)), subformulas, bindings, here()))
         junction = ex.conjunction if shape is Shape.ALL else ex.disjunction
         return Truth(Formula(shape, junction(part.expr for part in parts), tuple(parts), place=here()))
 
     def _element_of(self, item: object) -> Expr:
+        """Convert an item to an expression, and refuse an item that can never be in the domain."""
         index = lift_key(item, self._domain.element)
         element = self._domain.element
         if _never_in(index, element) and not isinstance(item, Stray):
@@ -215,19 +229,28 @@ class SetValue(Composite):
 
 
 def _computed(domain: Set, flags: dict[int, Expr]) -> SetValue:
-    inside = tuple(flags.pop(code) for code in domain.element.codes())
-    return SetValue(domain, Computed(inside, flags), 0)
+    """Build a set from flags by code. The flags of codes outside the domain become its strays."""
+    domain_flags = tuple(flags.pop(code) for code in domain.element.codes())
+    return SetValue(domain, Computed(domain_flags, flags), 0)
 
 
 def combined_sets(domain: Set, left: object, right: object, combine: Callable[[Expr, Expr], Expr]) -> SetValue:
-    """Two sets, member by member."""
+    """Combine two sets flag by flag, including their strays."""
     sides = []
-    for each in (left, right):
-        flags = load(each) if isinstance(each, SetValue) and each._domain == domain else lift_composite(each, domain)
-        sides.append(dict(zip(domain.element.codes(), flags, strict=True)) | stray_members(each))
-    one, other = sides
+    for operand in (left, right):
+        flags = (
+            load(operand)
+            if isinstance(operand, SetValue) and operand._domain == domain
+            else lift_composite(operand, domain)
+        )
+        sides.append(dict(zip(domain.element.codes(), flags, strict=True)) | stray_members(operand))
+    left_flags, right_flags = sides
     return _computed(
-        domain, {code: combine(one.get(code, ex.FALSE), other.get(code, ex.FALSE)) for code in one | other}
+        domain,
+        {
+            code: combine(left_flags.get(code, ex.FALSE), right_flags.get(code, ex.FALSE))
+            for code in left_flags | right_flags
+        },
     )
 
 
@@ -252,7 +275,7 @@ def full_set(element: Scalar) -> SetValue:
 def subsets(element: Scalar) -> list[SetValue]:
     """Every subset of a domain, to quantify over."""
     if Set(element).element.size >= MOST_SUBSETS.bit_length():
-        what = f"{element} has more than {MOST_SUBSETS:,} subsets"
-        raise ModelError(what, where=here(), instead="Count instead: 2 * votes.size > nodes")
+        problem = f"{element} has more than {MOST_SUBSETS:,} subsets"
+        raise ModelError(problem, where=here(), instead="Count instead: 2 * votes.size > nodes")
     choices = itertools.product((ex.FALSE, ex.TRUE), repeat=element.size)
     return [SetValue(Set(element), Computed(flags), 0) for flags in choices]

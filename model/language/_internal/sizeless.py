@@ -1,4 +1,10 @@
-"""Ways to write what Python's lists and loops would, which also have a symbolic form (see `_symbolic`)."""
+"""Replacements for Python's lists and loops that also work when the model's sizes are unknown.
+
+A model's functions are staged (run on symbolic values) in two ways. Ordinary staging knows the bounds, so `[f(i) for i
+in log.offsets]` is a real list. The package `_symbolic` leaves the bounds unknown, for proofs for all sizes, so that
+list has no length. Kafka's model and lemmas write `listed(f, log.offsets)` instead. That gives a list in the first
+case, and in the second a `Span`: a range paired with a function, which a quantifier can run over.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +31,14 @@ class Listed(Protocol[Item]):
     def __iter__(self) -> Iterator[Item]: ...
 
     @overload
-    def __getitem__(self, at: slice[Any, Any, Any], /) -> Listed[Item]: ...
+    def __getitem__(self, index: slice[Any, Any, Any], /) -> Listed[Item]: ...
 
     @overload
-    def __getitem__(self, at: int | Number, /) -> Item: ...
+    def __getitem__(self, index: int | Number, /) -> Item: ...
 
 
 def is_symbolic(value: object) -> bool:
+    """Return whether a value belongs to the staging with unknown bounds."""
     return isinstance(value, Value)
 
 
@@ -52,22 +59,24 @@ def in_effect() -> Any:
 
 
 def bounds_watch() -> Callable[[], bool]:
-    """For after symbolic staging: whether this step has looked at a number of the state, or requires something of a
-    bound."""
+    """Return a test, to call after symbolic staging, of whether the step read a number or has a bound in its guard."""
     draft = symbolic_draft()
-    return lambda: draft.has_seen_numbers or any(each.op is t.Op.BOUND for each in t.walk(draft.guard))
+    return lambda: draft.has_seen_numbers or any(term.op is t.Op.BOUND for term in t.walk(draft.guard))
 
 
 def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> Any:
-    """`where(condition, number, mark(number))`. The mark stands for a fault, so its constants are no thresholds."""
+    """Return `where(condition, number, mark(number))`, where `mark` encodes that something has gone wrong.
+
+    The draft tracks the largest constant that the model uses. The constants of the encoding must not count.
+    """
     if not (draft := symbolic_draft()):
         return where(condition, number, mark(number))
     magnitude = draft.magnitudes[term_of(number)]
     largest = draft.largest
-    made = where(condition, number, mark(number))
-    draft.magnitudes[term_of(made)] = magnitude
+    marked_number = where(condition, number, mark(number))
+    draft.magnitudes[term_of(marked_number)] = magnitude
     draft.largest = largest
-    return made
+    return marked_number
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:
@@ -87,50 +96,55 @@ def key_count(table: Any) -> Any:
 def listed(item: Callable[[Any], Item], keys: Any) -> Listed[Item]:
     """`[item(key) for key in keys]`, for the offsets of a sequence or the keys of a map."""
     span: Any = keys.keys() if is_symbolic(keys) else keys
-    made: Any = Span(span.over, item) if isinstance(span, Span) else [item(key) for key in keys]
-    return made  # type: ignore[no-any-return]  # a span is indexed, sliced and iterated like a list
+    items: Any = Span(span.over, item) if isinstance(span, Span) else [item(key) for key in keys]
+    return items  # type: ignore[no-any-return]  # a span is indexed, sliced and iterated like a list
 
 
-def for_each(item: Callable[[Any], Item], among: Any) -> list[Item]:
-    """`[item(each) for each in among]`, for a map of replicas or what this has made of one. It is a list unless the
-    number of replicas is unknown."""
-    span = among.keys() if is_symbolic(among) and among._domain.key._is_crowd else among
+def for_each(make_item: Callable[[Any], Item], members: Any) -> list[Item]:
+    """Return `[make_item(m) for m in members]`, for a map keyed by replicas or an earlier result of this function.
+
+    The result is a list unless the number of replicas is unknown.
+    """
+    span = members.keys() if is_symbolic(members) and members._domain.key._is_crowd else members
     if isinstance(span, Span):
-        return cast("list[Item]", Span(span.over, lambda key: item(span.item(key))))
-    return [item(each) for each in among]
+        return cast("list[Item]", Span(span.over, lambda key: make_item(span.item(key))))
+    return [make_item(member) for member in members]
 
 
-def others(named: Any, name: Any) -> Any:
-    """`for_each` has made tuples that begin with a replica. These are the ones of all other replicas."""
-    if isinstance(named, Span):
-        return Span(all_but(named.over, term_of(name)), named.item)
-    return [each for each in named if not is_same(each[0], name)]
+def others(rows: Any, name: Any) -> Any:
+    """Given tuples from `for_each` that begin with a replica, return the tuples of all replicas but this one."""
+    if isinstance(rows, Span):
+        return Span(all_but(rows.over, term_of(name)), rows.item)
+    return [row for row in rows if not is_same(row[0], name)]
 
 
-def joined_pairs(named: Any) -> list[Any]:
-    """Each two different ones of those tuples, as one."""
-    if isinstance(named, Span):
-        return cast("list[Any]", Pairs(named.over, lambda one, other: (*named.item(one), *named.item(other))))
-    return [(*one, *other) for one, other in permutations(named, 2)]
+def joined_pairs(rows: Any) -> list[Any]:
+    """Concatenate every ordered pair of different tuples from `for_each`."""
+    if isinstance(rows, Span):
+        return cast("list[Any]", Pairs(rows.over, lambda row, other_row: (*rows.item(row), *rows.item(other_row))))
+    return [(*row, *other_row) for row, other_row in permutations(rows, 2)]
 
 
 def numbered(items: Listed[Item]) -> Iterable[tuple[Any, Item]]:
     """`enumerate(items)`, for what `listed` has made of keys that begin at 0."""
     span: Any = items
-    return Span(span.over, lambda at: (at, span.item(at))) if isinstance(span, Span) else enumerate(items)
+    return Span(span.over, lambda index: (index, span.item(index))) if isinstance(span, Span) else enumerate(items)
 
 
 def all_pairs(table: Any, holds: Callable[[Any, Any], Any]) -> Truth:
     """Whether a symmetric condition holds for any two keys of a map."""
+    # The names of the loop variables appear in reports and exports.
     if is_symbolic(table):
         return all_of(implies(one != other, holds(one, other)) for one in table for other in table)
     return all_of(holds(one, other) for one, other in combinations(table, 2))
 
 
 def in_turn(keys: Any) -> Iterable[Any]:
-    """For a `for` statement over offsets or the keys of a map, whose body has no effect but on the state. It must not
-    `break`, nor replace a container that is referred to from outside."""
+    """Wrap offsets or a map's keys for a `for` statement whose body changes nothing but the state.
+
+    The body must not `break`, nor replace a container that is referred to from outside the loop.
+    """
     draft = symbolic_draft()
     frame = sys._getframe(1)
-    turns: Iterable[Any] = draft.in_turn(keys, (frame.f_code, frame.f_lasti)) if draft else keys
-    return turns
+    iterations: Iterable[Any] = draft.in_turn(keys, (frame.f_code, frame.f_lasti)) if draft else keys
+    return iterations

@@ -1,4 +1,8 @@
-"""The location in a user's file at which a piece of a protocol was written."""
+"""Finds the line of a model that is responsible for a condition, an assignment or an error.
+
+The language's operations call `here()` while a model's function runs, so that errors and traces can quote the model's
+line. The functions walk Python's stack or a traceback, and skip the frames of the language itself.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,7 @@ def here() -> SourceLocation | None:
 
 
 def instruction() -> tuple[SourceLocation | None, int]:
-    """That line, and how far into the function's code it has come: two calls on one line differ in that."""
+    """Return the same line as `here`, with the bytecode offset, which tells two calls on one line apart."""
     return _reached(sys._getframe(1))[:2]
 
 
@@ -34,20 +38,20 @@ def _reached(frame: FrameType | None) -> tuple[SourceLocation | None, int, objec
         code = frame.f_code
         if not is_language(code.co_filename):
             key = id(code), frame.f_lasti
-            if (found := _instructions.get(key)) is None:
+            if (entry := _instructions.get(key)) is None:
                 if len(_instructions) > _MOST_INSTRUCTIONS:
                     _instructions.clear()
-                found = _instructions[key] = _line(code.co_filename, frame.f_lineno), frame.f_lasti, code
-            return found
+                entry = _instructions[key] = _line(code.co_filename, frame.f_lineno), frame.f_lasti, code
+            return entry
         frame = frame.f_back
     return None, 0, None
 
 
-# Python decodes a table to find a frame's line. An entry keeps its code alive, so that no other gets the same id.
+# Finding a frame's line is slow, so it is cached. An entry keeps its code object alive, so that the id is not reused.
 _instructions: dict[tuple[int, int], tuple[SourceLocation, int, object]] = {}
 _MOST_INSTRUCTIONS = 20_000
 is_language = cache(lambda file: file.startswith(LANGUAGE))
-_line = cache(SourceLocation)  # every condition asks for its own, and thousands stand on the same line
+_line = cache(SourceLocation)  # thousands of conditions stand on the same line
 
 
 def in_user_code(frame: FrameType | None) -> SourceLocation | None:
@@ -57,61 +61,66 @@ def in_user_code(frame: FrameType | None) -> SourceLocation | None:
         frame = frame.f_back
     if frame is None or _PACKAGES.intersection(Path(frame.f_code.co_filename).parts):
         return None
-    place = SourceLocation(frame.f_code.co_filename, frame.f_lineno)
-    return None if place.is_ours else place
+    location = SourceLocation(frame.f_code.co_filename, frame.f_lineno)
+    return None if location.is_ours else location
 
 
 def definition(function: object) -> SourceLocation | None:
     """Where a function is defined; none if it is not plain Python."""
     code = getattr(function, "__code__", None)
-    place = None if code is None else SourceLocation(code.co_filename, code.co_firstlineno)
-    wrapped = getattr(function, "__wrapped__", None)  # a wrapper of ours is of no interest to the reader
-    return definition(wrapped) if wrapped and place and place.is_ours else place
+    location = None if code is None else SourceLocation(code.co_filename, code.co_firstlineno)
+    # a wrapper of tidegauge's is of no interest to the reader
+    wrapped = getattr(function, "__wrapped__", None)
+    return definition(wrapped) if wrapped and location and location.is_ours else location
 
 
 def raised_at(traceback: TracebackType | None) -> SourceLocation | None:
     """The innermost line outside the language and the standard library that an exception went through."""
-    found = None
+    location = None
     while traceback is not None:
         filename = traceback.tb_frame.f_code.co_filename
         if is_the_authors(filename):
-            found = SourceLocation(filename, traceback.tb_lineno)
+            location = SourceLocation(filename, traceback.tb_lineno)
         traceback = traceback.tb_next
-    return found
+    return location
 
 
 def returned_at(function: Callable[..., object], call_again: Callable[[], object]) -> SourceLocation | None:
     """The line on which a function returns. That is unknown once it has returned, so the function is called again."""
-    place = definition(function)
+    location = definition(function)
     code = getattr(function, "__code__", None)
     if code and is_language(code.co_filename):  # a wrapper that gives the function its messages
         code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
     observer: Any = sys.getprofile()
     if observer is not None and not callable(observer):  # cProfile's hook cannot be put back
-        return place
+        return location
 
     def observe(frame: FrameType, event: str, _: object) -> None:
-        nonlocal place
+        nonlocal location
         if event == "return" and frame.f_code is code:
-            place = SourceLocation(frame.f_code.co_filename, frame.f_lineno)
+            location = SourceLocation(frame.f_code.co_filename, frame.f_lineno)
 
     with watched_by(observe):
         call_again()
-    return place
+    return location
 
 
 @contextmanager
 def watched_by(observe: Callable[[FrameType, str, Any], None]) -> Iterator[None]:
-    before = sys.getprofile()
+    """Install a profiling hook, which sees every call and return, for the duration of the block."""
+    previous_hook = sys.getprofile()
     sys.setprofile(observe)
     try:
         yield
     finally:
-        sys.setprofile(before if callable(before) else None)  # a profiler in C cannot be put back
+        sys.setprofile(previous_hook if callable(previous_hook) else None)  # a profiler in C cannot be put back
 
 
 def is_the_authors(filename: str) -> bool:
-    """Whether the file belongs to a user of the language. Installed packages may lie below the standard library."""
+    """Return whether a file is outside both the language and the standard library.
+
+    Installed packages count as outside, although they may lie below the standard library's folder.
+    """
     if filename.startswith((LANGUAGE, "<frozen")):
         return False
     return not filename.startswith(_STANDARD_LIBRARY) or filename.startswith(_INSTALLED)

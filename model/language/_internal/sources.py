@@ -1,6 +1,12 @@
-"""Where the leaves of a composite value come from: a computed value, one of several places, the elements of a sequence.
+"""The storage behind symbolic records, maps, sets and sequences.
 
-The state being staged is a source too (`draft.Draft`), the only one that assignments ultimately reach.
+Such a value is flattened into numbered scalars, called leaves, and reads and assigns their expressions through a
+`Source`. The classes in `containers` and `sets` therefore work alike on the state and on values derived from it:
+
+- `draft.Draft` is the state itself, which every assignment ultimately reaches.
+- `Computed` holds a temporary value, such as `a | b`.
+- `Chosen` is an entry whose key depends on the state, such as `nodes[state.leader]`.
+- `Elements` makes an element of a sequence read-only.
 """
 
 from __future__ import annotations
@@ -15,7 +21,7 @@ from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr
 
-#: The condition under which a place is the one meant, and the place's first leaf.
+#: A location that a symbolic key may select: the condition under which it does, and the location's first leaf.
 Candidate: TypeAlias = "tuple[Expr, int]"
 
 
@@ -25,33 +31,37 @@ class Source(Protocol):
     def load(self, leaf: int) -> Expr: ...
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:
-        """`when` says where the leaf is the one meant; elsewhere `value` is what it holds already."""
+        """Assign to a leaf. The leaf is the target where all of `when` hold, and elsewhere `value` is its old value."""
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
-        """An assignment makes sense only where `value`, which is `what`, lies in `domain`. Ranges must show that it
-        does once the step has been staged: a cell that is not there cannot report a model error."""
+        """Record the obligation that `value` lies in `domain`. `what` names the value in the error message.
+
+        Interval analysis must prove this once the step is staged, since a missing entry has no cell to signal an error.
+        """
 
     def forbid(self, leaf: int, clash: Clash) -> None:
-        """The step is a model error, reported for this leaf, in the states where the clash occurs."""
+        """Make the step a model error, reported for this leaf, in the states where `clash.occurs` holds."""
 
     def _part(self) -> Source:
-        """The source of a container inside this one that is looked up now (see `aliases`)."""
+        """Return the source for a nested container that is being looked up now (see `aliases`)."""
         return self
 
     def _frozen(self) -> Source:
-        """The leaves as they are now."""
+        """Return a source that keeps the leaves as they are now."""
         return self
 
     def _addresses(self, leaf: int) -> dict[int, Expr]:  # noqa: ARG002  # a source's signature
-        """The cells of the state that a leaf may be, each with its condition."""
+        """Map each cell of the state that a leaf may refer to, to the condition under which it does."""
         return {}
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:  # noqa: ARG002  # a source's signature
-        """The containers that begin at these cells are about to be replaced."""
+        """Announce that the containers at these cells are being replaced, so that references keep the old values."""
         return
 
     def _follow(self) -> None:
-        """This reference stays with its place, which has just been assigned `where(condition, other, reference)`."""
+        """Keep this reference pointing at its location, which was just assigned `where(condition, other,
+        reference)`.
+        """
         return
 
 
@@ -79,8 +89,10 @@ class Computed(Source):
 
 
 class Elements(Source):
-    """The elements of a sequence, which are read only: assigned by offset, a place beyond the length could come to hold
-    something, and then equal sequences would no longer be equal states."""
+    """A read-only view of a sequence's elements.
+
+    An assignment by offset could fill a slot beyond the length, and equal sequences would no longer be equal states.
+    """
 
     def __init__(self, source: Source, before_read: Callable[[], None] = lambda: None) -> None:
         self._source = source
@@ -116,8 +128,11 @@ class Default(list[Expr]):
 
 
 class Chosen(Source):
-    """One of several equally shaped places, by a symbolic key (with the domain that it must be in when something is
-    assigned). A key that fits none reads as `otherwise` says, leaf by leaf."""
+    """One of several locations of equal shape, selected by a symbolic key.
+
+    A read is a chain of if-then-else over the `places`, which ends in `otherwise(leaf)` for a key that matches none. An
+    assignment updates every location under its condition, and needs the `key` to be in the domain that comes with it.
+    """
 
     def __init__(
         self,
@@ -141,8 +156,8 @@ class Chosen(Source):
         if self._key is not None:
             self._source.rely_on(*self._key, "the key of this assignment")
         for condition, base in self._places:
-            old = self._source.load(base + leaf)
-            self._source.store(base + leaf, ex.choose(condition, value, old), (*when, condition))
+            old_value = self._source.load(base + leaf)
+            self._source.store(base + leaf, ex.choose(condition, value, old_value), (*when, condition))
         if isinstance(self._otherwise, Default):
             self._otherwise[leaf] = value
 
@@ -161,9 +176,9 @@ class Chosen(Source):
 
     def _addresses(self, leaf: int) -> dict[int, Expr]:
         return {
-            cell: ex.conjunction((condition, inner))
+            cell: ex.conjunction((condition, inner_condition))
             for condition, base in self._places
-            for cell, inner in self._source._addresses(base + leaf).items()
+            for cell, inner_condition in self._source._addresses(base + leaf).items()
         }
 
     def _release(self, addresses: dict[int, Expr], width: int) -> None:

@@ -1,8 +1,11 @@
-"""Invariants of a step, which compare the states before and after it.
+"""Reduces an invariant of a step, such as `after.epoch >= before.epoch`, to an invariant of one state.
 
-Searches and provers know only conditions on one state. So a step invariant reaches them as its *lookahead*: "no step
-from this state violates it". Whatever preserves the verdict of a state invariant then preserves this one, and a
-counterexample is a trace to a state where the lookahead is false, followed by the violating step.
+Searches and provers know only conditions on one state. So `staging` gives them the lookahead "no step from this state
+violates the invariant". It is built by substituting each step's updates for the cells (the scalars) of `after`.
+Whatever preserves the verdict of a state invariant then preserves this verdict too. A counterexample is a trace to a
+state where the lookahead is false, followed by the violating step.
+
+The functions for substitution at the end are also used by the checker.
 """
 
 from __future__ import annotations
@@ -21,43 +24,47 @@ from tidegauge.model.language.parts import Cell, Predicate, State, Step
 
 @dataclass(frozen=True, slots=True)
 class StepInvariant(Predicate):
-    """`relation` reads the state before a step as its `cells`, and the state after it as the same number of further
-    ones. `formula` is the lookahead."""
+    """An invariant of two consecutive states. The inherited `formula` is its lookahead.
+
+    `relation` is the invariant as written. With n `cells`, it reads the state before as cells 0 to n - 1, and the state
+    after as cells n to 2n - 1.
+    """
 
     relation: Formula
     cells: tuple[Cell, ...] = field(compare=False, repr=False)
 
     def over(self, steps: tuple[Step, ...]) -> StepInvariant:
-        """With the lookahead of these steps."""
-        kept = ex.conjunction(map(ex.negate, map(self.violations(), steps)))
-        return replace(self, formula=Formula(Shape.STEPS, kept, place=self.place))
+        """Return a copy whose lookahead covers these steps."""
+        no_step_violates = ex.conjunction(map(ex.negate, map(self.violations(), steps)))
+        return replace(self, formula=Formula(Shape.STEPS, no_step_violates, place=self.place))
 
     def violation(self, step: Step) -> Expr:
-        """The states from which the step violates it. A step that leaves a domain is a model error instead."""
+        """Return the condition that the step violates the invariant. Leaving a domain is a model error instead."""
         return self.violations()(step)
 
     def violations(self) -> Callable[[Step], Expr]:
-        """Give `violation` as a function for many steps. Those that set alike what `relation` reads share the work."""
-        count = len(self.cells)
-        read_after = [at for at in ex.cells_read(self.relation.expr) if at >= count]
-        unchanged = {at: self.cells[at - count].read() for at in read_after}
+        """Return a cached form of `violation`. Steps that update the relation's cells alike share the substitution."""
+        cell_count = len(self.cells)
+        read_after = [cell for cell in ex.cells_read(self.relation.expr) if cell >= cell_count]
+        unchanged = {cell: self.cells[cell - cell_count].read() for cell in read_after}
 
         @cache
         def holds(*values: Expr) -> Expr:
             return substituted(self.relation.expr, dict(zip(read_after, values, strict=True)))
 
         def violation(step: Step) -> Expr:
-            after = unchanged | {count + update.cell: update.value for update in step.updates}
-            is_broken = ex.negate(holds(*(after[at] for at in read_after)))
+            after = unchanged | {cell_count + update.cell: update.value for update in step.updates}
+            is_broken = ex.negate(holds(*(after[cell] for cell in read_after)))
             return ex.conjunction((is_broken, step.enabled, *self._in_domains(step)))
 
         return violation
 
     def pair(self, before: State, after: State) -> State:
-        """The two states as `relation` reads them. Cells that were added later, such as a mutant's, are left out."""
+        """Join two states as `relation` reads them. Cells that were added later, such as a mutant's, are left out."""
         return (*before[: len(self.cells)], *after[: len(self.cells)])
 
     def _in_domains(self, step: Step) -> Iterator[Expr]:
+        """Yield the conditions under which all of the step's new values lie in their domains."""
         for update in step.updates:
             if update.proved:
                 continue
@@ -66,13 +73,15 @@ class StepInvariant(Predicate):
             if value.sort == INT:
                 yield from (ex.at_most(ex.constant(domain.low), value), ex.at_most(value, ex.constant(domain.high)))
             elif value.sort != BOOL:
-                outside = (code for code in range(value.low, value.high + 1) if code not in domain.codes())
-                yield from (ex.negate(ex.equal(value, ex.constant(code, value.sort))) for code in outside)
+                invalid_codes = (code for code in range(value.low, value.high + 1) if code not in domain.codes())
+                yield from (ex.negate(ex.equal(value, ex.constant(code, value.sort))) for code in invalid_codes)
 
 
 def over_steps(invariants: tuple[Predicate, ...], steps: tuple[Step, ...]) -> tuple[Predicate, ...]:
-    """The invariants for a protocol whose steps have been replaced."""
-    return tuple(each.over(steps) if isinstance(each, StepInvariant) else each for each in invariants)
+    """Recompute the lookaheads for a protocol whose steps have been replaced."""
+    return tuple(
+        invariant.over(steps) if isinstance(invariant, StepInvariant) else invariant for invariant in invariants
+    )
 
 
 def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
@@ -80,23 +89,32 @@ def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
 
 
 def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], is_tight: bool = False) -> dict[Expr, Expr]:
-    """With `is_tight`, a minimum or maximum keeps its tight range. As the default, that would change hashes."""
-    made: dict[Expr, Expr] = {}
+    """Replace reads of cells by `values`, and map every node below the roots to its rewritten form.
+
+    With `is_tight`, a minimum or maximum keeps its narrow range. That is not the default, as it would change content
+    hashes.
+    """
+    rewritten: dict[Expr, Expr] = {}
     for node in ex.walk(roots):
-        args = tuple(made[arg] for arg in node.args)
+        args = tuple(rewritten[arg] for arg in node.args)
         if node.op is Op.READ:
-            made[node] = values.get(node.value, node)
+            rewritten[node] = values.get(node.value, node)
         elif args == node.args:
-            made[node] = node
+            rewritten[node] = node
         elif is_tight and node.op is Op.IF and node.sort == INT:
-            same = [each for each in (ex.minimum_of, ex.maximum_of) if each(node.args[2], node.args[1]) is node]
-            made[node] = same[0](args[2], args[1]) if same else rebuilt(node, args)
+            constructors = [
+                construct
+                for construct in (ex.minimum_of, ex.maximum_of)
+                if construct(node.args[2], node.args[1]) is node
+            ]
+            rewritten[node] = constructors[0](args[2], args[1]) if constructors else rebuilt(node, args)
         else:
-            made[node] = rebuilt(node, args)
-    return made
+            rewritten[node] = rebuilt(node, args)
+    return rewritten
 
 
 def rebuilt(node: Expr, args: tuple[Expr, ...]) -> Expr:
+    """Apply a node's operation to new operands, through the constructors that simplify."""
     match node.op:
         case Op.CONSTANT | Op.READ:
             return node

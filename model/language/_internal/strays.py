@@ -1,4 +1,9 @@
-"""Where a computed set has a member outside its domain, such as none in `isr.including(leader)`."""
+"""Works out when a computed set has a stray member, which is one outside the set's domain.
+
+For example, `isr.including(leader)` contains none in the states that have no leader. A symbolic set has a Boolean flag
+only for each value of its domain. So `SetValue.including` calls `strays_of` to get further flags, and the set's size
+and comparisons come out as they would in Python. Values are identified by their integer codes.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +18,10 @@ from tidegauge.model.language.shapes import leaves_of, slots_of
 
 
 class Stray:
-    """Such a member, as `all`, `any` and `filter` pass it on. Unlike a constant that the user wrote, it is no error to
-    test it for membership in another set."""
+    """Marks a stray member that `all`, `any` or `filter` passes to a user's function.
+
+    It may be tested for membership in another set, which is an error for an out-of-range constant that the user wrote.
+    """
 
     __slots__ = ()
 
@@ -33,38 +40,43 @@ def stray(element: Scalar, code: int) -> Number | Member:
 
 
 def strays_of(item: Expr, element: Scalar) -> dict[int, Expr]:
-    """The codes outside the domain that the guard so far lets the item have, each with its condition."""
+    """Map each code outside the domain that the item may have, given the guard so far, to the condition that it
+    does.
+    """
     if element.covers(item.low, item.high):
         return {}
-    known = known_so_far()
-    low, high = span(item, known)
-    guard = [each.expr for draft in drafts[-1:] for each in draft.guard]
-    found = {code: _has_code(item, code) for code in range(low, high + 1) if code not in element.codes()}
-    return {code: flag for code, flag in found.items() if may_hold(ex.conjunction((*guard, flag)), known)}
+    known_ranges = known_so_far()
+    low, high = span(item, known_ranges)
+    guard = [conjunct.expr for draft in drafts[-1:] for conjunct in draft.guard]
+    flags = {code: _has_code(item, code) for code in range(low, high + 1) if code not in element.codes()}
+    return {code: flag for code, flag in flags.items() if may_hold(ex.conjunction((*guard, flag)), known_ranges)}
 
 
 def _has_code(item: Expr, code: int) -> Expr:
-    """A sequence of scalarset members has none in its unused places and nowhere else. Neither ranges nor the provers
-    know that, so the condition is stated in terms of its length."""
-    plain = ex.equal(item, ex.constant(code, item.sort))
-    record = drafts[-1]._record if drafts else None
-    if record is None or item.sort == INT:
-        return plain
-    made: dict[Expr, Expr] = {}
+    """Return the condition that the item equals a code outside its domain.
+
+    A sequence of scalarset members has none in its unused slots and nowhere else. Neither interval analysis nor the
+    provers know that, so for an element of such a sequence the condition is stated in terms of the length.
+    """
+    direct_comparison = ex.equal(item, ex.constant(code, item.sort))
+    variables = drafts[-1]._record if drafts else None
+    if variables is None or item.sort == INT:
+        return direct_comparison
+    conditions: dict[Expr, Expr] = {}
     reads_a_sequence = False
-    for node in (each for each in ex.walk([item]) if each.sort == item.sort):
+    for node in (subexpr for subexpr in ex.walk([item]) if subexpr.sort == item.sort):
         if node.op is Op.IF:
-            made[node] = ex.choose(node.args[0], made[node.args[1]], made[node.args[2]])
-        elif (is_unused := _is_unused(node, record)) is not None:
-            made[node] = is_unused
+            conditions[node] = ex.choose(node.args[0], conditions[node.args[1]], conditions[node.args[2]])
+        elif (is_unused := _is_unused(node, variables)) is not None:
+            conditions[node] = is_unused
             reads_a_sequence = True
         else:
-            made[node] = ex.equal(node, ex.constant(code, item.sort))
-    return made[item] if reads_a_sequence else plain
+            conditions[node] = ex.equal(node, ex.constant(code, item.sort))
+    return conditions[item] if reads_a_sequence else direct_comparison
 
 
 def _is_unused(node: Expr, record: Record) -> Expr | None:
-    """For a read of a scalarset member inside a sequence: that its place is beyond the end."""
+    """If the node reads a scalarset member in a sequence, return the condition that its slot is unused, else None."""
     if node.op is not Op.READ or node.value < 0:
         return None
     leaves = leaves_of(record)
@@ -72,7 +84,7 @@ def _is_unused(node: Expr, record: Record) -> Expr | None:
     slot = slots_of(record)[leaf]
     if slot is None or not isinstance(slot[2], Scalarset):
         return None
-    length, index, _ = slot
-    length_cell = node.value - leaf + length
-    current_length = ex.read(length_cell, INT, 0, leaves[length].domain.high)
+    length_leaf, index, _ = slot
+    length_cell = node.value - leaf + length_leaf
+    current_length = ex.read(length_cell, INT, 0, leaves[length_leaf].domain.high)
     return ex.at_most(current_length, ex.constant(index))

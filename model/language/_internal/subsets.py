@@ -1,4 +1,8 @@
-"""The domain of a parameter that is a set, such as a quorum."""
+"""The domain of an action's parameter that is a set, such as `quorum: Set(Node)`.
+
+The arguments of a step must be integers, called codes. So `annotations` gives such a parameter this scalar domain,
+whose codes are bit masks. Among the nodes A, B and C, the code 0b101 stands for {A, C}.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from tidegauge.model.language.domains import Json, Scalar
 
 @dataclass(frozen=True, slots=True)
 class Subsets(Scalar):
-    """Every subset of `element`. A code has one bit for each member, so a step's arguments remain integers."""
+    """Every subset of the domain `element`."""
 
     element: Scalar
     low: int = field(default=0, init=False)
@@ -25,17 +29,17 @@ class Subsets(Scalar):
 
     def members_of(self, code: int) -> list[int]:
         """The codes of the members of one subset."""
-        return [each for bit, each in enumerate(self.element.codes()) if code >> bit & 1]
+        return [member for bit, member in enumerate(self.element.codes()) if code >> bit & 1]
 
     def code_with(self, members: Iterable[int]) -> int:
         """The inverse of `members_of`."""
-        return sum({1 << each - self.element.low for each in members})
+        return sum({1 << member - self.element.low for member in members})
 
     def show(self, code: int) -> str:
         return "{" + ", ".join(map(self.element.show, self.members_of(code))) + "}"
 
     def to_json(self, code: int) -> Json:
-        return [self.element.to_json(each) for each in self.members_of(code)]
+        return [self.element.to_json(member) for member in self.members_of(code)]
 
     def code_of(self, value: Json) -> int:
         if not isinstance(value, list):

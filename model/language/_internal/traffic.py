@@ -1,4 +1,12 @@
-"""What a step does with messages, read off the states before and after it."""
+"""Works out which messages a step of a trace receives, reads, sends and removes.
+
+`show` and `_explain/flights.py` use the result for a step's sentence and its arrows in a sequence diagram. A step does
+not record its sends, so they are found by comparing the states before and after it. A state is a tuple of integer
+cells, in which each possible message has a slot of consecutive cells.
+
+To find what a step reads, the other messages are removed one at a time, and the step is run again. If a leader needs
+two of three votes, one vote can go without changing the outcome, and the other two count as read.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +25,10 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 
 @dataclass(frozen=True)
 class Letter:
-    """One message in a variable, without its number of copies. Equal messages of one pair are one letter."""
+    """One message in a state, without its number of copies.
+
+    `codes` are its fields. `cells` and `key` locate its slot and are not compared, since a message may change slots.
+    """
 
     variable: str
     kind: Kind
@@ -27,7 +38,7 @@ class Letter:
 
     @property
     def region(self) -> range:
-        """The cells of its slot, or of all slots of its pair."""
+        """The cells of its slot or, for a `per_pair` kind, of all slots between its sender and receiver."""
         if not self.kind.per_pair:
             return self.cells
         start = self.cells.start - self.key[-1] * len(self.cells)
@@ -36,8 +47,12 @@ class Letter:
 
 @dataclass(frozen=True)
 class Traffic:
-    """`received` are the step's parameters. It also needs those that it `read`, to be enabled or to have its effect.
-    `sent` and `removed` have an entry for each copy. `fault` is "lose" or "duplicate" for a step of the network."""
+    """What one step does with messages.
+
+    `received` are the step's arguments, and `read` the other messages that it needs to be enabled or to have its
+    effect. `sent` and `removed` have an entry for each copy. `fault` is "lose" or "duplicate" for a step of the
+    network.
+    """
 
     received: list[Letter]
     read: list[Letter]
@@ -47,75 +62,83 @@ class Traffic:
 
 
 def _slots(protocol: Protocol, state: State) -> Iterator[tuple[Letter, int]]:
-    places = Record(**protocol.variables).places
+    """Yield the message in every slot with its number of copies, which is 0 for an empty slot."""
+    layout = Record(**protocol.variables).places
     for variable, domain in networks(protocol.variables).items():
         for name, kind in domain._kinds.items():
-            start = places[variable][1] + domain.places[name][1]
-            for each in kind.slots(iter(state[start:]), start):
-                yield Letter(variable, kind, each.cells, each.codes, each.key), each.copies
+            start = layout[variable][1] + domain.places[name][1]
+            for slot in kind.slots(iter(state[start:]), start):
+                yield Letter(variable, kind, slot.cells, slot.codes, slot.key), slot.copies
 
 
 def contents(protocol: Protocol, state: State) -> dict[Letter, int]:
-    return Counter(letter for letter, copies in _slots(protocol, state) for _ in range(copies))
+    return Counter(message for message, copies in _slots(protocol, state) for _ in range(copies))
 
 
 def parameters(protocol: Protocol, step: Step, before: State) -> dict[str, Letter]:
     """The messages that a step is given, by the names of their parameters."""
     action = protocol.action_named[step.action]
-    found = {}
-    given = dict(zip((each.name for each in action.parameters), step.arguments, strict=True))
-    for name, wanted in action._messages.items():
-        key = tuple(given[f"{name}_{each}"] for each in wanted.keys)
-        letters = (each for each, _ in _slots(protocol, before) if each.kind.origin is wanted.origin)
-        found[name] = next(each for each in letters if each.key == key)
-    return found
+    messages = {}
+    arguments = dict(zip((parameter.name for parameter in action.parameters), step.arguments, strict=True))
+    for name, kind in action._messages.items():
+        key = tuple(arguments[f"{name}_{key_field}"] for key_field in kind.keys)
+        candidates = (message for message, _ in _slots(protocol, before) if message.kind.origin is kind.origin)
+        messages[name] = next(message for message in candidates if message.key == key)
+    return messages
 
 
 def traffic(protocol: Protocol, step: Step, before: State, after: State) -> Traffic:
-    old = contents(protocol, before)
-    new = contents(protocol, after)
+    counts_before = contents(protocol, before)
+    counts_after = contents(protocol, after)
     received = list(dict.fromkeys(parameters(protocol, step, before).values()))
-    sent = [each for each, copies in new.items() for _ in range(copies - old.get(each, 0))]
-    removed = [each for each, copies in old.items() for _ in range(copies - new.get(each, 0))]
+    sent = [message for message, copies in counts_after.items() for _ in range(copies - counts_before.get(message, 0))]
+    removed = [
+        message for message, copies in counts_before.items() for _ in range(copies - counts_after.get(message, 0))
+    ]
     state = before
     read: list[Letter] = []
-    emptied: set[int] = set()
-    others = [each for each, copies in _slots(protocol, before) if copies and each not in received]
-    for each in reversed(others):  # as few as will do, such as one quorum
-        without = (*state[: each.cells.start], *each.kind.empty, *state[each.cells.stop :])
-        if _has_effect(protocol, step, without, after, emptied.union(each.region)):
-            state = without
-            emptied.update(each.region)
+    emptied_cells: set[int] = set()
+    others = [message for message, copies in _slots(protocol, before) if copies and message not in received]
+    for message in reversed(others):  # keep only the messages that the step needs, such as one quorum
+        state_without = (*state[: message.cells.start], *message.kind.empty, *state[message.cells.stop :])
+        if _has_effect(protocol, step, state_without, after, emptied_cells.union(message.region)):
+            state = state_without
+            emptied_cells.update(message.region)
         else:
-            read.insert(0, each)
-    faults = (verb for each in received for verb in each.kind.faults if step.action == f"{verb}_{each.kind.name}")
+            read.insert(0, message)
+    faults = (
+        verb for message in received for verb in message.kind.faults if step.action == f"{verb}_{message.kind.name}"
+    )
     return Traffic(received, read, sent, removed, next(faults, ""))
 
 
-def _has_effect(protocol: Protocol, step: Step, before: State, after: State, ignored: set[int]) -> bool:
+def _has_effect(protocol: Protocol, step: Step, before: State, after: State, ignored_cells: set[int]) -> bool:
     try:
-        found = apply(protocol, step, before) if enabled(step, before) else None
+        successor = apply(protocol, step, before) if enabled(step, before) else None
     except ModelFault:
         return False
-    return found is not None and all(
-        a == b or at in ignored for at, (a, b) in enumerate(zip(found, after, strict=True))
+    return successor is not None and all(
+        actual == expected or cell in ignored_cells
+        for cell, (actual, expected) in enumerate(zip(successor, after, strict=True))
     )
 
 
 def actors(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, ...]:
-    """Who takes a step: the receivers of its messages and the individuals that it names, or else who sends in it."""
-    named = [end_of(protocol, each, RECEIVER) for each in parameters(protocol, step, before).values()]
-    named += individuals_of(protocol, step)
-    if not any(named) and networks(protocol.variables):
-        named = [end_of(protocol, each, SENDER) for each in traffic(protocol, step, before, after).sent]
-    return tuple(dict.fromkeys(filter(None, named)))
+    """Name who takes a step: the receivers of its messages and the individuals in its arguments, or else the
+    senders.
+    """
+    names = [end_of(protocol, message, RECEIVER) for message in parameters(protocol, step, before).values()]
+    names += individuals_of(protocol, step)
+    if not any(names) and networks(protocol.variables):
+        names = [end_of(protocol, message, SENDER) for message in traffic(protocol, step, before, after).sent]
+    return tuple(dict.fromkeys(filter(None, names)))
 
 
-def end_of(protocol: Protocol, letter: Letter, role: str) -> str:
-    """The participant that a message names as its sender or receiver, if any."""
-    domain = letter.kind.record.fields.get(role)
+def end_of(protocol: Protocol, message: Letter, role: str) -> str:
+    """Return the participant that a message names in this role, "sender" or "receiver", or "" if it names none."""
+    domain = message.kind.record.fields.get(role)
     if not isinstance(domain, Scalar):
-        return letter.kind.ends.get(role, "")
-    shown: str = shown_message(letter.kind, letter.codes)[role]
-    whose = domain.without_none
-    return next((name for code, name in node_names(protocol, whose).items() if whose.show(code) == shown), "")
+        return message.kind.ends.get(role, "")
+    field_text: str = shown_message(message.kind, message.codes)[role]
+    nodes = domain.without_none
+    return next((name for code, name in node_names(protocol, nodes).items() if nodes.show(code) == field_text), "")

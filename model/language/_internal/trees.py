@@ -1,4 +1,8 @@
-"""The codes of a value as nested Python objects, and those as text."""
+"""Decodes the flat integers (codes) of a concrete state into nested Python objects, and formats those as text.
+
+For example, a set of the nodes A, B and C is stored as the codes 1, 0, 1. `tree_of` turns them into `["A", "C"]`, and
+`show_value` turns that into `{A, C}`. `show` and the pictures of traces are built on these two functions.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,7 @@ from typing import Any, TypeAlias
 from tidegauge.model.language._internal.messages import Kind, Messages
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
 
+# Converts one scalar, given its domain and code, to text, JSON or a plain value.
 ScalarForm: TypeAlias = Callable[[Scalar, int], Any]
 
 
@@ -18,7 +23,9 @@ class Mail(SimpleNamespace):
 
 
 class Fields(dict[str, Any]):
-    """A record, as distinct from a map, until it becomes a namespace."""
+    """A decoded record. Its type tells it from a decoded map, so that `show.snapshot` can turn it into a
+    `namespace`.
+    """
 
     namespace: type[SimpleNamespace] = SimpleNamespace
 
@@ -28,10 +35,16 @@ class _Kinds(Fields):
 
 
 def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
+    """Consume the codes of one value. Records and maps become dicts, and sets and sequences become lists."""
     match domain:
         case Messages(_kinds=kinds):
-            listed = ((name, kind, kind.unpacked(codes)) for name, kind in kinds.items())
-            return _Kinds({name: [tree_of(kind.record, iter(m), form) for m in held] for name, kind, held in listed})
+            unpacked = ((name, kind, kind.unpacked(codes)) for name, kind in kinds.items())
+            return _Kinds(
+                {
+                    name: [tree_of(kind.record, iter(message), form) for message in messages]
+                    for name, kind, messages in unpacked
+                }
+            )
         case Record(fields=fields):
             return Fields({name: tree_of(part, codes, form) for name, part in fields.items()})
         case Map(key, value):
@@ -46,10 +59,10 @@ def tree_of(domain: Domain, codes: Iterator[int], form: ScalarForm) -> Any:
 
 
 def show_value(tree: Any, domain: Domain) -> str:
-    """A value whose scalars are shown already: `[m0(e0), m1(e2)]`, `{A, B}`."""
+    """Format a tree whose scalars are already text, as in `[m0(e0), m1(e2)]` or `{A, B}`."""
     match domain:
         case Messages(_kinds=kinds):
-            return "{" + ", ".join(message_text(kinds[name], each) for name in kinds for each in tree[name]) + "}"
+            return "{" + ", ".join(message_text(kinds[name], message) for name in kinds for message in tree[name]) + "}"
         case Set():
             return "{" + ", ".join(tree) + "}"
         case Sequence(element):
@@ -68,33 +81,34 @@ def _listed(parts: dict[str, str]) -> str:
 
 
 class _Listing(str):
-    """The messages of one kind, without its name: `{(sender=A, term=1)}`."""
+    """The text of the messages of one kind, such as `{(sender=A, term=1)}`. `parts` has each message, for `beside`."""
 
     parts: list[str]
 
 
 def listing(kind: Kind, messages: list[Any]) -> _Listing:
-    parts = [message_text(kind, each).removeprefix(kind.name) or "()" for each in messages]
-    made = _Listing("{" + ", ".join(parts) + "}")
-    made.parts = parts
-    return made
+    parts = [message_text(kind, message).removeprefix(kind.name) or "()" for message in messages]
+    text = _Listing("{" + ", ".join(parts) + "}")
+    text.parts = parts
+    return text
 
 
 def beside(text: str, other: str) -> str:
-    """Messages that are in both states are left out."""
+    """Shorten a list of messages for a diff, with "…" for those that `other` has too. Any other text is unchanged."""
     if not (isinstance(text, _Listing) and isinstance(other, _Listing)):
         return text
-    own = list((Counter(text.parts) - Counter(other.parts)).elements())
-    return "{" + ", ".join(["…", *own] if len(own) < len(text.parts) else own) + "}"
+    differing = list((Counter(text.parts) - Counter(other.parts)).elements())
+    return "{" + ", ".join(["…", *differing] if len(differing) < len(text.parts) else differing) + "}"
 
 
 def message_text(kind: Kind, shown: dict[str, Any], without: Container[str] = ()) -> str:
-    """`vote(sender=A, term=1)`, from fields whose scalars are shown already."""
+    """Format a message whose scalars are already text, as in `vote(sender=A, term=1)`."""
     fields = ((name, domain) for name, domain in kind.record.fields.items() if name not in without)
-    inner = ", ".join(f"{name}={show_value(shown[name], domain)}" for name, domain in fields)
-    return f"{kind.name}({inner})" if inner else kind.name
+    arguments = ", ".join(f"{name}={show_value(shown[name], domain)}" for name, domain in fields)
+    return f"{kind.name}({arguments})" if arguments else kind.name
 
 
 def shown_message(kind: Kind, codes: Iterable[int]) -> dict[str, Any]:
+    """Decode a message's fields, with its scalars as text."""
     fields: dict[str, Any] = tree_of(kind.record, iter(codes), lambda scalar, code: scalar.show(code))
     return fields

@@ -1,4 +1,10 @@
-"""Matches the steps of a design with those of the protocol that it was derived from."""
+"""Finds the steps that a user has edited, by matching a design against the original protocol that it was derived from.
+
+A step is an action with fixed arguments, such as `fetch(follower=B)`. Its twin is the original's step with the same
+action and arguments. A design may add variables, which renumbers the cells (the scalars of the state), so the
+original's expressions are first translated to the design's cells. The checks of an edited Kafka machine and of
+`Recoverability` use the result to tell the user's steps from Kafka's.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +17,10 @@ from tidegauge.model.language.protocol import Condition, Protocol, Step
 
 
 def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable[[Expr], Expr]:
-    """Rewrites these expressions of one protocol for the cells of another. A cell that it lacks stays as it began."""
+    """Return a function that translates these expressions from the cells of `source` to those of `target`.
+
+    A cell that `target` lacks is replaced by its initial value.
+    """
     reads = {(cell.path, cell.domain): cell.read() for cell in target.cells}
     values = {
         cell.number: reads.get((cell.path, cell.domain), constant(initial, cell.domain.sort))
@@ -21,19 +30,24 @@ def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable
 
 
 class Twins:
-    """A step is *custom* if it has no twin or differs from it. Expressions are compared, so a step that only does the
-    same in another way is custom too."""
+    """The original's twin for each step of a design.
+
+    A step counts as edited (`is_custom`) if it has no twin or differs from its twin. The comparison is syntactic, so a
+    step that does the same in another way counts as edited too.
+    """
 
     def __init__(self, design: Protocol, original: Protocol) -> None:
         self.original = original
         self.moved = moved(original.expressions(), original, design)
-        numbers = {(cell.path, cell.domain): cell.number for cell in design.cells}
-        self._numbers = [numbers.get((cell.path, cell.domain)) for cell in original.cells]
-        self._steps = {(each.action, each.arguments): self._on_design(each) for each in original.steps}
-        self._custom = {(e.action, e.arguments) for e in design.steps if _meaning(e) != _meaning(self.twin(e))}
+        design_cells = {(cell.path, cell.domain): cell.number for cell in design.cells}
+        self._numbers = [design_cells.get((cell.path, cell.domain)) for cell in original.cells]
+        self._steps = {(step.action, step.arguments): self._on_design(step) for step in original.steps}
+        self._custom = {
+            (step.action, step.arguments) for step in design.steps if _meaning(step) != _meaning(self.twin(step))
+        }
 
     def twin(self, step: Step) -> Step | None:
-        """The original's step, on the cells of the design, whose action may have further parameters."""
+        """Return the original's step, translated to the design's cells. Parameters that the design adds are ignored."""
         action = self.original.action_named.get(step.action)
         return self._steps.get((step.action, step.arguments[: len(action.parameters)])) if action else None
 
@@ -41,18 +55,20 @@ class Twins:
         return self._steps.values()
 
     def parties(self, _step: Step, /) -> Mapping[str, str]:
-        """Who takes it, by name. Empty if the design does not say."""
+        """Return the participants of a step, by name. Subclasses override this for designs that declare them."""
         return {}
 
     def is_custom(self, step: Step) -> bool:
         return (step.action, step.arguments) in self._custom
 
     def _on_design(self, step: Step) -> Step:
-        guard = tuple(Condition(self.moved(each.expr), each.place) for each in step.guard)
-        cells = ((self._numbers[each.cell], each) for each in step.updates)
-        updates = tuple(replace(e, cell=at, value=self.moved(e.value)) for at, e in cells if at is not None)
+        guard = tuple(Condition(self.moved(conjunct.expr), conjunct.place) for conjunct in step.guard)
+        targets = ((self._numbers[update.cell], update) for update in step.updates)
+        updates = tuple(
+            replace(update, cell=cell, value=self.moved(update.value)) for cell, update in targets if cell is not None
+        )
         return replace(step, guard=guard, updates=updates)
 
 
 def _meaning(step: Step | None) -> object:
-    return step and (step.enabled, {each.cell: each.value for each in step.updates})
+    return step and (step.enabled, {update.cell: update.value for update in step.updates})

@@ -1,4 +1,7 @@
-"""Declares domains as Python types, which editors and type checkers understand.
+"""Lets a model declare its state with Python's type annotations, which editors and type checkers understand.
+
+The checker needs a finite set of values, called a domain, for every variable. `domain_of` translates an annotation to
+its domain, and `tidegauge.model.plain` exports the classes that users write:
 
 >>> class Node(Individual, count=2): ...
 >>> class Server(Struct):
@@ -31,6 +34,8 @@ _FORMS: Final = {
 
 
 class _Individuals(type):
+    """Makes the `class` statement of a subclass of `Individual` produce a `Scalarset` in place of a class."""
+
     def __new__(cls, name: str, bases: tuple[type, ...], body: dict[str, Any], count: Any = None) -> Any:
         if bases and (count is None or any(key[0] != "_" or "annotat" in key for key in body)):
             raise ModelError(
@@ -88,7 +93,7 @@ class Struct:
                 fields[name] = domain_of(vars(cls).get(name, hint))
             except ModelError as error:
                 raise ModelError(f"{cls.__name__}.{name}: {error.what}", instead=error.instead) from None
-        for name in (each for each in payload if each not in fields):
+        for name in (field_name for field_name in payload if field_name not in fields):
             raise ModelError(f"{cls.__name__} has no field {name!r}", instead=nearest(name, fields))
         cls.__record__ = Record(**fields).written(written)
         cls.__payload__ = payload
@@ -110,7 +115,7 @@ def as_domain(value: Any) -> Any:
 
 
 def domain_of(hint: Any) -> Any:
-    """Raises `ModelError` for a type that has no finite domain."""
+    """Translate a type annotation to a domain. Raise `ModelError` for a type that has no finite domain."""
     if isinstance(hint, _DOMAINS):
         return hint
     if hint is bool or is_struct(hint):
@@ -119,7 +124,7 @@ def domain_of(hint: Any) -> Any:
     arguments = get_args(hint)
     base = arguments[0] if arguments else hint
     match arguments[1:] if origin is Annotated else arguments:
-        case [Range() as numbers, *label] if base is int and all(isinstance(each, str) for each in label):
+        case [Range() as numbers, *label] if base is int and all(isinstance(text, str) for text in label):
             return Range(numbers.low, numbers.high, *label[-1:])  # `typing` takes ranges with other labels for equal
         case [Range(low=0, high=capacity)] if get_origin(base) in (list, BoundedList):
             return Sequence(domain_of(*get_args(base)), capacity)
@@ -127,17 +132,19 @@ def domain_of(hint: Any) -> Any:
             return names
         case [str(name)] if origin is typing.Literal:  # a fixed sender or receiver
             return name
-        case [one, other] if origin in (typing.Union, UnionType) and NoneType in (one, other):
-            return Option(domain_of(other if one is NoneType else one))
+        case [first_type, second_type] if origin in (typing.Union, UnionType) and NoneType in (first_type, second_type):
+            return Option(domain_of(second_type if first_type is NoneType else first_type))
         case [element] if origin is set:
             return Set(domain_of(element))
         case [key, value] if origin is FullDict:
             return Map(domain_of(key), domain_of(value))
         case [key, value] if origin is dict:
-            if not isinstance(inner := domain_of(value), Range | Enum | Scalarset):
+            if not isinstance(value_domain := domain_of(value), Range | Enum | Scalarset):
                 raise ModelError("a dict that may lack keys holds only numbers and names", instead="Write FullDict")
-            return Map(domain_of(key), Option(inner), _is_sparse=True)
-    kind = (get_origin(base) or base) if origin is Annotated else origin or hint
-    kind = {BoundedList: list, typing.Literal: str}.get(kind, kind)
-    forms = _FORMS.get(kind, f"bool, set[X], dict[K, V], FullDict[K, V], X | None, a Struct or {_FORMS[int]}")
-    raise ModelError(f"{inspect.formatannotation(hint)} has no finite domain", instead=f"Write {forms}")
+            return Map(domain_of(key), Option(value_domain), _is_sparse=True)
+    python_type = (get_origin(base) or base) if origin is Annotated else origin or hint
+    python_type = {BoundedList: list, typing.Literal: str}.get(python_type, python_type)
+    suggestion = _FORMS.get(
+        python_type, f"bool, set[X], dict[K, V], FullDict[K, V], X | None, a Struct or {_FORMS[int]}"
+    )
+    raise ModelError(f"{inspect.formatannotation(hint)} has no finite domain", instead=f"Write {suggestion}")

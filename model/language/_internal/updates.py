@@ -1,4 +1,12 @@
-"""From the draft of an action to a step: its updates, and whether ranges show that they are well defined."""
+"""Turns the draft of an action into a `Step`, and checks by interval analysis that the step is well defined.
+
+`staging` runs an action on a `Draft`, which collects the guard and a new expression for each cell (one scalar of the
+state, also called a leaf). It then calls `step_of`. For n in 0..3, the guard `n < 3` proves that `n + 1` stays in
+range. An update without such a proof is checked whenever the step is taken.
+
+That range check is the only way in which a search notices a model error. So any other error that occurs in some states
+only (a `Clash`) is signalled by giving a cell a value outside its domain in those states.
+"""
 
 from __future__ import annotations
 
@@ -22,107 +30,120 @@ from tidegauge.model.language.shapes import leaves_of
 
 
 def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...]) -> Step:
-    known = facts(condition.expr for condition in draft.guard)
-    check_reliances(draft, known)
+    known_ranges = facts(condition.expr for condition in draft.guard)
+    check_reliances(draft, known_ranges)
     leaves = leaves_of(record)
-    errors = _by_carrier(possible_errors(draft, leaves, known), leaves)
-    changed = sorted({*errors, *(n for n in draft.assigned if not _unchanged(draft.cells[n], n))})
-    known = draft._faults.trusted(known)
+    errors = _by_carrier(possible_errors(draft, leaves, known_ranges), leaves)
+    changed_cells = sorted({*errors, *(index for index in draft.assigned if not _unchanged(draft.cells[index], index))})
+    known_ranges = draft._faults.trusted(known_ranges)
     updates = tuple(
-        _failing(draft, number, leaves[number], errors[number])
-        if number in errors
-        else _update(draft, number, leaves[number], known)
-        for number in changed
+        _failing(draft, cell, leaves[cell], errors[cell])
+        if cell in errors
+        else _update(draft, cell, leaves[cell], known_ranges)
+        for cell in changed_cells
     )
+    # A `require` must not disable the step in a state where an error has already occurred.
     guard = tuple(
-        each if failed is ex.FALSE else replace(each, expr=ex.disjunction((failed, each.expr)), formula=None)
-        for each, failed in zip(draft.guard, draft._failed_before, strict=True)
+        conjunct
+        if has_failed is ex.FALSE
+        else replace(conjunct, expr=ex.disjunction((has_failed, conjunct.expr)), formula=None)
+        for conjunct, has_failed in zip(draft.guard, draft._failed_before, strict=True)
     )
     choices = tuple(dict.fromkeys(draft.choices))
     return Step(0, name, arguments, guard, updates, choices=choices, _overwritten=tuple(draft._overwritten))
 
 
 def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:
-    """The clashes that ranges do not rule out, each with its cell."""
-    found = [(NO_CELL, each) for each in draft.clashes.get(NO_CELL, ()) if draft._faults.is_possible(each, known)]
-    for number in draft.assigned:
-        found += [
-            (number, each) for each in draft._faults.of(number, draft.cells[number], leaves[number].domain, known)
-        ]
-    return found
+    """List the errors that interval analysis does not rule out, each with the number of its cell."""
+    errors = [(NO_CELL, clash) for clash in draft.clashes.get(NO_CELL, ()) if draft._faults.is_possible(clash, known)]
+    for cell in draft.assigned:
+        errors += [(cell, clash) for clash in draft._faults.of(cell, draft.cells[cell], leaves[cell].domain, known)]
+    return errors
 
 
 def _by_carrier(errors: list[tuple[int, Clash]], leaves: tuple[Leaf, ...]) -> dict[int, list[tuple[int, Clash]]]:
-    """The errors by the cell that signals them. A Boolean has no value outside its domain, so the cells that the error
-    depends on stand in for it, which keeps a symmetric protocol symmetric."""
-    found: dict[int, list[tuple[int, Clash]]] = {}
-    for number, clash in errors:
-        carriers = [number]
-        if number == NO_CELL or leaves[number].domain.sort == BOOL:
-            able = [n for n, leaf in enumerate(leaves) if leaf.domain.sort != BOOL]
-            carriers = sorted(set(able).intersection(ex.cells_read(clash.occurs))) or able
-        if not carriers:
-            what = f"there may be a state in which this {error_text(clash.what, number, leaves)}"
-            raise ModelError(what, where=clash._place, instead="Rule that out first")
-        for carrier in carriers:
-            found.setdefault(carrier, []).append((number, clash))
-    return found
+    """Group the errors by the cell that will signal them.
+
+    A Boolean has no value outside its domain, and some errors have no cell. The cells that such an error depends on
+    signal it instead, which keeps a symmetric protocol symmetric.
+    """
+    errors_by_cell: dict[int, list[tuple[int, Clash]]] = {}
+    for cell, clash in errors:
+        signalling_cells = [cell]
+        if cell == NO_CELL or leaves[cell].domain.sort == BOOL:
+            non_boolean_cells = [index for index, leaf in enumerate(leaves) if leaf.domain.sort != BOOL]
+            signalling_cells = (
+                sorted(set(non_boolean_cells).intersection(ex.cells_read(clash.occurs))) or non_boolean_cells
+            )
+        if not signalling_cells:
+            problem = f"there may be a state in which this {error_text(clash.what, cell, leaves)}"
+            raise ModelError(problem, where=clash._place, instead="Rule that out first")
+        for signalling_cell in signalling_cells:
+            errors_by_cell.setdefault(signalling_cell, []).append((cell, clash))
+    return errors_by_cell
 
 
 def _failing(draft: Draft, number: int, leaf: Leaf, errors: list[tuple[int, Clash]]) -> Update:
-    outside = ex.constant(leaf.domain.low - 1, leaf.domain.sort)
-    value = ex.choose(ex.disjunction(each.occurs for _, each in errors), outside, draft.cells[number])
-    texts = tuple((each.occurs, each.what) for _, each in errors)
-    sites = tuple((cell, each._place) for cell, each in errors)
+    invalid_value = ex.constant(leaf.domain.low - 1, leaf.domain.sort)
+    value = ex.choose(ex.disjunction(clash.occurs for _, clash in errors), invalid_value, draft.cells[number])
+    texts = tuple((clash.occurs, clash.what) for _, clash in errors)
+    sites = tuple((error_cell, clash._place) for error_cell, clash in errors)
     return Update(number, value, draft.assigned.get(number, sites[0][1]), proved=False, errors=texts, _sites=sites)
 
 
 def _update(draft: Draft, number: int, leaf: Leaf, known: Known) -> Update:
+    """Build an ordinary update. Raise `ModelError` if its value is always out of range."""
     value = draft.cells[number]
-    place = draft.assigned[number]
+    location = draft.assigned[number]
     if leaf.domain.covers(value.low, value.high):
-        return Update(number, value, place, proved=True)
+        return Update(number, value, location, proved=True)
     low, high = span(value, known)
     if low <= high and (high < leaf.domain.low or leaf.domain.high < low):
-        shown = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
-        raise ModelError(f"{shown} is assigned to {leaf.path}, which ranges over {leaf.domain}", where=place)
-    return Update(number, value, place, leaf.domain.covers(low, high))
+        value_text = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
+        raise ModelError(f"{value_text} is assigned to {leaf.path}, which ranges over {leaf.domain}", where=location)
+    return Update(number, value, location, leaf.domain.covers(low, high))
 
 
 def check_reliances(draft: Draft, known: Known) -> None:
+    """Refuse ambiguous references (see `aliases`), and values that must be in range but may not be, such as keys."""
     for use in draft._followed:
         use.want_unambiguous()
-    for relied in draft.reliances:
-        _want_inside(relied, known)
+    for reliance in draft.reliances:
+        _want_inside(reliance, known)
 
 
-def _want_inside(relied: Reliance, known: Known) -> None:
-    if relied.is_met(known):
+def _want_inside(reliance: Reliance, known: Known) -> None:
+    if reliance.is_met(known):
         return
-    low, high = span(relied.value, known)
-    outside = low if low < relied.domain.low else high
-    verb = "is" if relied.value.is_constant else "may be"
-    test = "it is in range" if relied.domain.sort == INT else "it is not none"
+    low, high = span(reliance.value, known)
+    invalid_code = low if low < reliance.domain.low else high
+    verb = "is" if reliance.value.is_constant else "may be"
+    suggested_test = "it is in range" if reliance.domain.sort == INT else "it is not none"
     raise ModelError(
-        f"{relied.what} {verb} {shown_outside(relied.domain, outside)}, which is outside {relied.domain}",
-        where=relied.place,
-        instead=relied.instead or f"Put this under `if` or `with when(...):`, with the condition that {test}",
+        f"{reliance.what} {verb} {shown_outside(reliance.domain, invalid_code)}, which is outside {reliance.domain}",
+        where=reliance.place,
+        instead=reliance.instead
+        or f"Put this under `if` or `with when(...):`, with the condition that {suggested_test}",
     )
 
 
 def want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
-    def is_ruled_out(number: int, there: Known) -> bool:
+    """Raise `ModelError` if a value may depend on a gap, the unknown that stands for a read of a missing entry."""
+
+    def is_ruled_out(number: int, local_ranges: Known) -> bool:
         read = draft.reads[number - 1]
         if read.value.is_constant:  # such as the none of a computed set, which `s.has(x)` rules out in every case
-            cases = (each for each, (low, _) in there.items() if each.op is ex.Op.OR and low == 1)
-            if not all(may_hold(each, there) for each in cases):
+            true_disjunctions = (
+                condition for condition, (low, _) in local_ranges.items() if condition.op is ex.Op.OR and low == 1
+            )
+            if not all(may_hold(condition, local_ranges) for condition in true_disjunctions):
                 return True
-        return read.is_met(there)
+        return read.is_met(local_ranges)
 
-    found = gap_below(values, known, is_ruled_out)
-    if found is not None:
-        number, known_there = found
-        _want_inside(draft.reads[number - 1], known_there)
+    reachable_gap = gap_below(values, known, is_ruled_out)
+    if reachable_gap is not None:
+        gap_number, ranges_at_gap = reachable_gap
+        _want_inside(draft.reads[gap_number - 1], ranges_at_gap)
 
 
 def _unchanged(value: Expr, number: int) -> bool:

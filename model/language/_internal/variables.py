@@ -1,4 +1,8 @@
-"""Checks the variables that a protocol declares."""
+"""Normalises and checks the `variables` argument of `protocol(...)`, before any action is staged.
+
+A state has a fixed slot for everything that it could hold, including every possible message. So a declaration can be
+too large to build, which is an error, or large enough to slow a check, which gets a warning.
+"""
 
 from __future__ import annotations
 
@@ -21,41 +25,47 @@ from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.typed import Struct, domain_of
 from tidegauge.model.language.domains import Domain, leaf_count
 
-#: From here on, a kind of message slows every step of a check.
+#: With this many combinations of key fields, a kind of message slows every step of a check.
 _MANY_KEYS: Final = 200
 
 
 def variables_of(declared: Mapping[str, Domain] | type[Struct]) -> Mapping[str, Domain]:
+    """Return each variable's domain. The checker sets `MORE_PER_PAIR` to try a model with more messages in flight."""
     variables: Mapping[str, Domain] = domain_of(declared).fields if isinstance(declared, type) else declared
-    if more := MORE_PER_PAIR.get():
-        return {**variables, **{name: with_more_per_pair(each, more) for name, each in networks(variables).items()}}
+    if extra_slots := MORE_PER_PAIR.get():
+        return {
+            **variables,
+            **{name: with_more_per_pair(network, extra_slots) for name, network in networks(variables).items()},
+        }
     return variables
 
 
 def listable(declared: Mapping[str, Domain] | type[Struct], most: int) -> Mapping[str, Domain]:
-    """Refuse what is far too large before anything of its size is made."""
+    """Resolve the variables, and refuse any with more than `most` scalars before anything of that size is built."""
     variables = variables_of(declared)
     for name, domain in variables.items():
         want_outermost(domain)
         if (count := leaf_count(domain)) > most:
-            what = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"
-            raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or elements")
+            problem = f"the variable {name} consists of {count:,} values; a state can hold {most:,}"
+            raise ModelError(problem, where=here(), instead="Use smaller domains for its keys, members or elements")
     return variables
 
 
 def wide_kinds(variables: Mapping[str, Domain]) -> Iterator[Caution]:
-    """Warn of each variable's widest kind of message, if it has hundreds of keys and could do with fewer."""
+    """Yield a warning for each network's largest kind of message, if it has hundreds of keys and could do with
+    fewer.
+    """
     for domain in networks(variables).values():
-        kinds = [each for each in domain._kinds.values() if each.address.keys() - {SENDER, RECEIVER}]
+        kinds = [candidate for candidate in domain._kinds.values() if candidate.address.keys() - {SENDER, RECEIVER}]
         kind = max(kinds, key=_key_count, default=None)
         if kind is None or _key_count(kind) < _MANY_KEYS or domain._place is None or domain._place.is_ours:
             continue
-        what = f"{kind.name} has a slot for each of its {_key_count(kind):,} keys, which makes a check slow."
+        problem = f"{kind.name} has a slot for each of its {_key_count(kind):,} keys, which makes a check slow."
         instead = f'To keep two messages for each pair, write .per_pair(2, "{kind.name}") after Messages(…).'
         if kind.lacking_ends:
             instead = "Move fields into its payload. Or give it a sender and a receiver, and write .per_pair(2)."
-        yield Caution(domain._place, f"{what} {instead}")
+        yield Caution(domain._place, f"{problem} {instead}")
 
 
 def _key_count(kind: Kind) -> int:
-    return math.prod(each.size for each in kind.keys.values())
+    return math.prod(domain.size for domain in kind.keys.values())

@@ -1,4 +1,13 @@
-"""Conditional updates. The block runs once, for all states, so whatever else it does in Python is refused."""
+"""Implements `with when(condition):`, with which a model makes updates depend on a symbolic condition.
+
+A model's function is staged, which means run once for all states, on a draft that records its effects on the state. So
+the block always runs, and `only_if` makes those effects conditional. Any other effect would wrongly apply in every
+state, and most of this module detects and refuses such effects:
+
+    with when(state.up):
+        step = 2        # refused, since it would also be 2 where `up` is false
+    state.n += step
+"""
 
 from __future__ import annotations
 
@@ -29,6 +38,8 @@ def when(condition: Any) -> _When:
 
 
 class _When:
+    """The context manager. It leaves an error pending in the draft, and withdraws it once the block ends properly."""
+
     def __init__(self, condition: Any) -> None:
         self._draft = draft_of("when()")
         self._condition = as_truth(condition)
@@ -39,17 +50,17 @@ class _When:
         self._error = ModelError("when() needs exactly one block", where=self._place, instead=_ALONE)
         self._unfinished.append(self._error)
 
-    def _refuse(self, what: str, instead: str) -> ModelError:
-        """The error is raised again once the function ends, in case it catches it."""
+    def _refuse(self, problem: str, instead: str) -> ModelError:
+        """Return an error, which is raised again when the model's function ends, in case the function catches it."""
         why = "The block is staged once, for the states where the condition holds and for the others"
-        self._unfinished.append(ModelError(what, where=self._place, why=why, instead=instead))
+        self._unfinished.append(ModelError(problem, where=self._place, why=why, instead=instead))
         return self._unfinished[-1]
 
     def __enter__(self) -> None:
         frame = sys._getframe(1)
         block = block_at(frame)
-        is_used = self._error not in self._unfinished
-        if is_used or block is None or frame.f_code.co_flags & inspect.CO_GENERATOR:
+        is_reused = self._error not in self._unfinished
+        if is_reused or block is None or frame.f_code.co_flags & inspect.CO_GENERATOR:
             raise self._error
         self._block = block
         self._locals = dict(frame.f_locals)
@@ -57,23 +68,24 @@ class _When:
         self._may_advance = self._memory.has_iterator() and self._uses_iterator(frame)
         self._caches: list[_Cache] = []
         if not self._draft.is_symbolic:
-            self._caches = [_Cache(each, self) for each in self._memory.cached_functions()]
+            self._caches = [_Cache(function, self) for function in self._memory.cached_functions()]
         self._was_ruled_out = self._draft.is_ruled_out
         self._draft.allow_overwriting()
         self._scope = only_if(self._condition)
         self._scope.__enter__()
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> bool:
-        for each in self._caches:
-            each.leave()
-        is_never = is_false(self._condition)  # so Python would not have met an error in the block
-        if error is not None and not isinstance(error, Exception if is_never else Impossible):
+        for watcher in self._caches:
+            watcher.leave()
+        never_runs = is_false(self._condition)  # so Python would not have met an error in the block
+        if error is not None and not isinstance(error, Exception if never_runs else Impossible):
             self._refuse("an exception leaves this block and is caught", "Catch it inside the block")
             return False
         self._want_no_other_effect(sys._getframe(1), is_at_end=error is not None)
-        at = self._unfinished.index(self._error)
-        del self._unfinished[at : None if is_never else at + 1]
-        if error is not None or is_never or self._draft.is_ruled_out:
+        error_index = self._unfinished.index(self._error)
+        del self._unfinished[error_index : None if never_runs else error_index + 1]
+        if error is not None or never_runs or self._draft.is_ruled_out:
+            # `Impossible` makes `only_if` undo the block, and require that the condition is false.
             self._draft.allow_overwriting()
             self._scope.__exit__(Impossible, Impossible(), None)
         else:
@@ -82,20 +94,21 @@ class _When:
         return True
 
     def _uses_iterator(self, frame: FrameType) -> bool:
-        named = (frame.f_globals | self._locals).items()
-        return Memory(lambda: [value for name, value in named if self._block.reads(name)]).has_iterator()
+        variables = (frame.f_globals | self._locals).items()
+        return Memory(lambda: [value for name, value in variables if self._block.reads(name)]).has_iterator()
 
     def _is_read_later(self, name: str, frame: FrameType) -> bool:
-        texts = (each for each in (*frame.f_code.co_consts, *self._memory._before) if isinstance(each, str))
-        return self._block.reads_later(name, any(re.search(rf"[{{(]{name}\b", each) for each in texts))
+        """Return whether a local is live after the block, perhaps through a format string such as `"{name}"`."""
+        texts = (text for text in (*frame.f_code.co_consts, *self._memory._before) if isinstance(text, str))
+        return self._block.reads_later(name, any(re.search(rf"[{{(]{name}\b", text) for text in texts))
 
     def _want_no_other_effect(self, frame: FrameType, is_at_end: bool) -> None:
         if not is_at_end and self._block.is_left_early(frame.f_lasti):
             instead = "Put what it would skip under `with when(~condition):`, or compute the result with where(...)"
             raise self._refuse("return, break or continue leaves this block", instead)
-        now = dict(frame.f_locals)
-        for name in self._locals | now:
-            if now.get(name, self) is not self._locals.get(name, self) and self._is_read_later(name, frame):
+        locals_after = dict(frame.f_locals)
+        for name in self._locals | locals_after:
+            if locals_after.get(name, self) is not self._locals.get(name, self) and self._is_read_later(name, frame):
                 instead = f"Write {name} = where(condition, new, old) outside the block"
                 raise self._refuse(f"this block assigns the local name {name}, which is read later", instead)
         if self._may_advance or self._memory.has_changed():
@@ -104,8 +117,11 @@ class _When:
 
 
 class _Cache:
-    """A cache that a block fills is also filled for the states in which Python would skip the block. A later hit is
-    wrong there if the call had an effect, or read a value that has changed since."""
+    """Watches a function with `functools.cache` that the block can reach.
+
+    A cache that the block fills is also filled for the states in which Python would skip the block. A later hit is
+    wrong there if the call had an effect, or read a value that has changed since.
+    """
 
     def __init__(self, function: Any, block: _When) -> None:
         self._function = function
@@ -116,23 +132,28 @@ class _Cache:
         block._draft._watches.append(self._watch)
 
     def leave(self) -> None:
-        now = self._function.cache_info()
-        inner = Memory(lambda: [self._function]).cached_functions()
-        self._hits = now.hits
-        if now.misses != self._before.misses:  # it may have its result from another cache
-            self._uses = [use for each in self._block._caches if each._function in inner for use in each._uses]
+        statistics = self._function.cache_info()
+        inner_functions = Memory(lambda: [self._function]).cached_functions()
+        self._hits = statistics.hits
+        if statistics.misses != self._before.misses:  # it may have its result from another cache
+            self._uses = [
+                use for watcher in self._block._caches if watcher._function in inner_functions for use in watcher._uses
+            ]
 
     def _watch(self, read: int | None) -> None:
-        now = self._function.cache_info()
+        """Note a read of a cell, or an effect (None), inside the block. After the block, refuse a stale cache hit."""
+        statistics = self._function.cache_info()
         cells = self._block._draft.cells
         if self._hits is None:
-            if now.misses - now.currsize != self._before.misses - self._before.currsize:  # a call is running
+            if (
+                statistics.misses - statistics.currsize != self._before.misses - self._before.currsize
+            ):  # a call is running
                 self._uses.append((read, None if read is None else cells[read]))
             return
-        is_hit = now.hits > self._hits
-        may_be_hit = is_hit or not now.misses  # `cache_clear` also resets the counts
-        if any(may_be_hit if at is None else is_hit and cells[at] is not value for at, value in self._uses):
+        is_hit = statistics.hits > self._hits
+        may_be_hit = is_hit or not statistics.misses  # `cache_clear` also resets the counts
+        if any(may_be_hit if cell is None else is_hit and cells[cell] is not value for cell, value in self._uses):
             raise self._block._refuse(
                 "this block calls a cached function that is called again later", "Remove the cache"
             )
-        self._hits = now.hits
+        self._hits = statistics.hits

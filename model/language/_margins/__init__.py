@@ -1,7 +1,10 @@
-"""How far the ranges are from letting each comparison in a user's code go either way.
+"""Records the comparisons in a user's code, and measures how far the bounds are from letting each go either way.
 
-A *site* is one comparison with the user's calls that lead to it, so a helper counts once for each caller. For
-`length > 4` with a length in 0..2, the *margin* is 3.
+With a length in 0..2, `length > 4` is always false, so the code that it guards is never checked. Its margin is 3, the
+amount by which the length would have to grow. Symbolic numbers call `compared` while a model is staged (run to build
+its expressions). `_decide/outcome/thresholds.py` reports the comparisons whose margin shrinks at larger bounds.
+
+A site is one comparison together with the user's calls that lead to it, so a helper counts once for each caller.
 """
 
 from __future__ import annotations
@@ -39,6 +42,9 @@ _is_users = cache(lambda file: is_the_authors(file) and not SourceLocation(file,
 
 @contextmanager
 def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> Iterator[None]:
+    """Collect the comparisons that the block makes in `margins[name]`. The last of the `drafts` has the current
+    guard.
+    """
     _recording.append((margins.setdefault(name, {}), sys._getframe(2), drafts))
     try:
         yield
@@ -47,55 +53,64 @@ def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> I
 
 
 def compared(left: Expr, how: How, right: Expr, operand: int = 0) -> tuple[Expr, Expr]:
-    """Notes a comparison, and returns its sides."""
+    """Record a comparison of integers, and return its two sides unchanged."""
     if _recording and left.sort == INT and (calls := _calls(_recording[-1][1])):
         margins, _, drafts = _recording[-1]
         guard = tuple(
-            each.expr for draft in drafts[-1:] if left.is_constant or right.is_constant for each in draft.guard
+            conjunct.expr for draft in drafts[-1:] if left.is_constant or right.is_constant for conjunct in draft.guard
         )
         margins.setdefault((operand, calls), {})[left, how, right, guard] = None
     return left, right
 
 
-def margin(uses: Uses, numbers: Known) -> float:
-    """0 if both results are in reach. `numbers` has the ranges of optional cells without their none."""
-    to_true = to_false = inf
-    for left, how, right, guard in uses:
-        known = numbers | facts(guard)
-        known |= {
-            read: (low, known[read][1]) for read, (low, _) in numbers.items() if known[read][0] < low <= known[read][1]
+def margin(uses: Uses, option_ranges: Known) -> float:
+    """Return a site's distance from the result that it cannot have, or 0 if both results are within reach.
+
+    `option_ranges` has the ranges of the state's optional numbers, without the code for none.
+    """
+    distance_to_true = distance_to_false = inf
+    for lhs, kind, rhs, guard in uses:
+        ranges = option_ranges | facts(guard)
+        ranges |= {
+            read: (low, ranges[read][1])
+            for read, (low, _) in option_ranges.items()
+            if ranges[read][0] < low <= ranges[read][1]
         }
-        a, b = span(left, known)
-        c, d = span(right, known)
-        if a <= b and c <= d:
-            min_difference = a - d
-            max_difference = b - c
-            if how == "==":
-                to_true = min(to_true, max(min_difference, -max_difference))
-                to_false = min(to_false, min_difference == max_difference == 0)
+        lhs_low, lhs_high = span(lhs, ranges)
+        rhs_low, rhs_high = span(rhs, ranges)
+        if lhs_low <= lhs_high and rhs_low <= rhs_high:
+            min_difference = lhs_low - rhs_high
+            max_difference = lhs_high - rhs_low
+            if kind == "==":
+                distance_to_true = min(distance_to_true, max(min_difference, -max_difference))
+                distance_to_false = min(distance_to_false, min_difference == max_difference == 0)
             else:
-                to_true = min(to_true, min_difference + 1)
-                to_false = min(to_false, (how == "<>") - max_difference)
-        if max(to_true, to_false) <= 0 or _meets_none(left, right, numbers) or _meets_none(right, left, numbers):
+                distance_to_true = min(distance_to_true, min_difference + 1)
+                distance_to_false = min(distance_to_false, (kind == "<>") - max_difference)
+        if (
+            max(distance_to_true, distance_to_false) <= 0
+            or _meets_none(lhs, rhs, option_ranges)
+            or _meets_none(rhs, lhs, option_ranges)
+        ):
             return 0
-    return max(to_true, to_false)
+    return max(distance_to_true, distance_to_false)
 
 
-def _meets_none(one: Expr, other: Expr, numbers: Known) -> bool:
-    return one in numbers and other.is_constant and other.value == one.low
+def _meets_none(option: Expr, other: Expr, option_ranges: Known) -> bool:
+    return option in option_ranges and other.is_constant and other.value == option.low
 
 
 def _calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
-    """None if the comparison is in the shipped model."""
+    """List the user's frames that lead to the comparison. The result is empty for a comparison in the shipped model."""
     calls = []
-    within = b""
+    runtime_lines = b""
     frame: FrameType | None = sys._getframe(3)
     while frame and frame is not outermost:
         if _is_users(file := frame.f_code.co_filename):
             # The table tells the lambdas of one line apart.
-            calls.append((file, frame.f_lineno, crc32(frame.f_code.co_linetable + within, frame.f_lasti)))
+            calls.append((file, frame.f_lineno, crc32(frame.f_code.co_linetable + runtime_lines, frame.f_lasti)))
         elif not calls and file.startswith(_PLAIN):  # one operation of plain Python may compare several times
-            within += b"%d," % frame.f_lineno
+            runtime_lines += b"%d," % frame.f_lineno
         elif not calls and _is_outside(file):
             break
         frame = frame.f_back
