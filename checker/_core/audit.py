@@ -1,7 +1,8 @@
-"""A search under symmetry compared with one without: `--symmetry=audit`.
+"""Checks symmetry reduction by searching a protocol both with and without it, for `--symmetry=audit`.
 
-An *orbit* is the states that differ only in the names of replicas. The `reduced` search must store one state of each,
-and the `full` search stores them all.
+States that differ only in the names of replicas form an orbit. The search with symmetry must store exactly one state of
+each orbit, and the search without symmetry stores them all. `_decide/methods/counts.py` calls this after the first
+search. Any disagreement is a bug in the checker.
 """
 
 from __future__ import annotations
@@ -31,44 +32,48 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
     if not reduced.exploration.complete:
         return InconclusiveReason(ReasonKind.REQUEST, "The audit was skipped because the search is not complete.")
     try:
-        full = searched(reduced.protocol, None, replace(options, checkpoint=None, resume=None), clock)
-        stopped = full.exploration.stopped
-        if stopped is None:
+        full_search = searched(reduced.protocol, None, replace(options, checkpoint=None, resume=None), clock)
+        stop_reason = full_search.exploration.stopped
+        if stop_reason is None:
             with clock.phase("auditing"):
-                _compare(reduced, full, group)
+                _compare(reduced, full_search, group)
     except KeyboardInterrupt as interruption:
-        stopped = reason_of(interruption)
-    if stopped is not None:
-        return InconclusiveReason(ReasonKind.REQUEST, f"The audit is not complete: {stopped.text}.", stopped)
-    counts = f"{reduced.exploration.distinct:,} states up to symmetry cover all {full.exploration.distinct:,} states"
-    return f"Audited: {counts}; same depths."
+        stop_reason = reason_of(interruption)
+    if stop_reason is not None:
+        return InconclusiveReason(ReasonKind.REQUEST, f"The audit is not complete: {stop_reason.text}.", stop_reason)
+    counts_text = (
+        f"{reduced.exploration.distinct:,} states up to symmetry cover all {full_search.exploration.distinct:,} states"
+    )
+    return f"Audited: {counts_text}; same depths."
 
 
-def _compare(reduced: Search, full: Search, group: Group) -> None:
+def _compare(reduced_search: Search, full_search: Search, group: Group) -> None:
     """Check that the search under symmetry stored exactly one state of every orbit.
 
     Orbits are enumerated in plain Python, because the compiled canonical form is what is being audited.
     """
     from tidegauge.checker._core.explore.reference import orbit_under
 
-    stored = set(_packed_states(reduced))
-    orbit_of = orbit_under(reduced.protocol, group)
-    pack = reduced.packing.pack
-    total = 0
+    stored_states = set(_packed_states(reduced_search))
+    orbit_of = orbit_under(reduced_search.protocol, group)
+    pack = reduced_search.packing.pack
+    states_in_orbits = 0
     least_of_orbits = set()
-    for state in stored:
-        orbit = orbit_of(reduced.packing.unpack(state))
-        total += len(orbit)
+    for state in stored_states:
+        orbit = orbit_of(reduced_search.packing.unpack(state))
+        states_in_orbits += len(orbit)
         least_of_orbits.add(pack(min(orbit)))
-    if sum(state in stored for state in _packed_states(full)) != len(stored):
+    if sum(state in stored_states for state in _packed_states(full_search)) != len(stored_states):
         raise InternalError("under symmetry the search stores a state that cannot be reached")
-    if len(least_of_orbits) != len(stored):
+    if len(least_of_orbits) != len(stored_states):
         raise InternalError("under symmetry the search stores two states of one orbit")
-    if total != full.exploration.distinct:
-        raise InternalError(f"the orbits found have {total:,} states, and there are {full.exploration.distinct:,}")
-    if set(map(reduced.packed_representative, _packed_states(full))) != stored:
+    if states_in_orbits != full_search.exploration.distinct:
+        raise InternalError(
+            f"the orbits found have {states_in_orbits:,} states, and there are {full_search.exploration.distinct:,}"
+        )
+    if set(map(reduced_search.packed_representative, _packed_states(full_search))) != stored_states:
         raise InternalError("there is a state whose orbit was not found under symmetry")
-    if _depths(reduced.exploration) != _depths(full.exploration):
+    if _depths(reduced_search.exploration) != _depths(full_search.exploration):
         raise InternalError("with and without symmetry the predicates are met at different depths")
 
 
@@ -77,5 +82,5 @@ def _packed_states(search: Search) -> Iterator[Words]:
 
 
 def _depths(exploration: Exploration) -> tuple[int | None, ...]:
-    """The depth of the whole search, then that of each predicate."""
-    return (exploration.depth, *(seen.depth if seen else None for seen in exploration.first))
+    """Return the depth of the search, and then the depth at which it first met each invariant and witness."""
+    return (exploration.depth, *(first_hit.depth if first_hit else None for first_hit in exploration.first))

@@ -1,10 +1,12 @@
-"""Proves, compiles and searches a protocol, and confirms the results of a finished search with the evaluator.
+"""Runs an exhaustive search of a protocol: proves its symmetry, compiles it, searches it, and replays the traces.
 
-Nothing that the search finds is believed before it was replayed.
+The main entry point is `compile_and_search`, which `reduced/` and the methods in `_decide` call. It returns a `Search`,
+which has the counts, and shortest traces to violated invariants and to witnesses (conditions that some run should
+reach). No trace from the machine code is believed until the Python evaluator has replayed it.
 
-`searched` compiles and searches. A *certificate* is the proof of a symmetry or a reduction, by which the search may
-skip states. Under symmetry it stores one *representative* of each *orbit*, the states that differ only in the names of
-replicas. A `Packing` turns a state into machine words. A *model error* is a step that fails, as by leaving a domain.
+A search may skip states only if it has a certificate, which is the proof of a symmetry or another reduction. With
+symmetry, states that differ only in the names of replicas form an orbit, and one representative of each orbit is
+stored.
 """
 
 from __future__ import annotations
@@ -56,7 +58,7 @@ ANYWHERE: Final = Predicate("", Formula(Shape.ATOM, FALSE), None, "")
 
 @dataclass(frozen=True, slots=True)
 class Search:
-    """A finished search, with what is needed to unpack its states."""
+    """A finished search, with the `packing` that turns its stored machine words back into states."""
 
     protocol: Protocol
     packing: Packing
@@ -64,34 +66,38 @@ class Search:
     packed_representative: Callable[[Words], Words]
 
     def representative(self, state: State) -> State:
-        """The state that was stored for the orbit of this one."""
+        """Return the state that the search stores for the orbit of `state`."""
         return self.packing.unpack(self.packed_representative(self.packing.pack(state)))
 
     def steps_to(self, predicate: Predicate) -> int | None:
-        """The length of `trace_to(predicate)`, or None if there is no such trace."""
+        """Return the length of `trace_to(predicate)`, or None if there is no such trace."""
         trace = self.trace_to(predicate)
         return None if trace is None else len(trace.steps)
 
     def trace_to(self, predicate: Predicate) -> Trace | None:
-        """A shortest trace that violates the invariant or reaches the witness, or None if the search found none.
+        """Return a shortest trace that violates the invariant or reaches the witness, or None if the search found none.
 
-        The evaluator replays it. Raises `InternalError` if it does not agree with the search.
+        Raise `InternalError` if the evaluator, which replays the trace, disagrees with the search.
         """
         predicates = (*self.protocol.invariants, *self.protocol.witnesses)
-        hit = self.exploration.first[predicates.index(predicate)]
-        if hit is None:
+        first_hit = self.exploration.first[predicates.index(predicate)]
+        if first_hit is None:
             return None
-        return confirmed(self.trace_to_state(predicate, hit.index))
+        return confirmed(self.trace_to_state(predicate, first_hit.index))
 
     def trace_to_state(self, predicate: Predicate, index: int) -> Trace:
-        """A shortest trace to a stored state, in the replicas' own names."""
+        """Return a shortest trace to a stored state, undoing the renaming of replicas that symmetry caused on the
+        way.
+        """
         path = [self.packing.unpack(words) for words, _ in self.exploration.path(index)]
         steps = unpermuted(self.protocol, path, self.representative)
-        start = next(state for state in self.protocol.initial if self.representative(state) == path[0])
-        return replay(self.protocol, predicate, start, steps)
+        initial_state = next(state for state in self.protocol.initial if self.representative(state) == path[0])
+        return replay(self.protocol, predicate, initial_state, steps)
 
     def fault(self) -> ModelFault | None:
-        """The model error that the search ran into, with the steps that lead to it, or None."""
+        """Return the model error that stopped the search, such as a value out of its domain, or None if there was
+        none.
+        """
         if self.exploration.fault is None:
             return None
         return fault_after(self.trace_to_state(ANYWHERE, self.exploration.fault.index))
@@ -99,10 +105,10 @@ class Search:
 
 def by_action(protocol: Protocol, steps_taken: Sequence[int]) -> dict[str, int]:
     """Add up the counts of steps for each action."""
-    taken = dict.fromkeys((action.name for action in protocol.actions), 0)
+    count_by_action = dict.fromkeys((action.name for action in protocol.actions), 0)
     for step, count in zip(protocol.steps, steps_taken, strict=True):
-        taken[step.action] += count
-    return taken
+        count_by_action[step.action] += count
+    return count_by_action
 
 
 def confirmed(trace: Trace) -> Trace:
@@ -113,21 +119,21 @@ def confirmed(trace: Trace) -> Trace:
     trace = completed(trace)
     # The predicate must be false at the end if it is an invariant, and true if it is a witness.
     if trace.is_counterexample is trace.is_of_witness:
-        met = "reached" if trace.is_of_witness else "violated"
-        raise InternalError(f"the search says that {trace.predicate.name} is {met}, and the evaluator does not agree")
+        verb = "reached" if trace.is_of_witness else "violated"
+        raise InternalError(f"the search says that {trace.predicate.name} is {verb}, and the evaluator does not agree")
     return trace
 
 
 def fault_after(trace: Trace) -> ModelFault:
-    """The model error that a step causes in the last state of a trace."""
+    """Return the model error that some step causes in the last state of a trace, with the steps that lead there."""
     protocol = trace.protocol
     for step in protocol.steps:
         try:
             if enabled(step, trace.states[-1]):
                 apply(protocol, step, trace.states[-1])
         except ModelFault as fault:
-            steps = [step_text(protocol, taken) for taken in (*trace.steps, step)]
-            fault.why = f"It happens after {steps_text(len(steps))}: {', '.join(steps)}"
+            step_texts = [step_text(protocol, taken_step) for taken_step in (*trace.steps, step)]
+            fault.why = f"It happens after {steps_text(len(step_texts))}: {', '.join(step_texts)}"
             return fault
     raise InternalError("the search reported a model error that the evaluator cannot reproduce")
 
@@ -192,6 +198,7 @@ class Prepared:
             limits=_limits(options, on_disk=storage is not None),
             progress=observer.progress,
             interrupted=observer.interrupted,
+            # the cache on disk
             cache=options.kept(),
             workers=options.workers,
             storage=storage,
@@ -208,7 +215,7 @@ def prepare(protocol: Protocol, options: Options = DEFAULTS, observer: Observer 
 
 
 def symmetry_report(protocol: Protocol, options: Options, clock: Clock) -> SymmetryReport | None:
-    """Prove as much symmetry as possible. Returns None if there is nothing to permute, or symmetry is off."""
+    """Prove as much symmetry as possible. Return None if there is nothing to permute, or symmetry is off."""
     if options.symmetry == "off" or all(scalarset.size < 2 for scalarset in protocol.scalarsets):
         return None
     from tidegauge.checker._core.prove.prover import prove_symmetry, unproved
@@ -223,7 +230,9 @@ def symmetry_report(protocol: Protocol, options: Options, clock: Clock) -> Symme
 
 
 def compiled(protocol: Protocol, certificate: Certificate | None, options: Options, clock: Clock) -> Prepared:
-    """The protocol as machine code that prunes by the certificate, if there is one."""
+    """Compile the protocol to machine code, with the reductions that the certificate allows, if there is a
+    certificate.
+    """
     from tidegauge.checker._core.compile.native import compile_native
     from tidegauge.checker._core.compile.packing import Packing
 
@@ -238,14 +247,14 @@ def compiled(protocol: Protocol, certificate: Certificate | None, options: Optio
 
 
 class Ends(NamedTuple):
-    """The predicates that end a search early, as `Prepared.search` takes them."""
+    """When a search ends early: once it meets any predicate in `stop_mask`, or all predicates in `enough`."""
 
     stop_mask: int
     enough: int
 
 
 def _ends(protocol: Protocol, options: Options) -> Ends:
-    """When a search may end early: at a violation with `--fail-fast`, or once it has all that is asked for."""
+    """Let a search end at a violation with `--fail-fast`, or once it has all witnesses if nothing else is asked for."""
     needs_every_state = protocol.invariants or protocol.progress or options.wants_all
     # `(1 << n) - 1` is the mask of the first n predicates. Without invariants, the witnesses come first.
     stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
@@ -260,7 +269,7 @@ def searched(
     cluster: ClusterProxy | None = None,
     ends: Ends | None = None,
 ) -> Search:
-    """Compile the protocol and search it, here or on a cluster.
+    """Compile the protocol and search it, on this host or on a Ray cluster.
 
     A protocol without properties is searched only until its witnesses are reached.
     """
@@ -270,20 +279,20 @@ def searched(
     storage = _storage(folder, identity, options) if folder and not cluster else None
     prepared = compiled(protocol, certificate, options, clock)
     group = certificate.group if certificate else None
-    members = _recruited(cluster, prepared, group, identity, options) if cluster else None
+    wait_for_members = _recruited(cluster, prepared, group, identity, options) if cluster else None
     with clock.phase("searching", minds_memory=True):
         stop_mask, enough = ends or _ends(protocol, options)
         if options._until:  # the caller needs only these predicates
             names = (*protocol.invariant_names, *protocol.witness_names)
             enough = sum(1 << bit for bit, name in enumerate(names) if name in options._until)
         return prepared.search(
-            options, clock.observer, stop_mask=stop_mask, enough=enough, storage=storage, cluster=members
+            options, clock.observer, stop_mask=stop_mask, enough=enough, storage=storage, cluster=wait_for_members
         )
 
 
 @contextmanager
 def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
-    """Connect to the cluster that the options name, if any. Raises `MissingError` if Ray cannot be loaded."""
+    """Connect to the Ray cluster that the options name, if any. Raise `MissingError` if Ray cannot be loaded."""
     if options.cluster is None:
         yield None
         return
@@ -296,15 +305,15 @@ def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
                     carried("tidegauge.checker._core.explore.cluster.ray_actors", options.cluster)
                 )
         except ImportError as error:
-            what = f"a search on a cluster needs Ray, which cannot be loaded here ({error})"
-            raise MissingError(what, instead="Install it: pip install 'ray[client]>=2.59'") from error
+            message = f"a search on a cluster needs Ray, which cannot be loaded here ({error})"
+            raise MissingError(message, instead="Install it: pip install 'ray[client]>=2.59'") from error
         yield cluster
 
 
 def _recruited(
     cluster: ClusterProxy, prepared: Prepared, group: Group | None, identity: Mapping[str, Any], options: Options
 ) -> Callable[[], Cluster]:
-    """Return a function that starts the cluster's members for this search."""
+    """Start the cluster's search processes, and return a function that waits until they are ready."""
     from tidegauge.checker._core.compile.native import portable
     from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
 
@@ -329,16 +338,16 @@ def _recruited(
 
 
 def states_folder(options: Options) -> Path | None:
-    """The folder for states, if an option gives one. Raises `UsageError` if more than one does."""
-    places = {"--scratch": options.scratch, "--checkpoint": options.checkpoint, "--resume": options.resume}
-    given = [option for option, folder in places.items() if folder is not None]
-    if len(given) > 1:
-        raise UsageError(f"{' and '.join(given)} cannot be combined", instead=f"Give {given[-1]} alone")
-    return next((folder for folder in places.values() if folder is not None), None)
+    """Return the folder for states, if an option names a folder. Raise `UsageError` if several options do."""
+    folder_by_flag = {"--scratch": options.scratch, "--checkpoint": options.checkpoint, "--resume": options.resume}
+    used_flags = [flag for flag, folder in folder_by_flag.items() if folder is not None]
+    if len(used_flags) > 1:
+        raise UsageError(f"{' and '.join(used_flags)} cannot be combined", instead=f"Give {used_flags[-1]} alone")
+    return next((folder for folder in folder_by_flag.values() if folder is not None), None)
 
 
 def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCertificate | None) -> Mapping[str, str]:
-    """What a checkpoint depends on."""
+    """Return everything that must be unchanged for a search to resume from a checkpoint."""
     from tidegauge.checker._core.compile.packing import Packing
     from tidegauge.checker._core.explore.disk.marks import FORMAT
 
@@ -361,12 +370,12 @@ def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Sto
 
 
 def _limits(options: Options, on_disk: bool) -> Limits:
-    """The limits of a search.
+    """Return the limits of a search, with a default for memory.
 
     A search on disk leaves half of the memory to the system's page cache. Starving that cache would be slower than
-    letting the tables take turns in memory.
+    evicting and rebuilding hash tables.
     """
     from tidegauge.checker._core.explore.breadth_first import Limits
 
-    memory = options.memory_limit or most_memory(sharing=2 if on_disk else 1)
-    return Limits(options.max_states, options.seconds_left, memory, options.depth)
+    memory_limit = options.memory_limit or most_memory(sharing=2 if on_disk else 1)
+    return Limits(options.max_states, options.seconds_left, memory_limit, options.depth)

@@ -1,18 +1,18 @@
-"""Emits code that tries every order of the members whose keys tie, and keeps the smallest state.
+"""Emits the last stage of symmetry reduction, which tries every order of tied replicas and keeps the smallest state.
 
-The *members* are interchangeable, such as the replicas, and each has a *key* that does not depend on their names. This
-is step 3 of `canonical.py`. The members are already sorted by key, so those that tie are neighbours, and form *runs*.
-Each order differs from the one before by one swap of neighbours. For a run of three:
+`canonical.py` sorts interchangeable members, such as the replicas, by a key that does not depend on their names.
+Members with equal keys end up side by side, in a run, and their order is still open. The code emitted here goes through
+all orders of each run, with one swap of neighbours at a time:
 
     ABC -> ACB -> CAB -> CBA -> BCA -> BAC
 
-That is the method of plain changes (Knuth, The Art of Computer Programming 4A, 7.2.1.2, algorithm P). A counter says
-which swap is next. It has a *digit* of radix r for the r-th member of each run, from the second on: how many of the
-earlier members that one has passed on its way to the left. Above, the digit of C counts 0, 1, 2. Then the digit of B
-steps once, and that of C counts back.
+That is the method of plain changes (Knuth, The Art of Computer Programming 4A, 7.2.1.2, algorithm P). A mixed-radix
+counter says which swap is next. The r-th member of a run, from the second on, has a digit of radix r, which counts the
+earlier members that it has passed on its way to the left. Above, the digit of C counts 0, 1, 2. Then the digit of B
+steps once, and the digit of C counts back.
 
 The digits of all runs form one counter. Once a run has been through all its orders, its digits have reversed direction,
-so it retraces its steps after another run has made one.
+so it retraces its swaps after another run has made a swap.
 """
 
 from __future__ import annotations
@@ -56,21 +56,20 @@ class Arrangements:
 
         `ties` has a bit for each swap: whether its members' keys are equal.
         """
-        build = self.build
+        builder = self.build
         tied, arrange, unchanged, end = self._blocks("tied", "arrange", "unchanged", "end")
-        build.cbranch(reduce(build.or_, ties), tied, unchanged)
-        build.position_at_end(tied)
-        build.cbranch(self.writer.changes_any(self.words, self.swaps, ties), arrange, unchanged)
-        build.position_at_end(unchanged)
+        builder.cbranch(reduce(builder.or_, ties), tied, unchanged)
+        builder.position_at_end(tied)
+        builder.cbranch(self.writer.changes_any(self.words, self.swaps, ties), arrange, unchanged)
+        builder.position_at_end(unchanged)
         self._leave(self.words, out)
-        build.position_at_end(arrange)
+        builder.position_at_end(arrange)
         self._start(ties)
         self._loop(end)
-        build.position_at_end(end)
+        builder.position_at_end(end)
         self._leave(self._read(self.best), out)
 
     def _leave(self, words: Values, out: ir.Value) -> None:
-        """Write the result and return."""
         store_words(self.build, out, words)
         self.build.ret_void()
 
@@ -78,22 +77,22 @@ class Arrangements:
         """Begin with the present order, and create a digit for each tie."""
         store_words(self.build, self.current, self.words)
         store_words(self.build, self.best, self.words)
-        count = word(0)
-        number = 0
-        remaining = iter(ties)
+        digit_count = word(0)
+        swap_count = 0
+        remaining_ties = iter(ties)
         for sorting in self.sortings:
-            run = word(0)  # ties in a row, up to here
+            ties_in_run = word(0)
             for _ in sorting.swaps:
-                tie = next(remaining)
-                number += 1
-                run = self.build.select(tie, self.build.add(run, word(1)), word(0))
-                # Without a tie `count` stays the same, so the next digit overwrites these entries.
-                self._put(self.first, count, self.build.sub(word(number), run))
-                self._put(self.radix, count, self.build.add(run, word(1)))
-                self._put(self.value, count, word(0))
-                self._put(self.direction, count, word(1))
-                count = self.build.add(count, self.build.zext(tie, WORD))
-        self._put(self.count, word(0), count)
+                tie = next(remaining_ties)
+                swap_count += 1
+                ties_in_run = self.build.select(tie, self.build.add(ties_in_run, word(1)), word(0))
+                # Without a tie, `digit_count` stays the same, so the next digit overwrites these entries.
+                self._put(self.first, digit_count, self.build.sub(word(swap_count), ties_in_run))
+                self._put(self.radix, digit_count, self.build.add(ties_in_run, word(1)))
+                self._put(self.value, digit_count, word(0))
+                self._put(self.direction, digit_count, word(1))
+                digit_count = self.build.add(digit_count, self.build.zext(tie, WORD))
+        self._put(self.count, word(0), digit_count)
 
     # The loop, and the blocks that it is made of
 
@@ -106,30 +105,29 @@ class Arrangements:
         turn       reverse it, and `pick` the one before it
         step       swap two neighbours, and `visit` the new order
         """
-        build = self.build
+        builder = self.build
         visit, pick, consider, turn, step = self._blocks("visit", "pick", "consider", "turn", "step")
-        build.branch(visit)
-        build.position_at_end(visit)
+        builder.branch(visit)
+        builder.position_at_end(visit)
         self._put(self.digit, word(0), self._get(self.count, word(0)))
         self._put(self.offset, word(0), word(0))
-        build.branch(pick)
-        build.position_at_end(pick)
-        build.cbranch(build.icmp_unsigned("==", self._get(self.digit, word(0)), word(0)), end, consider)
-        build.position_at_end(consider)
+        builder.branch(pick)
+        builder.position_at_end(pick)
+        builder.cbranch(builder.icmp_unsigned("==", self._get(self.digit, word(0)), word(0)), end, consider)
+        builder.position_at_end(consider)
         self._consider(turn, step)
-        build.position_at_end(turn)
+        builder.position_at_end(turn)
         self._turn(pick)
-        build.position_at_end(step)
+        builder.position_at_end(step)
         self._step(visit)
 
     def _place(self) -> ir.Value:
-        """The index of the current digit."""
         return self.build.sub(self._get(self.digit, word(0)), word(1))
 
     def _next(self) -> ir.Value:
-        """The value of the current digit if it made one more step."""
-        place = self._place()
-        return self.build.add(self._get(self.value, place), self._get(self.direction, place))
+        """Return the value that the current digit would have after one more step."""
+        index = self._place()
+        return self.build.add(self._get(self.value, index), self._get(self.direction, index))
 
     def _consider(self, turn: ir.Block, step: ir.Block) -> None:
         """Branch to `turn` if the digit is at either end of its range, and otherwise to `step`."""
@@ -142,54 +140,54 @@ class Arrangements:
 
         A member that waits at the left end of its run shifts the places of the smaller ones by one.
         """
-        build = self.build
-        place = self._place()
-        radix = self._get(self.radix, place)
-        direction = self._get(self.direction, place)
+        builder = self.build
+        index = self._place()
+        radix = self._get(self.radix, index)
+        direction = self._get(self.direction, index)
         offset = self._get(self.offset, word(0))
-        is_at_left_end = build.icmp_unsigned("==", self._next(), radix)
-        offset = build.add(offset, build.zext(is_at_left_end, WORD))
-        run_ends = build.icmp_unsigned("==", radix, word(2))  # radix 2 is a run's first digit, which is tried last
-        self._put(self.offset, word(0), build.select(run_ends, word(0), offset))
-        self._put(self.direction, place, build.neg(direction))
-        self._put(self.digit, word(0), place)
-        build.branch(pick)
+        is_at_left_end = builder.icmp_unsigned("==", self._next(), radix)
+        offset = builder.add(offset, builder.zext(is_at_left_end, WORD))
+        run_ends = builder.icmp_unsigned("==", radix, word(2))  # radix 2 is a run's first digit, which is tried last
+        self._put(self.offset, word(0), builder.select(run_ends, word(0), offset))
+        self._put(self.direction, index, builder.neg(direction))
+        self._put(self.digit, word(0), index)
+        builder.branch(pick)
 
     def _step(self, visit: ir.Block) -> None:
         """Step the digit, swap the two neighbours, and keep the smaller state."""
-        build = self.build
-        place = self._place()
-        old = self._get(self.value, place)
-        new = self._next()
-        self._put(self.value, place, new)
+        builder = self.build
+        index = self._place()
+        old_value = self._get(self.value, index)
+        new_value = self._next()
+        self._put(self.value, index, new_value)
         # Knuth's step P5. The left one of the two neighbours is at radix + offset - larger in its run, counted from 1.
-        larger = build.select(build.icmp_unsigned(">", old, new), old, new)
-        left_place = build.sub(build.add(self._get(self.radix, place), self._get(self.offset, word(0))), larger)
-        swap = build.sub(build.add(self._get(self.first, place), left_place), word(1))
+        larger = builder.select(builder.icmp_unsigned(">", old_value, new_value), old_value, new_value)
+        left_position = builder.sub(builder.add(self._get(self.radix, index), self._get(self.offset, word(0))), larger)
+        swap_index = builder.sub(builder.add(self._get(self.first, index), left_position), word(1))
         compare, impossible = self._blocks("compare", "impossible")
-        chosen = build.switch(swap, impossible)
+        switch = builder.switch(swap_index, impossible)
         for number, neighbours in enumerate(self.swaps):
             (block,) = self._blocks(f"swap{number}")
-            chosen.add_case(word(number), block)
-            build.position_at_end(block)
-            store_words(build, self.current, self.writer.swapped(self._read(self.current), neighbours))
-            build.branch(compare)
-        build.position_at_end(impossible)
-        build.unreachable()
-        build.position_at_end(compare)
+            switch.add_case(word(number), block)
+            builder.position_at_end(block)
+            store_words(builder, self.current, self.writer.swapped(self._read(self.current), neighbours))
+            builder.branch(compare)
+        builder.position_at_end(impossible)
+        builder.unreachable()
+        builder.position_at_end(compare)
         self._keep_smaller()
-        build.branch(visit)
+        builder.branch(visit)
 
     def _keep_smaller(self) -> None:
         """Replace the best state by the current one if that is smaller, comparing the first word first."""
-        build = self.build
+        builder = self.build
         current = self._read(self.current)
         best = self._read(self.best)
-        smaller = ir.Constant(BIT, 0)
-        for new, old in zip(reversed(current), reversed(best), strict=True):
-            same = build.icmp_unsigned("==", new, old)
-            smaller = build.select(same, smaller, build.icmp_unsigned("<", new, old))
-        store_words(build, self.best, [build.select(smaller, *pair) for pair in zip(current, best, strict=True)])
+        is_smaller = ir.Constant(BIT, 0)
+        for current_word, best_word in zip(reversed(current), reversed(best), strict=True):
+            is_equal = builder.icmp_unsigned("==", current_word, best_word)
+            is_smaller = builder.select(is_equal, is_smaller, builder.icmp_unsigned("<", current_word, best_word))
+        store_words(builder, self.best, [builder.select(is_smaller, *pair) for pair in zip(current, best, strict=True)])
 
     # Blocks and memory
 
@@ -197,12 +195,11 @@ class Arrangements:
         return [self.build.append_basic_block(name) for name in names]
 
     def _array(self, size: int) -> ir.Value:
-        """Reserve so many words on the stack. A single variable is an array of one."""
+        """Reserve `size` words on the stack. A single variable is an array of one word."""
         with self.build.goto_entry_block():
             return self.build.alloca(WORD, size)
 
     def _read(self, array: ir.Value) -> list[ir.Value]:
-        """Load the state that an array holds."""
         return load_words(self.build, array, len(self.words))
 
     def _get(self, array: ir.Value, place: ir.Value) -> ir.Value:

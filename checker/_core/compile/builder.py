@@ -1,9 +1,8 @@
-"""A fast instruction builder. It formats the frequent instructions as text at once, and reuses repeats within a block.
+"""A faster replacement for llvmlite's `IRBuilder`, with which this package emits LLVM IR.
 
-llvmlite's own instructions can be edited and renamed, and building them takes longer than a short search does.
-
-So `Builder` overrides the methods that are called most. Each returns an `_Instruction`, which is only a line of IR such
-as `%v3 = add i64 %v1, %v2`. `_binary`, `_comparison` and `_conversion` make those methods.
+llvmlite's instructions can be edited and renamed, and building them takes longer than a short search does. So `Builder`
+overrides the methods that are called most. Each override formats its instruction as text at once, such as `%v3 = add
+i64 %v1, %v2`, and reuses an identical instruction from the same block.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ _RELATIONS: Final = {"==": "eq", "!=": "ne", "<": "{}lt", "<=": "{}le", ">": "{}
 
 
 def constant(kind: ir.Type, value: int) -> ir.Constant:
-    """A number, or a vector of equal ones."""
+    """Return an integer constant. For a vector type, every lane has the value."""
     if isinstance(kind, ir.VectorType):
         return _constant(kind.element.width, kind.count, value)
     return _constant(kind.width, 0, value)
@@ -28,12 +27,12 @@ def constant(kind: ir.Type, value: int) -> ir.Constant:
 
 @lru_cache(maxsize=2**12)
 def _constant(bits: int, lanes: int, value: int) -> ir.Constant:
-    """An integer of so many bits, or a vector of `lanes` equal ones if that is not 0."""
-    kind = ir.IntType(bits)
+    """Return an integer that is `bits` wide, or a vector of equal integers if `lanes` is not 0."""
+    ir_type = ir.IntType(bits)
     if not lanes:
-        return ir.Constant(kind, int(value))
-    vector = ir.FormattedConstant(kind, f"splat ({kind} {int(value)})")
-    vector.type = ir.VectorType(kind, lanes)  # the constructor would spell out every lane
+        return ir.Constant(ir_type, int(value))
+    vector = ir.FormattedConstant(ir_type, f"splat ({ir_type} {int(value)})")
+    vector.type = ir.VectorType(ir_type, lanes)  # the constructor would spell out every lane
     return vector
 
 
@@ -66,11 +65,13 @@ def _binary(operation: str) -> Callable[..., ir.Value]:
 
 def _comparison(sign: str) -> Callable[..., ir.Value]:
     """Make the method that compares signed (`s`) or unsigned (`u`) numbers."""
-    names = {relation: name.format(sign) for relation, name in _RELATIONS.items()}
+    llvm_names = {relation: name.format(sign) for relation, name in _RELATIONS.items()}
 
     def write(self: Builder, relation: str, left: ir.Value, right: ir.Value) -> ir.Value:
-        kind = _bits(left.type.count) if isinstance(left.type, ir.VectorType) else _BIT
-        return self._pure(kind, f"icmp {names[relation]} {left.type} {left.get_reference()}, {right.get_reference()}")
+        ir_type = _bits(left.type.count) if isinstance(left.type, ir.VectorType) else _BIT
+        return self._pure(
+            ir_type, f"icmp {llvm_names[relation]} {left.type} {left.get_reference()}, {right.get_reference()}"
+        )
 
     return write
 
@@ -88,7 +89,7 @@ def _conversion(operation: str) -> Callable[..., ir.Value]:
 
 @cache
 def _bits(lanes: int) -> ir.VectorType:
-    """The type of a comparison of two vectors: a bit for each lane."""
+    """Return the result type of a comparison of two vectors, which has a bit for each lane."""
     return ir.VectorType(_BIT, lanes)
 
 
@@ -120,15 +121,15 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
 
     def ctpop(self, value: ir.Value) -> ir.Value:
         """Count the bits that are set."""
-        kind = value.type
-        suffix = f"v{kind.count}{kind.element}" if isinstance(kind, ir.VectorType) else str(kind)
-        intrinsic = self.module.declare_intrinsic(f"llvm.ctpop.{suffix}", (), ir.FunctionType(kind, [kind]))
+        ir_type = value.type
+        suffix = f"v{ir_type.count}{ir_type.element}" if isinstance(ir_type, ir.VectorType) else str(ir_type)
+        intrinsic = self.module.declare_intrinsic(f"llvm.ctpop.{suffix}", (), ir.FunctionType(ir_type, [ir_type]))
         return self.call(intrinsic, [value])
 
     def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
-        kind = then.type
-        sides = f"{kind} {then.get_reference()}, {kind} {otherwise.get_reference()}"
-        return self._pure(kind, f"select {condition.type} {condition.get_reference()}, {sides}")
+        ir_type = then.type
+        operands = f"{ir_type} {then.get_reference()}, {ir_type} {otherwise.get_reference()}"
+        return self._pure(ir_type, f"select {condition.type} {condition.get_reference()}, {operands}")
 
     def _pure(self, kind: ir.Type, text: str) -> ir.Value:
         """Append an instruction without side effects, unless this block already has the same one."""

@@ -1,22 +1,25 @@
-"""Emits `canonical`, which maps all states of an orbit to one representative.
+"""Emits the LLVM IR of `canonical`, the function by which a search applies symmetry reduction.
 
-An *orbit* is the states that differ only in the names of the *members* of a scalarset, such as the replicas.
+States that differ only in the names of interchangeable members, such as the replicas, form an orbit. `canonical` maps
+all states of an orbit to the same representative, so the search stores only that state. `native.py` asks for:
 
     canonical(state, out)            reads `state`, then writes `out`; they may be the same
     canonical_many(states, count)    the same for one or more consecutive states, in place
 
-1. Each member of a scalarset gets a key that no permutation changes (orbits.py).
-2. The members are sorted by key, with swaps of neighbours.
-3. Where keys tie, the order is still open. If no swap of tied neighbours changes the state, no order does.
-   Otherwise every order of the tied members is tried, and the smallest state wins (arrangements.py).
+The representative is found in three steps:
+
+    1. Give each member a key that does not depend on any member's name (planned in orbits.py).
+    2. Sort the members by key, with swaps of neighbours.
+    3. Where keys tie, try every order of the tied members and keep the smallest state (arrangements.py).
+       This is skipped if no swap of tied neighbours changes the state, because then no order does.
 
 Two states of one orbit have the same keys, in another order. After step 2 they differ at most in the order of tied
 members, and after step 3 not at all. Keys that tie by chance only cost time.
 
-The same writers produce scalar and vector code, since each takes its width from its operands. Vector code has a *lane*
-for each of several states. All go through steps 1 and 2, and the few whose order is still open go on to scalar code.
+The same Python emits scalar and SIMD code, depending on the types of the operands. SIMD code takes several states
+through steps 1 and 2, one in each lane, and passes the few states that need step 3 to scalar code.
 
-A reduced protocol also has *rewrites*, such as resetting a value that nothing will read. They come before step 1.
+A reduced protocol also has rewrites, such as resetting a value that nothing will read. They are applied before step 1.
 """
 
 from __future__ import annotations
@@ -41,8 +44,8 @@ from tidegauge.model.language.protocol import Step
 
 NAME = "canonical"
 
-# Odd numbers without a pattern (fractional digits of the square roots of 2, 3, 5, 7 and 11): a key of several words is
-# the sum of their products with these.
+# Odd numbers without a pattern (fractional digits of the square roots of 2, 3, 5, 7 and 11). A key of several words is
+# hashed by multiplying each word by a factor, and adding the products.
 _MIX = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F1D36F1, 0x510E527FADE682D1)
 
 
@@ -65,17 +68,17 @@ def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | No
 def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
     """Add `canonical_many` as vector code, after `emit_representative`."""
     function = _declare_many(module)
-    count = packing.words
+    word_count = packing.words
     # The scalar function that finishes a state whose order is still open.
-    untie = module.get_global(NAME)
+    break_ties = module.get_global(NAME)
     if orbits is not None and rewrites:  # `canonical` would apply them a second time
         builder, state, out = _begin(module, "untie")
-        _arrange(builder, orbits, load_words(builder, state, count), out)
-        untie = builder.function
+        _arrange(builder, orbits, load_words(builder, state, word_count), out)
+        break_ties = builder.function
 
-    def body(builder: ir.IRBuilder, index: ir.Value) -> None:
-        states = state_at(builder, function.args[0], index, count)
-        words = emit_rewrites(builder, packing, load_lanes(builder, states, count, VECTOR_LANES), rewrites)
+    def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
+        states = state_at(builder, function.args[0], index, word_count)
+        words = emit_rewrites(builder, packing, load_lanes(builder, states, word_count, VECTOR_LANES), rewrites)
         if orbits is None:
             store_lanes(builder, states, words)
             return
@@ -84,27 +87,27 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
         swaps = [swap for sorting in orbits.sortings for swap in sorting.swaps]
         with each_lane(builder, _still_open(builder, words, swaps, ties)) as lane:
             # The last vector may have lanes beyond the count.
-            is_wanted = builder.icmp_unsigned("<", builder.add(index, lane), function.args[1])
-            with builder.if_then(is_wanted):
-                state = state_at(builder, states, lane, count)
-                builder.call(untie, [state, state])
+            is_in_range = builder.icmp_unsigned("<", builder.add(index, lane), function.args[1])
+            with builder.if_then(is_in_range):
+                state = state_at(builder, states, lane, word_count)
+                builder.call(break_ties, [state, state])
 
-    loop(function, VECTOR_LANES, body)
+    loop(function, VECTOR_LANES, emit_body)
 
 
 def _still_open(
     builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
 ) -> ir.Value:
-    """The lanes in which a swap of tied neighbours changes the state. A swap is skipped if it ties in no lane."""
+    """Return the lanes in which a swap of tied neighbours changes the state. Skip a swap that ties in no lane."""
     open_lanes = []
-    lanes = ir.IntType(VECTOR_LANES)
+    lane_mask_type = ir.IntType(VECTOR_LANES)
     for swap, tie in zip(swaps, ties, strict=True):
-        before = builder.block
-        with builder.if_then(builder.icmp_unsigned("!=", builder.bitcast(tie, lanes), lanes(0))):
-            changes = SwapWriter(builder).changes_any(words, [swap], [tie])
-            inside = builder.block
+        block_before = builder.block
+        with builder.if_then(builder.icmp_unsigned("!=", builder.bitcast(tie, lane_mask_type), lane_mask_type(0))):
+            changes_state = SwapWriter(builder).changes_any(words, [swap], [tie])
+            block_inside = builder.block
         # Where the test was skipped, `tie` is false in every lane, and so is the result.
-        open_lanes.append(joined(builder, {before: tie, inside: changes}))
+        open_lanes.append(joined(builder, {block_before: tie, block_inside: changes_state}))
     return reduce(builder.or_, open_lanes)
 
 
@@ -112,11 +115,11 @@ def emit_one_by_one(module: ir.Module, packing: Packing) -> None:
     """Add `canonical_many` as a loop over `canonical`, which takes no time to compile."""
     function = _declare_many(module)
 
-    def body(builder: ir.IRBuilder, index: ir.Value) -> None:
+    def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
         state = state_at(builder, function.args[0], index, packing.words)
         builder.call(module.get_global(NAME), [state, state])
 
-    loop(function, 1, body)
+    loop(function, 1, emit_body)
 
 
 def _declare_many(module: ir.Module) -> ir.Function:
@@ -124,7 +127,7 @@ def _declare_many(module: ir.Module) -> ir.Function:
 
 
 def _begin(module: ir.Module, name: str) -> tuple[ir.IRBuilder, ir.Value, ir.Value]:
-    """Start a function of a state and an output. Returns its builder and those two arguments."""
+    """Start a function that takes a state and an output address. Return its builder and these two arguments."""
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType()] * 2), name)
     state, out = function.args
     return Builder(function.append_basic_block("entry")), state, out
@@ -140,16 +143,16 @@ def _sorted(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value]) -> tup
     """Emit steps 1 and 2. Returns the words of the sorted state, and for each swap whether its members' keys tie."""
     ties: list[ir.Value] = []
     # All keys are computed before any swap, since they read the unsorted state.
-    keys = KeyWriter(builder, orbits, words)
-    keyed = [(sorting, [keys.key(key) for key in sorting.keys]) for sorting in orbits.sortings]
-    for sorting, values in keyed:
-        words = SwapWriter(builder).sort(words, sorting, values)
-        ties += [builder.icmp_unsigned("==", *pair) for pair in pairwise(values)]
+    key_writer = KeyWriter(builder, orbits, words)
+    keys_by_sorting = [(sorting, [key_writer.key(key) for key in sorting.keys]) for sorting in orbits.sortings]
+    for sorting, key_values in keys_by_sorting:
+        words = SwapWriter(builder).sort(words, sorting, key_values)
+        ties += [builder.icmp_unsigned("==", *pair) for pair in pairwise(key_values)]
     return words, ties
 
 
 class KeyWriter:
-    """Writes the keys of members of one state, or of one in each lane."""
+    """Emits the code that computes the members' sort keys from the packed `words` of a state."""
 
     def __init__(self, builder: ir.IRBuilder, orbits: Orbits, words: Sequence[ir.Value]) -> None:
         self.builder = builder
@@ -158,38 +161,42 @@ class KeyWriter:
         self._namings: dict[Naming, ir.Value] = {}
 
     def key(self, parts: Sequence[KeyWord]) -> ir.Value:
-        """One member's key. A key of several words is hashed to one."""
+        """Emit one member's key. A key of several words is hashed to a single word."""
         values = [self._key_word(part) for part in parts]
         if not values:
             return self._word(0)
         if len(values) == 1:
             return values[0]
-        mixed = []
+        products = []
         for i, value in enumerate(values):
             factor = _MIX[i % len(_MIX)] + 2 * i  # odd, and different for each word
-            mixed.append(self.builder.mul(value, self._word(factor)))
-        return reduce(self.builder.add, mixed)
+            products.append(self.builder.mul(value, self._word(factor)))
+        return reduce(self.builder.add, products)
 
     def _word(self, value: int) -> ir.Value:
         return constant(self.words[0].type, value)
 
     def _key_word(self, part: KeyWord) -> ir.Value:
-        """One word of a key: bits that are copied from the state, and counts of bits, each shifted to its place."""
-        build = self.builder
-        gathered = [
-            build.and_(move(build, self._source(each.source), each.distance), self._word(each.mask))
-            for each in part.gathered
+        """Emit one word of a key, from bits that are copied from the state and from counts of set bits."""
+        builder = self.builder
+        copied_bits = [
+            builder.and_(move(builder, self._source(bit_field.source), bit_field.distance), self._word(bit_field.mask))
+            for bit_field in part.gathered
         ]
-        counted = [move(build, self._count(counted), counted.shift) for counted in part.counted]
-        return reduce(build.or_, [*gathered, *counted])
+        counted = [move(builder, self._count(counted), counted.shift) for counted in part.counted]
+        return reduce(builder.or_, [*copied_bits, *counted])
 
     def _count(self, counted: Counted) -> ir.Value:
-        build = self.builder
-        bits = (build.ctpop(build.and_(self._source(source), self._word(mask))) for source, mask in counted.sources)
-        return reduce(build.add, bits)
+        builder = self.builder
+        bit_counts = (
+            builder.ctpop(builder.and_(self._source(source), self._word(mask))) for source, mask in counted.sources
+        )
+        return reduce(builder.add, bit_counts)
 
     def _source(self, source: Source) -> ir.Value:
-        """The word that a part of a key reads: one of the state, or one that says which cells name a member."""
+        """Return the word that a part of a key reads. That is a word of the state, or a mask from
+        `_emit_naming_mask`.
+        """
         if not isinstance(source, Naming):
             return self.words[source]
         if source not in self._namings:
@@ -197,12 +204,16 @@ class KeyWriter:
         return self._namings[source]
 
     def _naming(self, naming: Naming) -> ir.Value:
-        """A word in which the lowest bit of each field is set if that field names the member."""
+        """Emit a word in which the lowest bit of each field is set if that field names the member, as in `leader ==
+        A`.
+        """
         fields = [
             field
             for field in self.orbits.fields[naming.scalarset]
             if field.word == naming.word and field.low <= naming.member
         ]
-        value = self.words[naming.word]
-        others = [differing(self.builder, value, each, naming.member) for each in fields]
-        return self.builder.xor(reduce(self.builder.or_, others), self._word(sum(each.lowest for each in fields)))
+        state_word = self.words[naming.word]
+        differing_masks = [differing(self.builder, state_word, field, naming.member) for field in fields]
+        return self.builder.xor(
+            reduce(self.builder.or_, differing_masks), self._word(sum(field.lowest for field in fields))
+        )

@@ -1,7 +1,8 @@
-"""Splits the updates of a step by an index that it computes.
+"""Splits the updates of a step by the value of a computed index, so that `expand.py` can emit a `switch`.
 
-`records[epoch] = …` is staged as an update of every record, each with its own test of `epoch`, and reading one is a
-chain of choices. For a known `epoch` few updates are left, so the code branches on it once.
+A compiled protocol has no arrays, only scalar variables called cells. So `records[epoch] = x` becomes an update of
+every record, `records[i] = x if epoch == i else records[i]`, and reading a record becomes a chain of such tests. For a
+known `epoch`, few updates remain. Branching on `epoch` once is therefore faster than making every test.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import rebuilt
 from tidegauge.model.language.expr import Expr, Op
 
-#: Each is a cell's number and its new value.
+#: Pairs of a cell's number and its new value.
 Updates: TypeAlias = Sequence[tuple[int, Expr]]
 
 #: With fewer updates that test the index, a branch costs more than it saves.
@@ -26,7 +27,7 @@ _MOST_CASES: Final = 8
 
 @dataclass(frozen=True, slots=True)
 class Split:
-    """The updates that are `common` to all values of the `index`, and the others for each value."""
+    """A step's updates, divided into the `common` updates and the `cases` for each value of the `index`."""
 
     index: Expr
     common: Updates
@@ -35,26 +36,26 @@ class Split:
 
 def split(updates: Updates) -> Split | None:
     """Split the updates by the index that most of them test. Returns None if that would not pay."""
-    tested = Counter(index for _, value in updates for index in dict.fromkeys(_indexes(value)))
-    index, count = max(tested.items(), key=lambda each: each[1], default=(ex.TRUE, 0))
-    if count < _FEWEST or index.high - index.low >= _MOST_CASES:
+    test_counts = Counter(index for _, value in updates for index in dict.fromkeys(_indexes(value)))
+    index, test_count = max(test_counts.items(), key=lambda index_and_count: index_and_count[1], default=(ex.TRUE, 0))
+    if test_count < _FEWEST or index.high - index.low >= _MOST_CASES:
         return None
-    dependent = {index: None}  # an ordered set, in which each node follows its arguments
+    dependent_nodes = {index: None}  # an ordered set, in which each node follows its arguments
     for node in ex.walk(value for _, value in updates):
-        if any(arg in dependent for arg in node.args):
-            dependent[node] = None
+        if any(arg in dependent_nodes for arg in node.args):
+            dependent_nodes[node] = None
     # For each value of the index, substitute it in the dependent nodes, which simplifies them.
     cases: dict[int, Updates] = {}
-    for number in range(index.low, index.high + 1):
-        known = {index: ex.constant(number, index.sort)}
-        for node in list(dependent)[1:]:
-            known[node] = rebuilt(node, tuple(known.get(arg, arg) for arg in node.args))
-        cases[number] = [(cell, known[value]) for cell, value in updates if value in known]
-    return Split(index, [(cell, value) for cell, value in updates if value not in dependent], cases)
+    for index_value in range(index.low, index.high + 1):
+        simplified = {index: ex.constant(index_value, index.sort)}
+        for node in list(dependent_nodes)[1:]:
+            simplified[node] = rebuilt(node, tuple(simplified.get(arg, arg) for arg in node.args))
+        cases[index_value] = [(cell, simplified[value]) for cell, value in updates if value in simplified]
+    return Split(index, [(cell, value) for cell, value in updates if value not in dependent_nodes], cases)
 
 
 def _indexes(value: Expr) -> Iterator[Expr]:
-    """Yield the numbers that the expression's outermost conditions compare with a constant."""
+    """Yield the subexpressions that the outermost conditions of `value` compare with a constant."""
     if value.op is Op.EQUAL and value.args[1].is_constant:
         yield value.args[0]
     elif value.op in (Op.IF, Op.NOT, Op.AND, Op.OR):

@@ -1,8 +1,12 @@
-"""Rewrites comparisons so that they test whole words of a packed state, without extracting cells.
+"""Turns comparisons into tests on whole words of a packed state, so that one instruction checks several variables.
 
-A conjunction of `cell = constant` over cells of one word is `(word & mask) == bits`. A conjunction of `cell = cell`
-over cells at one distance is `((word >> distance) ^ word) & mask == 0`. A disjunction is the negation of the
-conjunction of its negated parts. What fits neither form stays an expression.
+A packed state holds many scalar variables, called cells, in each 64-bit word. Two kinds of conjunction can be tested
+without extracting the cells:
+
+    a == 1 and b == 0, both in one word          (word & mask) == bits                       `Bits`
+    a == c and b == d, both equally far apart    ((word >> distance) ^ word) & mask == 0     `Copies`
+
+Anything else stays an expression. `expressions.py` emits the tests, and handles a disjunction by De Morgan's law.
 """
 
 from __future__ import annotations
@@ -24,9 +28,9 @@ class Bits:
     bits: int
 
     def fits(self, other: Bits) -> bool:
-        """Whether both tests can be merged: they are on the same word, and do not contradict each other."""
-        both = self.mask & other.mask
-        return self.word == other.word and self.bits & both == other.bits & both
+        """Return whether the tests can be merged, because they read the same word and do not contradict each other."""
+        shared_mask = self.mask & other.mask
+        return self.word == other.word and self.bits & shared_mask == other.bits & shared_mask
 
     def __or__(self, other: Bits) -> Bits:
         return Bits(self.word, self.mask | other.mask, self.bits | other.bits)
@@ -74,13 +78,13 @@ class Conjunction:
                 self.others.append(test)
 
 
-def _merge(known: list[_Mergeable], new: _Mergeable) -> None:
-    """Add a test to the list, merged into the first one that it fits, if any."""
-    for index, old in enumerate(known):
-        if old.fits(new):
-            known[index] = old | new
+def _merge(known: list[_Mergeable], new_test: _Mergeable) -> None:
+    """Merge the new test into the first test that it fits, or else append it."""
+    for index, old_test in enumerate(known):
+        if old_test.fits(new_test):
+            known[index] = old_test | new_test
             return
-    known.append(new)
+    known.append(new_test)
 
 
 def conjunction_of(conjuncts: Iterable[Expr], packing: Packing) -> Conjunction:
@@ -93,7 +97,7 @@ def conjunction_of(conjuncts: Iterable[Expr], packing: Packing) -> Conjunction:
 
 
 def conjuncts_of(expr: Expr) -> Iterator[Expr]:
-    """The parts that must all hold, negated disjunctions included."""
+    """Yield the parts that must all hold. `not (a or b)` counts as `not a and not b`."""
     if expr.op is Op.AND:
         for arg in expr.args:
             yield from conjuncts_of(arg)
@@ -105,7 +109,7 @@ def conjuncts_of(expr: Expr) -> Iterator[Expr]:
 
 
 def test_of(expr: Expr, packing: Packing) -> Test:
-    """The expression as a test on words, or the expression itself if it has no such form."""
+    """Return the expression as a test on words, or unchanged if it has no such form."""
     match expr.op:
         case Op.READ:  # a Boolean cell, which is true if its bit is set
             position = packing.positions[expr.value]
@@ -118,15 +122,15 @@ def test_of(expr: Expr, packing: Packing) -> Test:
             return expr
 
 
-def _opposite(test: Test, expr: Expr) -> Test:
-    """The negation of a test of one bit. For any other test, `expr`."""
+def _opposite(test: Test, fallback: Expr) -> Test:
+    """Return the negation of a test of a single bit. For any other test, return the fallback."""
     if isinstance(test, Bits) and test.mask.bit_count() == 1:
         return Bits(test.word, test.mask, test.mask ^ test.bits)
-    return expr
+    return fallback
 
 
 def _equal(expr: Expr, packing: Packing) -> Test:
-    """The test for a cell that equals a constant or a cell with the same coding. For any other equation, `expr`."""
+    """Return the test that a cell equals a constant, or a cell with the same encoding. Otherwise return `expr`."""
     left, right = expr.args
     position = packing.positions[left.value]
     low = packing.protocol.cells[left.value].domain.low
@@ -140,13 +144,15 @@ def _equal(expr: Expr, packing: Packing) -> Test:
 
 
 def same_coding(one: int, other: int, packing: Packing) -> bool:
-    """Whether two cells code every value alike and take the same number of bits."""
+    """Return whether two cells encode every value alike and take the same number of bits."""
     domains = [packing.protocol.cells[cell].domain for cell in (one, other)]
     return domains[0].low == domains[1].low and domains[0].bits == domains[1].bits
 
 
 def copy_of(source: int, target: int, packing: Packing) -> Copies:
-    """The test that cell `target` equals cell `source`. It also says how to copy the one to the other."""
-    origin = packing.positions[source]
-    place = packing.positions[target]
-    return Copies(place.word, origin.word, place.shift - origin.shift, place.mask)
+    """Return the test that cell `target` equals cell `source`. Its shift and mask also serve to copy the source."""
+    source_position = packing.positions[source]
+    target_position = packing.positions[target]
+    return Copies(
+        target_position.word, source_position.word, target_position.shift - source_position.shift, target_position.mask
+    )

@@ -1,15 +1,17 @@
-"""Emits the functions that count coverage over stored states.
+"""Compiles the functions that count, over a search's stored states, how often actions are enabled and what blocks them.
 
-coverage(states, count, counters)    adds to the counters of `tidegauge.checker._core.results.coverage.coverage_of`
-swap_0(states, count), swap_1, …     swap two members in each of the states, to go through their orbits
+    coverage(states, count, counters)    adds to the counters that `results.coverage.coverage_of` reads
+    swap_0_0(states, count), …           each swaps two interchangeable members, such as replicas, in every state
 
-For each action, `coverage` counts where it is enabled, where each conjunct of its guard is false, and where that
-conjunct alone blocks it. A *choice* is a call of `where` in the action, whose two outcomes are counted too.
+For each action, `coverage` counts the states in which it is enabled, in which each conjunct of its guard is false, and
+in which that conjunct alone blocks it. It also counts both outcomes of each choice, which is a conditional value
+(`where`) in the action.
 
-Under symmetry, a stored state stands for its *orbit*: all its permutations. The caller visits those by swaps.
+Under symmetry, a stored state stands for all its permutations. `explore/core/coverage_counts.py`, which runs the code,
+uses the swaps to visit them.
 
-`coverage` takes eight states at a time, in the lanes of vectors, so the value of a condition is eight bits. Unused
-lanes at the end are masked, but still read: the array must be padded to a multiple of eight.
+`coverage` takes eight states at a time in SIMD lanes, so the value of a condition is eight bits. Unused lanes at the
+end are masked, but still read, so the array must be padded to a multiple of eight states.
 """
 
 from __future__ import annotations
@@ -63,18 +65,23 @@ def compile_coverage(
     packing: Packing, guards: Sequence[ActionGuards], group: Group, cache: Cache, stored: int | None = None
 ) -> NativeCoverage:
     """Compile the counting function and the group's swaps. The code is not optimised for few `stored` states."""
-    start = time.perf_counter()
-    # Each component of the group has its `own` list of swaps, which is one shorter than its list of members.
+    start_time = time.perf_counter()
+    # A component of the group is a set of interchangeable members. With n members it has n - 1 swaps.
     swaps = [sorting.swaps for sorting in Orbits(packing, group).sortings]
-    names = [[f"swap_{part}_{number}" for number in range(len(own))] for part, own in enumerate(swaps)]
-    flat = list(chain(*names))
-    text = _source(packing, guards, dict(zip(flat, chain(*swaps), strict=True)))
+    names = [
+        [f"swap_{component}_{number}" for number in range(len(component_swaps))]
+        for component, component_swaps in enumerate(swaps)
+    ]
+    all_names = list(chain(*names))
+    ir_text = _source(packing, guards, dict(zip(all_names, chain(*swaps), strict=True)))
     # The code sees every permutation of each stored state.
-    images = None if stored is None else stored * prod(factorial(len(own) + 1) for own in swaps)
-    content = object_for_scan(cache, CACHE_KIND, (text, code_hash(__name__)), text, images)
-    loaded = load_object(content, [NAME, *flat])
-    addresses = tuple(tuple(loaded.addresses[name] for name in own) for own in names)
-    return NativeCoverage(packing.words, loaded.addresses[NAME], addresses, time.perf_counter() - start, loaded)
+    permuted_states = (
+        None if stored is None else stored * prod(factorial(len(component_swaps) + 1) for component_swaps in swaps)
+    )
+    object_file = object_for_scan(cache, CACHE_KIND, (ir_text, code_hash(__name__)), ir_text, permuted_states)
+    loaded = load_object(object_file, [NAME, *all_names])
+    addresses = tuple(tuple(loaded.addresses[name] for name in component_names) for component_names in names)
+    return NativeCoverage(packing.words, loaded.addresses[NAME], addresses, time.perf_counter() - start_time, loaded)
 
 
 def _source(packing: Packing, guards: Sequence[ActionGuards], swaps: dict[str, Swap]) -> str:
@@ -89,8 +96,8 @@ def _emit_swap(module: ir.Module, name: str, swap: Swap, words: int) -> None:
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType(), WORD]), name)
 
     def body(builder: ir.IRBuilder, index: ir.Value) -> None:
-        place = state_at(builder, function.args[0], index, words)
-        store_words(builder, place, SwapWriter(builder).swapped(load_words(builder, place, words), swap))
+        address = state_at(builder, function.args[0], index, words)
+        store_words(builder, address, SwapWriter(builder).swapped(load_words(builder, address, words), swap))
 
     loop(function, 1, body)
 
@@ -111,74 +118,76 @@ def _emit_count(module: ir.Module, packing: Packing, guards: Sequence[ActionGuar
 
 
 def _lanes_in_use(builder: ir.IRBuilder, index: ir.Value, count: ir.Value) -> ir.Value:
-    """A bit for each of the eight states from `index` on that is below `count`."""
-    left = builder.sub(count, index)
-    low_bits = builder.sub(builder.shl(word(1), left), word(1))
-    all_of_them = builder.icmp_unsigned(">=", left, word(LANES))
-    return builder.trunc(builder.select(all_of_them, word((1 << LANES) - 1), low_bits), _LANE_MASK)
+    """Return a mask with a bit for each of the eight states from `index` on that is below `count`."""
+    remaining_states = builder.sub(count, index)
+    low_bits = builder.sub(builder.shl(word(1), remaining_states), word(1))
+    is_full_vector = builder.icmp_unsigned(">=", remaining_states, word(LANES))
+    return builder.trunc(builder.select(is_full_vector, word((1 << LANES) - 1), low_bits), _LANE_MASK)
 
 
 class _Count:
-    """Adds the counts of eight states to the counters."""
+    """Emits the code that adds the counts of eight states to the counters."""
 
     def __init__(self, builder: ir.IRBuilder, emitter: Emitter, lanes: ir.Value, counters: ir.Value) -> None:
         self.builder = builder
         self.emitter = emitter
         self.lanes = lanes
         self.counters = counters
-        self.next = 0  # the index of the next counter
+        self.next = 0
 
     def emit(self, guards: Sequence[ActionGuards]) -> None:
-        for each in guards:
-            self._action(each)
+        for action_guards in guards:
+            self._action(action_guards)
 
     def _action(self, guards: ActionGuards) -> None:
         """Emit the counts of one action, in the order in which `coverage_of` reads them."""
-        build = self.builder
-        enabled: list[ir.Value] = []
+        builder = self.builder
+        enabled_masks: list[ir.Value] = []
         # For each conjunct, a mask for each step: the states in which it is false, and in which no other one is.
-        false: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
-        alone: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
+        false_masks: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
+        sole_blocker_masks: list[list[ir.Value]] = [[] for _ in guards.conjuncts]
         for step in guards.steps:
             truths = {number: self._truth(expr) for number, expr in step.items()}
             all_true, one_false = self._all_and_all_but_one(list(truths.values()))
-            enabled.append(all_true)
-            for number, true in truths.items():
-                untrue = build.not_(true)
-                false[number].append(build.and_(self.lanes, untrue))
-                alone[number].append(build.and_(one_false, untrue))
+            enabled_masks.append(all_true)
+            for number, is_true in truths.items():
+                is_false = builder.not_(is_true)
+                false_masks[number].append(builder.and_(self.lanes, is_false))
+                sole_blocker_masks[number].append(builder.and_(one_false, is_false))
         in_any_step = []
-        if enabled:
-            in_any_step.append(reduce(build.or_, enabled))
+        if enabled_masks:
+            in_any_step.append(reduce(builder.or_, enabled_masks))
         self._add(in_any_step)
-        self._add(enabled)
-        self._add_pairs(false, alone)
-        self._choices(guards, enabled)
+        self._add(enabled_masks)
+        self._add_pairs(false_masks, sole_blocker_masks)
+        self._choices(guards, enabled_masks)
 
     def _choices(self, guards: ActionGuards, enabled: Sequence[ir.Value]) -> None:
         """Count how often each choice is true, and how often false, where its step is enabled."""
-        true: list[list[ir.Value]] = [[] for _ in guards.choices]
-        false: list[list[ir.Value]] = [[] for _ in guards.choices]
-        for is_enabled, chosen in zip(enabled, guards.chosen, strict=True):
-            for number, exprs in chosen.items():
+        true_masks: list[list[ir.Value]] = [[] for _ in guards.choices]
+        false_masks: list[list[ir.Value]] = [[] for _ in guards.choices]
+        for is_enabled, step_choices in zip(enabled, guards.chosen, strict=True):
+            for number, exprs in step_choices.items():
                 truths = [self._truth(expr) for expr in exprs]
-                true[number] += [self.builder.and_(is_enabled, truth) for truth in truths]
-                false[number] += [self.builder.and_(is_enabled, self.builder.not_(truth)) for truth in truths]
-        self._add_pairs(true, false)
+                true_masks[number] += [self.builder.and_(is_enabled, truth) for truth in truths]
+                false_masks[number] += [self.builder.and_(is_enabled, self.builder.not_(truth)) for truth in truths]
+        self._add_pairs(true_masks, false_masks)
 
     def _truth(self, expr: Expr) -> ir.Value:
-        """The value of a condition, as a bit for each state."""
+        """Emit the value of a condition, as a bit for each state."""
         return self.builder.bitcast(self.emitter.value(expr), _LANE_MASK)
 
     def _all_and_all_but_one(self, truths: Sequence[ir.Value]) -> tuple[ir.Value, ir.Value]:
-        """The states in which all conditions are true, and those in which exactly one is false."""
-        build = self.builder
+        """Return the mask of the states in which all conditions are true, and the mask in which exactly one is
+        false.
+        """
+        builder = self.builder
         all_true = self.lanes
         one_false = _LANE_MASK(0)
-        for true in truths:
-            newly = build.and_(all_true, build.not_(true))
-            one_false = build.or_(build.and_(one_false, true), newly)
-            all_true = build.and_(all_true, true)
+        for is_true in truths:
+            first_false = builder.and_(all_true, builder.not_(is_true))
+            one_false = builder.or_(builder.and_(one_false, is_true), first_false)
+            all_true = builder.and_(all_true, is_true)
         return all_true, one_false
 
     def _add_pairs(self, firsts: list[list[ir.Value]], seconds: list[list[ir.Value]]) -> None:
@@ -187,10 +196,10 @@ class _Count:
             self._add(first)
             self._add(second)
 
-    def _add(self, bits: Sequence[ir.Value]) -> None:
-        """Add the number of bits that are set in these values to the next counter."""
-        counts = (self.builder.zext(self.builder.ctpop(each), WORD) for each in bits)
-        number = reduce(self.builder.add, counts, word(0))
-        place = self.builder.gep(self.counters, [word(self.next)], source_etype=WORD)
-        self.builder.store(self.builder.add(self.builder.load(place, typ=WORD), number), place)
+    def _add(self, masks: Sequence[ir.Value]) -> None:
+        """Add the number of set bits in these masks to the next counter."""
+        counts = (self.builder.zext(self.builder.ctpop(mask), WORD) for mask in masks)
+        total = reduce(self.builder.add, counts, word(0))
+        address = self.builder.gep(self.counters, [word(self.next)], source_etype=WORD)
+        self.builder.store(self.builder.add(self.builder.load(address, typ=WORD), total), address)
         self.next += 1

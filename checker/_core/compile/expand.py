@@ -1,10 +1,13 @@
-"""Emits `expand`, which writes the successor of each enabled step, one after the other.
+"""Emits the LLVM IR of `expand`, the successor function that a search calls for every state.
 
-expand(state, successors, step_ids) -> count, or -(step + 1) if that enabled step assigns outside a domain
+    expand(state, successors, step_ids) -> count, or -(step + 1) if that enabled step assigns outside a domain
+
+A step is an action with concrete arguments. It updates cells, the scalar variables that are packed into a state's
+64-bit words. `expand` writes the successor and the number of each enabled step, one after the other.
 
 The code is a tree of tests, which `guards.py` plans, with one step at each leaf. A leaf checks the ranges of the step's
-assignments, and then computes the successor word by word: `Changes` sorts a word's updates into masks, and `WordWriter`
-emits those.
+assignments, and then computes the successor word by word. `Changes` turns a word's updates into masks, and `WordWriter`
+emits the instructions that apply the masks. `native.py` compiles the result.
 """
 
 from __future__ import annotations
@@ -34,7 +37,7 @@ from tidegauge.model.language.protocol import Protocol, Step, Update
 
 NAME = "expand"
 
-#: A nested choice is emitted once for each path to it, and the paths double with every level.
+#: How deeply conditional updates may nest. Each is emitted once for each path to it, and the paths double per level.
 MOST_CHOICES = 8
 
 _STEP_ID = ir.IntType(16)
@@ -51,7 +54,7 @@ def emit_expand(module: ir.Module, protocol: Protocol, packing: Packing, *, _to_
 
 
 class _Expand:
-    """One function under construction. The number of successors so far is threaded through the blocks."""
+    """Emits the body of `expand`. Its methods pass along `count`, the IR value of the number of successors so far."""
 
     def __init__(self, function: ir.Function, protocol: Protocol, packing: Packing, to_optimise: bool) -> None:
         self.state, self.successors, self.step_ids = function.args
@@ -60,12 +63,12 @@ class _Expand:
         self.to_optimise = to_optimise
         self.builder = (Builder if to_optimise else QuickBuilder)(function.append_basic_block("entry"))
         self.words = load_words(self.builder, self.state, packing.words)
-        assigned = [protocol.cells[update.cell].domain for step in protocol.steps for update in step.updates]
-        computed = [expr for step in protocol.steps for expr in step.expressions()]
-        self.emitter = Emitter(self.builder, packing, number_type(computed, assigned), self.words)
+        assigned_domains = [protocol.cells[update.cell].domain for step in protocol.steps for update in step.updates]
+        expressions = [expr for step in protocol.steps for expr in step.expressions()]
+        self.emitter = Emitter(self.builder, packing, number_type(expressions, assigned_domains), self.words)
         self.writer = WordWriter(self.emitter)
         self.fault = function.append_basic_block("fault")
-        self.faults: dict[ir.Block, ir.Value] = {}  # for each block that may jump to `fault`, the result to return
+        self.faults: dict[ir.Block, ir.Value] = {}  # by the block that may jump to `error_block`
 
     def emit(self) -> None:
         count = self._nodes(plan(self.protocol.steps), word(0))
@@ -85,17 +88,17 @@ class _Expand:
     def _branch(self, node: Node, count: ir.Value) -> ir.Value:
         """Emit the test of a node's conditions, and what they guard. Returns the number of successors after it."""
         condition = self.emitter.all_of(node.conditions)
-        before = self.builder.block
-        inside = self.builder.append_basic_block()
-        after = self.builder.append_basic_block()
-        self.builder.cbranch(condition, inside, after)
-        self.builder.position_at_end(inside)
+        block_before = self.builder.block
+        block_inside = self.builder.append_basic_block()
+        block_after = self.builder.append_basic_block()
+        self.builder.cbranch(condition, block_inside, block_after)
+        self.builder.position_at_end(block_inside)
         with self.emitter.branch():
             count_inside = self._nodes(node.inside, count) if isinstance(node, Branch) else self._leaf(node, count)
-        last = self.builder.block
-        self.builder.branch(after)
-        self.builder.position_at_end(after)
-        return joined(self.builder, {before: count, last: count_inside})
+        last_block = self.builder.block
+        self.builder.branch(block_after)
+        self.builder.position_at_end(block_after)
+        return joined(self.builder, {block_before: count, last_block: count_inside})
 
     def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
         """Emit one enabled step. Returns the number of successors after it."""
@@ -105,7 +108,7 @@ class _Expand:
         return self.builder.add(count, word(1))
 
     def _check(self, step: Step) -> None:
-        """Emit a range check for each assignment that staging has not proved to stay in its domain."""
+        """Emit a range check for each assignment that is not already proved to stay in its domain."""
         for update in step.updates:
             if not update.proved and update.value.sort != BOOL:
                 self._check_one(step, update)
@@ -113,44 +116,47 @@ class _Expand:
     def _check_one(self, step: Step, update: Update) -> None:
         domain = self.protocol.cells[update.cell].domain
         value = self.emitter.value(update.value)
-        kind = self.emitter.number
-        code = self.builder.sub(value, ir.Constant(kind, domain.low))
+        ir_type = self.emitter.number
+        code = self.builder.sub(value, ir.Constant(ir_type, domain.low))
         # As an unsigned number, a value below the domain is too large as well.
-        outside = self.builder.icmp_unsigned(">", code, ir.Constant(kind, domain.high - domain.low))
+        is_outside = self.builder.icmp_unsigned(">", code, ir.Constant(ir_type, domain.high - domain.low))
         self.faults[self.builder.block] = word(-(step.number + 1))
-        inside = self.builder.append_basic_block()
-        self.builder.cbranch(outside, self.fault, inside)
-        self.builder.position_at_end(inside)
+        block_inside = self.builder.append_basic_block()
+        self.builder.cbranch(is_outside, self.fault, block_inside)
+        self.builder.position_at_end(block_inside)
 
     def _updated(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
-        """The words after the updates. Optimised code switches on an index that many of them test (cases.py)."""
+        """Return the words after the updates. Optimised code switches on an index that many updates test (cases.py)."""
         if not self.to_optimise:
             return self.writer._words_changed(words, updates, choices=1)
-        by_index = split(updates)
-        if by_index is None:
+        case_split = split(updates)
+        if case_split is None:
             return self.writer.words_changed(words, updates)
-        words = self._updated(words, by_index.common)
-        index = self.emitter.value(by_index.index)
-        blocks = {number: self.builder.append_basic_block() for number in by_index.cases}
-        switch = self.builder.switch(index, blocks[by_index.index.high])
-        after = self.builder.append_basic_block()
-        ends = {}
+        words = self._updated(words, case_split.common)
+        index = self.emitter.value(case_split.index)
+        blocks = {number: self.builder.append_basic_block() for number in case_split.cases}
+        switch = self.builder.switch(index, blocks[case_split.index.high])
+        block_after = self.builder.append_basic_block()
+        words_by_block = {}
         for number, block in blocks.items():
             switch.add_case(constant(index.type, number), block)
             self.builder.position_at_end(block)
             with self.emitter.branch():
-                ends[block] = self.writer.words_changed(words, by_index.cases[number])
-            self.builder.branch(after)
-        self.builder.position_at_end(after)
-        return [joined(self.builder, {block: each[at] for block, each in ends.items()}) for at in range(len(words))]
+                words_by_block[block] = self.writer.words_changed(words, case_split.cases[number])
+            self.builder.branch(block_after)
+        self.builder.position_at_end(block_after)
+        return [
+            joined(self.builder, {block: case_words[i] for block, case_words in words_by_block.items()})
+            for i in range(len(words))
+        ]
 
     def _write(self, step: Step, count: ir.Value) -> None:
         """Store the step's successor and its number at position `count`."""
-        words = self._updated(self.words, [(each.cell, each.value) for each in step.updates])
-        target = self.builder.mul(count, word(self.packing.words))
-        store_words(self.builder, self.builder.gep(self.successors, [target], source_etype=WORD), words)
-        place = self.builder.gep(self.step_ids, [count], source_etype=_STEP_ID)
-        self.builder.store(ir.Constant(_STEP_ID, step.number), place)
+        words = self._updated(self.words, [(update.cell, update.value) for update in step.updates])
+        word_offset = self.builder.mul(count, word(self.packing.words))
+        store_words(self.builder, self.builder.gep(self.successors, [word_offset], source_etype=WORD), words)
+        step_address = self.builder.gep(self.step_ids, [count], source_etype=_STEP_ID)
+        self.builder.store(ir.Constant(_STEP_ID, step.number), step_address)
 
 
 class WordWriter:
@@ -162,54 +168,56 @@ class WordWriter:
         self.packing = emitter.packing
 
     def words_changed(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
-        """As `changed`, for every word of a state."""
+        """Return all words of a state after the updates."""
         return self._words_changed(words, updates, MOST_CHOICES)
 
     def _words_changed(self, words: Sequence[ir.Value], updates: Updates, choices: int) -> list[ir.Value]:
-        changed = []
-        for number, base in enumerate(words):
-            of_word = [(cell, value) for cell, value in updates if self.packing.positions[cell].word == number]
-            changed.append(self.changed(base, of_word, choices))
-        return changed
+        new_words = []
+        for number, old_word in enumerate(words):
+            word_updates = [(cell, value) for cell, value in updates if self.packing.positions[cell].word == number]
+            new_words.append(self.changed(old_word, word_updates, choices))
+        return new_words
 
     def changed(self, base: ir.Value, updates: Sequence[tuple[int, Expr]], choices: int = MOST_CHOICES) -> ir.Value:
-        """The word `base` after these updates of its cells. All reads are of the state before the step.
+        """Return the word `base` after these updates of its cells. All reads see the state before the step.
 
-        Conditionals up to a depth of `choices` select between whole words, so that cells with one condition share it.
+        Conditionals up to a depth of `choices` select between whole words, so that cells with the same condition share
+        a single `select`.
         """
         changes = Changes(self.packing, updates, may_choose=choices > 0)
-        result = self._plain(base, changes)
+        new_word = self._plain(base, changes)
         for condition, (then, otherwise) in changes.choices.items():
-            sides = [self.changed(result, side, choices - 1) for side in (then, otherwise)]
-            result = self.builder.select(self.emitter.value(condition), *sides)
-        return result
+            sides = [self.changed(new_word, side, choices - 1) for side in (then, otherwise)]
+            new_word = self.builder.select(self.emitter.value(condition), *sides)
+        return new_word
 
     def _plain(self, base: ir.Value, changes: Changes) -> ir.Value:
-        """Apply all changes except the conditional ones."""
-        build = self.builder
-        result = base
-        kind = base.type
+        builder = self.builder
+        new_word = base
+        ir_type = base.type
         if changes.cleared:
-            result = build.and_(result, constant(kind, ~changes.cleared & ((1 << WORD_BITS) - 1)))
+            new_word = builder.and_(new_word, constant(ir_type, ~changes.cleared & ((1 << WORD_BITS) - 1)))
         if changes.constant:
-            result = build.or_(result, constant(kind, changes.constant))
+            new_word = builder.or_(new_word, constant(ir_type, changes.constant))
         for (source, distance), mask in changes.copies.items():
-            result = build.or_(result, build.and_(self.emitter.shifted(source, distance), constant(kind, mask)))
+            new_word = builder.or_(
+                new_word, builder.and_(self.emitter.shifted(source, distance), constant(ir_type, mask))
+            )
         for cell, value in changes.computed:
-            result = build.or_(result, self._placed(cell, value))
+            new_word = builder.or_(new_word, self._placed(cell, value))
         if changes.increment:
-            result = build.add(result, constant(kind, changes.increment))
-        return result
+            new_word = builder.add(new_word, constant(ir_type, changes.increment))
+        return new_word
 
     def _placed(self, cell: int, expr: Expr) -> ir.Value:
-        """The code of a value, shifted to the cell's position."""
-        build = self.builder
+        """Emit a value as the cell stores it: minus the lowest value of its domain, and shifted to its position."""
+        builder = self.builder
         position = self.packing.positions[cell]
         value = self.emitter.value(expr)
         low = self.packing.protocol.cells[cell].domain.low
         if expr.sort != BOOL and low:
-            value = build.sub(value, constant(self.emitter.number, low))
-        return move(build, build.zext(value, self.emitter.word), position.shift)
+            value = builder.sub(value, constant(self.emitter.number, low))
+        return move(builder, builder.zext(value, self.emitter.word), position.shift)
 
 
 class Changes:

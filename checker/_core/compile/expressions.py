@@ -1,9 +1,13 @@
-"""Compiles expressions to instructions. A Boolean is one bit, and a number is its value, not its packed code.
+"""Compiles a protocol's expressions to LLVM instructions that read a packed state.
 
-A node is computed where it is first needed, and reused in every block which that block dominates. So code that opens a
-branch must call `Emitter.branch`, which forgets the values that are computed inside.
+The other modules of this package use `Emitter` for guards, assigned values and invariants. A packed state is a few
+64-bit words, in which each cell (a scalar variable) is a bit field. In the emitted code, a Boolean is one bit, and a
+number is its decoded value.
 
-`nsw` tells LLVM that a signed operation does not overflow, which `number_type` ensures.
+A subexpression is computed where it is first needed, and reused in every block which that block dominates. So code that
+opens a branch must call `Emitter.branch`, which forgets the values that are computed inside.
+
+The flag `nsw` tells LLVM that a signed operation does not overflow, which `number_type` ensures.
 """
 
 from __future__ import annotations
@@ -31,7 +35,7 @@ def word(value: int) -> ir.Constant:
 
 
 def number_type(roots: Iterable[Expr], assigned: Iterable[Scalar] = ()) -> ir.IntType:
-    """The narrowest machine integer that holds every node below the roots, and the code of every assigned cell."""
+    """Return the narrowest machine integer that holds every subexpression of the roots, and every assigned domain."""
     bounds = [(0, 0)]
     bounds += [(node.low, node.high) for node in walk(roots)]
     bounds += [(domain.low, domain.high) for domain in assigned]
@@ -44,9 +48,9 @@ def number_type(roots: Iterable[Expr], assigned: Iterable[Scalar] = ()) -> ir.In
 
 
 def load_words(builder: ir.IRBuilder, state: ir.Value, count: int) -> list[ir.Value]:
-    """The words of the state at an address."""
-    places = (builder.gep(state, [word(number)], source_etype=WORD) for number in range(count))
-    return [builder.load(place, typ=WORD) for place in places]
+    """Load the `count` words of the state at an address."""
+    addresses = (builder.gep(state, [word(number)], source_etype=WORD) for number in range(count))
+    return [builder.load(address, typ=WORD) for address in addresses]
 
 
 def store_words(builder: ir.IRBuilder, target: ir.Value, words: Sequence[ir.Value]) -> None:
@@ -71,43 +75,43 @@ class Emitter:
         self._known: dict[Expr, ir.Value] = {}
 
     def _lanes(self, kind: ir.IntType) -> ir.Type:
-        """The type itself for one state, or a vector of it for several."""
+        """Return the type itself when emitting for one state, or a vector of it for several states."""
         return ir.VectorType(kind, self.word.count) if isinstance(self.word, ir.VectorType) else kind
 
     @contextmanager
     def branch(self) -> Iterator[None]:
         """Forget afterwards what is computed inside the `with` block."""
-        known = len(self._known)
+        size_before = len(self._known)
         yield
-        while len(self._known) > known:
+        while len(self._known) > size_before:
             self._known.popitem()
 
     def value(self, expr: Expr) -> ir.Value:
-        """The value of an expression: one bit for a Boolean, and otherwise a number."""
-        known = self._known.get(expr)
-        if known is None:
-            known = self._known[expr] = self._computed(expr)
-        return known
+        """Return the value of an expression, emitting its instructions unless they can be reused."""
+        ir_value = self._known.get(expr)
+        if ir_value is None:
+            ir_value = self._known[expr] = self._computed(expr)
+        return ir_value
 
     def all_of(self, conjuncts: Iterable[Expr]) -> ir.Value:
-        """A bit that says whether every conjunct is true."""
+        """Return a bit that says whether every conjunct is true."""
         return self._junction(conjunction_of(conjuncts, self.packing), "and")
 
     def shifted(self, source: int, distance: int) -> ir.Value:
-        """Word number `source`, moved up by `distance` bits, or down if that is negative."""
+        """Return the state's word number `source`, shifted left by `distance` bits, or right if that is negative."""
         return move(self.builder, self.words[source], distance)
 
     # One node
 
     def _computed(self, expr: Expr) -> ir.Value:
-        build = self.builder
+        builder = self.builder
         match expr.op:
             case Op.CONSTANT:
                 return constant(self.bit if expr.sort == BOOL else self.number, expr.value)
             case Op.READ:
                 return self._read(expr)
             case Op.NOT:
-                return build.not_(self.value(expr.args[0]))
+                return builder.not_(self.value(expr.args[0]))
             case Op.AND:
                 return self.all_of([expr])
             case Op.OR:
@@ -115,15 +119,15 @@ class Emitter:
             case Op.EQUAL:
                 return self._equal(expr)
             case Op.LESS:
-                return build.icmp_signed("<", *map(self.value, expr.args))
+                return builder.icmp_signed("<", *map(self.value, expr.args))
             case Op.ADD:
-                return build.add(*map(self.value, expr.args), flags=["nsw"])
+                return builder.add(*map(self.value, expr.args), flags=["nsw"])
             case Op.SUBTRACT:
-                return build.sub(*map(self.value, expr.args), flags=["nsw"])
+                return builder.sub(*map(self.value, expr.args), flags=["nsw"])
             case Op.MULTIPLY:
-                return build.mul(*map(self.value, expr.args), flags=["nsw"])
+                return builder.mul(*map(self.value, expr.args), flags=["nsw"])
             case Op.IF:
-                return build.select(*map(self.value, expr.args))
+                return builder.select(*map(self.value, expr.args))
             case _:
                 assert_never(expr.op)
 
@@ -133,10 +137,10 @@ class Emitter:
         if expr.sort == BOOL:
             return self._bits(Bits(position.word, position.mask, position.mask))
         low = self.packing.protocol.cells[expr.value].domain.low
-        moved = move(self.builder, self.words[position.word], -position.shift)
+        shifted_word = move(self.builder, self.words[position.word], -position.shift)
         if self.number != self.word:
-            moved = self.builder.trunc(moved, self.number)
-        code = self.builder.and_(moved, constant(self.number, (1 << position.bits) - 1))
+            shifted_word = self.builder.trunc(shifted_word, self.number)
+        code = self.builder.and_(shifted_word, constant(self.number, (1 << position.bits) - 1))
         if not low:
             return code
         return self.builder.add(code, constant(self.number, low), flags=["nsw"])
@@ -151,39 +155,41 @@ class Emitter:
     # Conjunctions and disjunctions
 
     def _junction(self, parts: Conjunction, kind: str) -> ir.Value:
-        """A bit that says whether all parts are true (`and`), or whether some part is false (`or`)."""
+        """Emit whether all parts are true (`and`), or whether some part is false (`or`, whose caller negates the
+        parts).
+        """
         is_and = kind == "and"
-        same = "==" if is_and else "!="
-        results = [self._bits(bits, same) for bits in parts.bits]
-        results += [self._copies(copies, same) for copies in parts.copies]
-        results += [self.value(part if is_and else negate(part)) for part in parts.others]
-        if not results:
+        relation = "==" if is_and else "!="
+        test_bits = [self._bits(bits, relation) for bits in parts.bits]
+        test_bits += [self._copies(copies, relation) for copies in parts.copies]
+        test_bits += [self.value(part if is_and else negate(part)) for part in parts.others]
+        if not test_bits:
             return constant(self.bit, is_and)
-        return reduce(self.builder.and_ if is_and else self.builder.or_, results)
+        return reduce(self.builder.and_ if is_and else self.builder.or_, test_bits)
 
-    def _bits(self, bits: Bits, same: str = "==") -> ir.Value:
-        """Compare the masked bits of a word with a constant. `same` is the relation: `==` or `!=`."""
+    def _bits(self, bits: Bits, relation: str = "==") -> ir.Value:
+        """Compare the masked bits of a word with a constant, by `==` or `!=`."""
         masked = self.builder.and_(self.words[bits.word], constant(self.word, bits.mask))
-        return self.builder.icmp_unsigned(same, masked, constant(self.word, bits.bits))
+        return self.builder.icmp_unsigned(relation, masked, constant(self.word, bits.bits))
 
-    def _copies(self, copies: Copies, same: str = "==") -> ir.Value:
+    def _copies(self, copies: Copies, relation: str = "==") -> ir.Value:
         """Compare the masked bits of a word with those of another, shifted word."""
-        moved = self.shifted(copies.source, copies.distance)
-        difference = self.builder.xor(moved, self.words[copies.word])
+        shifted_word = self.shifted(copies.source, copies.distance)
+        difference = self.builder.xor(shifted_word, self.words[copies.word])
         masked = self.builder.and_(difference, constant(self.word, copies.mask))
-        return self.builder.icmp_unsigned(same, masked, constant(self.word, 0))
+        return self.builder.icmp_unsigned(relation, masked, constant(self.word, 0))
 
 
 def move(builder: ir.IRBuilder, value: ir.Value, distance: int) -> ir.Value:
-    """A word moved up by `distance` bits, or down if that is negative."""
+    """Shift a word left by `distance` bits, or right if that is negative."""
     if distance == 0:
         return value
-    places = constant(value.type, abs(distance))
-    return builder.shl(value, places) if distance > 0 else builder.lshr(value, places)
+    shift_count = constant(value.type, abs(distance))
+    return builder.shl(value, shift_count) if distance > 0 else builder.lshr(value, shift_count)
 
 
 def joined(builder: ir.IRBuilder, values: Mapping[ir.Block, ir.Value]) -> ir.Value:
-    """A phi node, which has the value of the block from which control comes."""
+    """Emit a phi node, which has the value of the block from which control comes."""
     phi = builder.phi(next(iter(values.values())).type)
     for block, value in values.items():
         phi.add_incoming(value, block)

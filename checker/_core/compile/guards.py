@@ -1,9 +1,12 @@
-"""Orders the tests of guards, so that one failed test saves the work of many steps.
+"""Arranges the guards of all steps in a decision tree, so that one failed test rules out many steps.
 
-Conjuncts have no side effects, so any order is correct. Steps that share a conjunct go below one test of it. The rest
-of a guard is tested at its step, cheap conjuncts first. Both orders rest on estimates of a conjunct's cost (its
-operations) and of how often it is true (as if all values were equally frequent). A wrong estimate only costs time. The
-result depends on the protocol alone, and so does the order of successors.
+A step is an action with concrete arguments, and its guard is a conjunction. Steps that share a conjunct, such as "A is
+the leader", go below a single test of it. The rest of a guard is tested at its step, cheap conjuncts first. `expand.py`
+emits the code for the tree.
+
+Conjuncts have no side effects, so any order is correct. The order rests on estimates of a conjunct's cost and of how
+often it is true, and a wrong estimate only costs time. The tree depends on the protocol alone, and therefore so does
+the order of successors.
 """
 
 from __future__ import annotations
@@ -43,11 +46,11 @@ Node: TypeAlias = "Leaf | Branch"
 
 
 def plan(steps: Iterable[Step]) -> tuple[Node, ...]:
-    """The order of tests for all steps."""
+    """Return the top-level nodes of the decision tree for these steps."""
     leaves = [Leaf(step, _conjuncts(step)) for step in steps]
     conjuncts = {condition for leaf in leaves for condition in leaf.conditions}
-    likely = likelihoods(conjuncts)
-    worth = {conjunct: (1 - likely[conjunct]) / cost(conjunct) for conjunct in conjuncts}
+    probabilities = likelihoods(conjuncts)
+    worth = {conjunct: (1 - probabilities[conjunct]) / cost(conjunct) for conjunct in conjuncts}
     return _Planner(worth).arranged(leaves)
 
 
@@ -57,20 +60,21 @@ def _conjuncts(step: Step) -> tuple[Expr, ...]:
 
 
 def cost(expr: Expr) -> int:
-    """How many operations there are below and in the expression."""
+    """Count the operations in the expression."""
     return max(1, sum(1 for node in walk([expr]) if not node.is_constant))
 
 
 def likelihoods(roots: Iterable[Expr]) -> dict[Expr, float]:
     """Estimate, from 0 to 1, how often each Boolean node at or below the roots is true."""
-    known: dict[Expr, float] = {}
+    probabilities: dict[Expr, float] = {}
     for node in walk(roots):
         if node.sort == BOOL:
-            known[node] = _likelihood(node, known)
-    return known
+            probabilities[node] = _likelihood(node, probabilities)
+    return probabilities
 
 
 def _likelihood(expr: Expr, known: Mapping[Expr, float]) -> float:
+    """Estimate how often the expression is true, as if all values were equally frequent and independent."""
     args = expr.args
     match expr.op:
         case Op.CONSTANT:
@@ -97,32 +101,32 @@ class _Planner:
         """Group the steps under the most useful shared conjunct, and repeat with the others."""
         nodes: list[Node] = []
         while leaves:
-            shared = self._most_useful(leaves)
-            if shared is None:
+            shared_conjunct = self._most_useful(leaves)
+            if shared_conjunct is None:
                 return (*nodes, *map(_split, leaves))
-            nodes.append(self._branch(shared, [leaf for leaf in leaves if shared in leaf.conditions]))
-            leaves = [leaf for leaf in leaves if shared not in leaf.conditions]
+            nodes.append(self._branch(shared_conjunct, [leaf for leaf in leaves if shared_conjunct in leaf.conditions]))
+            leaves = [leaf for leaf in leaves if shared_conjunct not in leaf.conditions]
         return tuple(nodes)
 
     def _most_useful(self, leaves: Sequence[Leaf]) -> Expr | None:
-        """The shared conjunct that saves the most work, the first among equals. None if no conjunct is shared."""
+        """Return the shared conjunct that saves the most work (the first among equals), or None if none is shared."""
         counts = Counter(condition for leaf in leaves for condition in leaf.conditions)
-        shared = [condition for condition, count in counts.items() if count > 1]
-        return max(shared, key=lambda condition: self.worth[condition] * counts[condition], default=None)
+        shared_conjuncts = [condition for condition, count in counts.items() if count > 1]
+        return max(shared_conjuncts, key=lambda condition: self.worth[condition] * counts[condition], default=None)
 
-    def _branch(self, shared: Expr, leaves: Sequence[Leaf]) -> Branch:
-        """A branch that tests the shared conjunct, and any cheap ones that all these steps have too."""
-        common = [test for test in leaves[0].conditions if all(test in leaf.conditions for leaf in leaves)]
-        tested = tuple(test for test in common if test is shared or cost(test) <= CHEAP)
-        return Branch(tested, self.arranged([_without(leaf, tested) for leaf in leaves]))
+    def _branch(self, shared_conjunct: Expr, leaves: Sequence[Leaf]) -> Branch:
+        """Return a branch that tests the shared conjunct, and any cheap conjuncts that all these steps have too."""
+        common_tests = [test for test in leaves[0].conditions if all(test in leaf.conditions for leaf in leaves)]
+        branch_tests = tuple(test for test in common_tests if test is shared_conjunct or cost(test) <= CHEAP)
+        return Branch(branch_tests, self.arranged([_without(leaf, branch_tests) for leaf in leaves]))
 
 
-def _without(leaf: Leaf, settled: Sequence[Expr]) -> Leaf:
-    return Leaf(leaf.step, tuple(condition for condition in leaf.conditions if condition not in settled))
+def _without(leaf: Leaf, already_tested: Sequence[Expr]) -> Leaf:
+    return Leaf(leaf.step, tuple(condition for condition in leaf.conditions if condition not in already_tested))
 
 
 def _split(leaf: Leaf) -> Node:
     """Put a step's expensive conditions behind a branch on its cheap ones."""
-    cheap = tuple(condition for condition in leaf.conditions if cost(condition) <= CHEAP)
-    rest = _without(leaf, cheap)
-    return Branch(cheap, (rest,)) if cheap and rest.conditions else leaf
+    cheap_conditions = tuple(condition for condition in leaf.conditions if cost(condition) <= CHEAP)
+    expensive_leaf = _without(leaf, cheap_conditions)
+    return Branch(cheap_conditions, (expensive_leaf,)) if cheap_conditions and expensive_leaf.conditions else leaf

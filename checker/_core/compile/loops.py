@@ -1,4 +1,6 @@
-"""Loops over consecutive states in memory."""
+"""Emits the LLVM IR of a loop over an array of packed states, for compiled functions of the form `f(states, count,
+…)`.
+"""
 
 from __future__ import annotations
 
@@ -16,21 +18,21 @@ def loop(function: ir.Function, stride: int, body: Callable[[ir.IRBuilder, ir.Va
     `body` emits the loop's body, given the index.
     """
     builder = Builder(function.append_basic_block("entry"))
-    entry = builder.block
-    again = function.append_basic_block("loop")
-    done = function.append_basic_block("done")
-    builder.branch(again)
-    builder.position_at_end(again)
+    entry_block = builder.block
+    loop_block = function.append_basic_block("loop")
+    exit_block = function.append_basic_block("done")
+    builder.branch(loop_block)
+    builder.position_at_end(loop_block)
     index = builder.phi(WORD)
-    index.add_incoming(word(0), entry)
+    index.add_incoming(word(0), entry_block)
     body(builder, index)
-    following = builder.add(index, word(stride))
-    index.add_incoming(following, builder.block)
-    builder.cbranch(builder.icmp_unsigned("<", following, function.args[1]), again, done)
-    builder.position_at_end(done)
+    next_index = builder.add(index, word(stride))
+    index.add_incoming(next_index, builder.block)
+    builder.cbranch(builder.icmp_unsigned("<", next_index, function.args[1]), loop_block, exit_block)
+    builder.position_at_end(exit_block)
     builder.ret_void()
 
 
 def state_at(builder: ir.IRBuilder, states: ir.Value, index: ir.Value, words: int) -> ir.Value:
-    """The address of one of the states."""
+    """Return the address of state number `index` in an array whose states have `words` words each."""
     return builder.gep(states, [builder.mul(index, word(words))], source_etype=WORD)

@@ -1,13 +1,15 @@
-"""Compiles a protocol to machine code: `expand`, `violated` and `canonical`, called by address.
+"""Compiles a protocol to the machine code that searches call by address. This is the package's main entry point.
 
-    expand(state, successors, step_ids) -> count, or -(step + 1) for a fault    expand.py
-    violated(state) -> mask, one bit for each invariant, then each witness      predicates.py
-    violated_by_any(states) -> mask of eight states together                    predicates.py
-    canonical(state, out): the representative of the state's orbit              canonical.py
-    canonical_many(states, count): the same for many states, in place           canonical.py
+    expand(state, successors, step_ids) -> count, or -(step + 1) for a model error    expand.py
+    violated(state) -> a bit for each false invariant, then for each true witness     predicates.py
+    violated_by_any(states) -> the union of those masks for eight states              predicates.py
+    canonical(state, out): the state's representative under symmetry                  canonical.py
+    canonical_many(states, count): the same for many states, in place                 canonical.py
 
-All take packed states (packing.py), follow the C calling convention and keep no state of their own, so that any number
-of threads may call them. They start unoptimised (tiers.py).
+`_core/search.py` calls `compile_native` for a search on this host, and `portable` for a search on a Ray cluster.
+
+The functions take packed states (packing.py), follow the C calling convention and keep no state of their own, so any
+number of threads may call them. They start unoptimised, and are optimised if a search turns out to be long (tiers.py).
 """
 
 from __future__ import annotations
@@ -69,24 +71,24 @@ class PortableProtocol:
 
     def compile(self, cache: Cache) -> NativeProtocol:
         """Compile optimised machine code for this host."""
-        start = time.perf_counter()
-        content, cached = kept_object(cache, CACHE_KIND, self.identity, lambda: self.source)
-        loaded = load_object(content, _functions(self.symmetric))
-        return _native(loaded, self.words, self.max_successors, cached, start)
+        start_time = time.perf_counter()
+        object_file, was_cached = kept_object(cache, CACHE_KIND, self.identity, lambda: self.source)
+        loaded = load_object(object_file, _functions(self.symmetric))
+        return _native(loaded, self.words, self.max_successors, was_cached, start_time)
 
 
 def compile_native(protocol: Protocol, packing: Packing, group: Group | None, cache: Cache) -> NativeProtocol:
-    """Compile a protocol, with the canonical form under a group of permutations if one is given.
+    """Compile a protocol, with symmetry reduction under a group of permutations if a group is given.
 
-    This does not check that they are symmetries. A search takes a certificate, and passes on its group.
+    This does not check that the permutations are symmetries. A search takes the group from a proof's certificate.
     """
-    start = time.perf_counter()
+    start_time = time.perf_counter()
     orbits = _orbits(packing, group)
     identity = tuple(_identity(protocol, packing, orbits))
-    functions = _functions(_merges(protocol, orbits))
-    text = partial(_source, protocol, packing, orbits)
-    loaded, cached = tiered(cache, CACHE_KIND, identity, text, functions, _WORTH_OPTIMISING)
-    return _native(loaded, packing.words, len(protocol.steps), cached, start)
+    signatures = _functions(_merges(protocol, orbits))
+    build_ir = partial(_source, protocol, packing, orbits)
+    loaded, was_cached = tiered(cache, CACHE_KIND, identity, build_ir, signatures, _WORTH_OPTIMISING)
+    return _native(loaded, packing.words, len(protocol.steps), was_cached, start_time)
 
 
 def portable(protocol: Protocol, packing: Packing, group: Group | None) -> PortableProtocol:
@@ -102,33 +104,31 @@ def portable(protocol: Protocol, packing: Packing, group: Group | None) -> Porta
 
 
 def _merges(protocol: Protocol, orbits: Orbits | None) -> bool:
-    """Whether one stored state stands for several."""
+    """Return whether one stored state stands for several, through symmetry or a reduction's rewrites."""
     return orbits is not None or bool(protocol.rewrites)
 
 
 def _orbits(packing: Packing, group: Group | None) -> Orbits | None:
-    """The plan for the canonical form, or None if there is nothing to permute."""
+    """Return the masks and shifts that `canonical` needs, or None if there is nothing to permute."""
     return None if group is None or group.is_trivial else Orbits(packing, group)
 
 
-def _functions(symmetric: bool) -> dict[str, Signature]:
-    """The signatures of the functions, by name."""
-    functions = {
+def _functions(has_canonical: bool) -> dict[str, Signature]:
+    signatures = {
         native_expand.NAME: Signature("i64", ("ptr", "ptr", "ptr")),
         native_predicates.NAME: Signature("i64", ("ptr",)),
         native_predicates.NAME_OF_MANY: Signature("i64", ("ptr",)),
     }
-    if symmetric:
-        functions[native_canonical.NAME] = Signature("void", ("ptr", "ptr"))
-        functions[CANONICAL_MANY] = Signature("void", ("ptr", "i64"))
-    return functions
+    if has_canonical:
+        signatures[native_canonical.NAME] = Signature("void", ("ptr", "ptr"))
+        signatures[CANONICAL_MANY] = Signature("void", ("ptr", "i64"))
+    return signatures
 
 
-def _native(loaded: LoadedObject, words: int, successors: int, cached: bool, start: float) -> NativeProtocol:
-    """Describe loaded code, whose compilation began at the time `start`."""
+def _native(loaded: LoadedObject, words: int, max_successors: int, cached: bool, start: float) -> NativeProtocol:
     return NativeProtocol(
         words=words,
-        max_successors=successors,
+        max_successors=max_successors,
         expand=loaded.addresses[native_expand.NAME],
         violated=loaded.addresses[native_predicates.NAME],
         violated_by_any=loaded.addresses[native_predicates.NAME_OF_MANY],
@@ -140,12 +140,12 @@ def _native(loaded: LoadedObject, words: int, successors: int, cached: bool, sta
 
 
 def source(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> str:
-    """The functions in LLVM IR."""
+    """Return the LLVM IR of the functions, in the form that is meant to be optimised."""
     return _source(protocol, packing, orbits, to_optimise=True)
 
 
 def _source(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_optimise: bool) -> str:
-    """The functions in LLVM IR. Unoptimised code gets a scalar `canonical_many`, since vector code compiles slowly."""
+    """Return the functions' IR. Unoptimised code gets a scalar `canonical_many`, since vector code compiles slowly."""
     module = ir.Module("tidegauge")
     native_expand.emit_expand(module, protocol, packing, _to_optimise=to_optimise)
     native_predicates.emit_predicates(module, protocol, packing)

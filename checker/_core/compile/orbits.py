@@ -1,21 +1,20 @@
-"""Plans `canonical` for a protocol and a group. The plan is only masks and shifts, and canonical.py emits its code.
+"""Plans symmetry reduction on packed states as masks and shifts. `canonical.py` emits the machine code for the plan.
 
-`canonical` sorts the members of each *component* of the group, which is a set of interchangeable members such as the
-replicas. So it needs a way to swap two members, and a key to sort them by.
+States that differ only in the names of replicas must be stored as the same state, so the search sorts the replicas in
+every state. In general, a scalarset (Ip and Dill, 1996) is a type whose members are only names, and a component of the
+symmetry group is a set of members that are proved interchangeable. A state consists of cells, which are scalar
+variables with a path such as `replicas[A].isr[B]`, packed into 64-bit words. Sorting needs swaps and keys.
 
-*Swaps.* Swapping two members exchanges their cells, and their names in every cell that names one of them. Cells that
-move by the same distance between the same words move together.
+A swap of A and B exchanges their cells, and also their names in every cell that names a member, such as the leader.
+Cells that move by the same distance between the same words move together.
 
-*Keys.* Each member has a number that the group's permutations preserve: if a permutation turns A into B, then A's key
-before it is B's key after it. The key of a member m is made of:
+A member's key must not depend on names: if a permutation turns A into B, then A's key before it must be B's key after
+it. So the key of A is made of:
 
-- the cells whose paths have only m, such as its log, moved to where the first member has them;
-- for cells that may name a member, whether they name m, and for m's own cells whether they name none;
-- counts over the cells whose paths have m and other members, or have others and name m.
-
-The first two are *gathered*, and the third is *counted*. For example, A's key has the bits of `replicas[A].log`, and
-one bit for `quorum.leader == A`. Of `replicas[A].isr[B]` and `replicas[A].isr[C]` it has only how many are set, since a
-swap of B and C must not change it.
+    replicas[A].log            its bits, moved to where the first member has them       `Gathered`
+    quorum.leader              whether it names A; for A's own cells, also if none      `Gathered`
+    replicas[A].isr[B], [C]    how many are set, since B and C may be swapped           `Counted`
+    replicas[B].leader, [C]    how many name A                                          `Counted`
 """
 
 from __future__ import annotations
@@ -61,7 +60,7 @@ class Fields:
     lowest: int
 
     def filled(self, member: int) -> int:
-        """The word in which every field has the code of this member, where -1 stands for none."""
+        """Return the word in which every field names this member. The member -1 stands for none."""
         return self.lowest * (member - self.low)
 
 
@@ -80,7 +79,10 @@ class Swap:
 
 @dataclass(frozen=True, slots=True)
 class Naming:
-    """A word derived from word `word`: the lowest bit of a field is set if it names `member`, or none for -1."""
+    """A mask that is computed from the state's word number `word`.
+
+    The lowest bit of each field is set if that field names `member`. The member -1 stands for none.
+    """
 
     scalarset: str
     member: int
@@ -127,7 +129,7 @@ class Sorting:
 
 @dataclass(frozen=True)
 class Orbits:
-    """Everything that the canonical form of one protocol under one group needs."""
+    """The plan for sorting the members of one protocol under one symmetry group."""
 
     packing: Packing
     group: Group
@@ -142,30 +144,32 @@ class Orbits:
     @cached_property
     def fields(self) -> dict[str, tuple[Fields, ...]]:
         """The cells that may name a member, by scalarset."""
-        lowest: dict[tuple[str, int, int, int], int] = defaultdict(int)
+        lowest_bits: dict[tuple[str, int, int, int], int] = defaultdict(int)
         for cell in self.packing.protocol.cells:
             position = self.packing.positions[cell.number]
-            named = named_by(cell.domain)
-            if named is not None and position.bits:
-                lowest[named, position.word, position.bits, cell.domain.low] |= 1 << position.shift
+            named_scalarset = named_by(cell.domain)
+            if named_scalarset is not None and position.bits:
+                lowest_bits[named_scalarset, position.word, position.bits, cell.domain.low] |= 1 << position.shift
         by_scalarset: dict[str, list[Fields]] = defaultdict(list)
-        for (named, word, bits, low), mask in lowest.items():
-            by_scalarset[named].append(Fields(word, bits, low, mask))
-        return {named: tuple(fields) for named, fields in by_scalarset.items()}
+        for (named_scalarset, word, bits, low), mask in lowest_bits.items():
+            by_scalarset[named_scalarset].append(Fields(word, bits, low, mask))
+        return {named_scalarset: tuple(fields) for named_scalarset, fields in by_scalarset.items()}
 
     def component_of(self, scalarset: str, member: int) -> int | None:
-        """The number of the component that moves this member."""
+        """Return the number of the component that contains this member, or None if the group never moves the member."""
         for number, component in enumerate(self.group.components):
             if component.scalarset == scalarset and member in component.members:
                 return number
         return None
 
     def _swaps(self, component: Component) -> Iterator[Swap]:
-        count = next(s.count for s in self.packing.protocol.scalarsets if s.name == component.scalarset)
-        for one, other in pairwise(component.members):
-            permutation = swap(component.scalarset, count, one, other)
-            names = self.fields.get(component.scalarset, ())
-            yield Swap(one, other, exchanges(self.packing, permutation), names)
+        count = next(
+            scalarset.count for scalarset in self.packing.protocol.scalarsets if scalarset.name == component.scalarset
+        )
+        for member, next_member in pairwise(component.members):
+            permutation = swap(component.scalarset, count, member, next_member)
+            naming_fields = self.fields.get(component.scalarset, ())
+            yield Swap(member, next_member, exchanges(self.packing, permutation), naming_fields)
 
 
 #: An `Exchange` without its mask: the lower word, the upper word, and the distance in bits.
@@ -173,15 +177,15 @@ Way: TypeAlias = tuple[int, int, int]
 
 
 def exchanges(packing: Packing, permutation: Permutation) -> tuple[Exchange, ...]:
-    """Plan how a swap moves the cells: all at once, or one index of their paths at a time, whichever is cheaper.
+    """Plan how a swap moves the cells: directly, or one index of their paths at a time, whichever is cheaper.
 
-    In the second way, `view[A].isr[B]` goes to `view[B].isr[B]` and then to `view[B].isr[A]`. The first turn moves
-    whole blocks, and the second moves neighbouring bits of all sets alike.
+    In the second case, `view[A].isr[B]` goes to `view[B].isr[B]` and then to `view[B].isr[A]`. The first pass moves
+    whole blocks, and the second pass moves neighbouring bits of all sets alike.
     """
-    mover = _Mover(packing, permutation)
-    at_once = mover.at_once()
-    in_turn = mover.in_turn()
-    return tuple(at_once if len(at_once) <= len(in_turn) else in_turn)
+    planner = _Mover(packing, permutation)
+    direct_exchanges = planner.at_once()
+    stepwise_exchanges = planner.in_turn()
+    return tuple(direct_exchanges if len(direct_exchanges) <= len(stepwise_exchanges) else stepwise_exchanges)
 
 
 class _Mover:
@@ -194,62 +198,68 @@ class _Mover:
         self.numbers = {cell.path: cell.number for cell in self.cells}
 
     def at_once(self) -> list[Exchange]:
-        """The exchanges that take each cell straight to its image."""
+        """Return the exchanges that take each cell straight to its image under the permutation."""
         return self._exchanges({cell.number: self.permutation.path(cell.path) for cell in self.cells})
 
     def in_turn(self) -> list[Exchange]:
-        """The exchanges that change one index of the paths at a time."""
-        most_indices = max((len(self._places(cell)) for cell in self.cells), default=0)
-        turns: list[dict[int, Path]] = [{} for _ in range(most_indices)]
+        """Return the exchanges that change one index of the paths in each pass."""
+        max_indices = max((len(self._places(cell)) for cell in self.cells), default=0)
+        passes: list[dict[int, Path]] = [{} for _ in range(max_indices)]
         for cell in self.cells:
             if len(self._places(cell)) > 1:
-                for turn, image in enumerate(self._single_changes(cell)):
-                    turns[turn][cell.number] = image
-        ways = [{self._way(number, image) for number, image in turn.items()} for turn in turns]
-        # A cell with only one index may move in any turn, so it joins one in which others make the same move.
+                for pass_index, image in enumerate(self._single_changes(cell)):
+                    passes[pass_index][cell.number] = image
+        moves_by_pass = [{self._way(number, image) for number, image in images.items()} for images in passes]
+        # A cell with only one index may move in any pass, so it joins a pass in which other cells make the same move.
         for cell in self.cells:
             if len(self._places(cell)) == 1:
                 (image,) = self._single_changes(cell)
-                way = self._way(cell.number, image)
-                shared_turn = next((turn for turn, known in enumerate(ways) if way in known), 0)
-                turns[shared_turn][cell.number] = image
-        return [exchange for turn in turns for exchange in self._exchanges(turn)]
+                move = self._way(cell.number, image)
+                shared_pass = next((pass_index for pass_index, moves in enumerate(moves_by_pass) if move in moves), 0)
+                passes[shared_pass][cell.number] = image
+        return [exchange for images in passes for exchange in self._exchanges(images)]
 
     def _exchanges(self, images: Mapping[int, Path]) -> list[Exchange]:
-        """The exchanges that swap these cells with their images, all at once."""
+        """Return the exchanges that swap these cells with their images. Cells that make the same move share an
+        exchange.
+        """
         masks: dict[Way, int] = defaultdict(int)
         for number, image in images.items():
-            way = self._way(number, image)
-            if way is not None:
-                masks[way] |= self._target(image).mask
-        return [Exchange(*way, mask) for way, mask in masks.items()]
+            move = self._way(number, image)
+            if move is not None:
+                masks[move] |= self._target(image).mask
+        return [Exchange(*move, mask) for move, mask in masks.items()]
 
     def _way(self, number: int, image: Path) -> Way | None:
-        """The move that takes a cell to its image.
+        """Return the move that takes a cell to its image.
 
-        None if the cell stays, or if it is the upper one of the pair: the lower one's move covers both.
+        Return None if the cell stays, or if it is the upper cell of its pair, since the lower cell's move covers both.
         """
-        here = self.packing.positions[number]
-        there = self._target(image)
-        if here.bits and (here.word, here.shift) < (there.word, there.shift):
-            return here.word, there.word, there.shift - here.shift
+        position = self.packing.positions[number]
+        target = self._target(image)
+        if position.bits and (position.word, position.shift) < (target.word, target.shift):
+            return position.word, target.word, target.shift - position.shift
         return None
 
     def _target(self, image: Path) -> Position:
         return self.packing.positions[self.numbers[image]]
 
     def _places(self, cell: Cell) -> list[int]:
-        """Which parts of the cell's path stand for members of the permuted scalarset."""
-        individuals = ((place, individual(part)) for place, part in enumerate(cell.path.parts))
-        # `who` is a scalarset's name and a member, or None for a part such as a field.
-        return [place for place, who in individuals if who is not None and who[0] == self.permutation.scalarset]
+        """Return the indices of the parts of the cell's path that are members of the permuted scalarset."""
+        individuals = ((index, individual(part)) for index, part in enumerate(cell.path.parts))
+        # `individual` returns a scalarset's name and a member, or None for a part such as a field.
+        return [
+            index
+            for index, scalarset_member in individuals
+            if scalarset_member is not None and scalarset_member[0] == self.permutation.scalarset
+        ]
 
     def _single_changes(self, cell: Cell) -> Iterator[Path]:
         """Yield the cell's path with just one of its members permuted, for each in turn."""
         parts = cell.path.parts
         image = self.permutation.path(cell.path).parts
-        for place in self._places(cell):
-            yield Path((*parts[:place], image[place], *parts[place + 1 :]))
+        for index in self._places(cell):
+            yield Path((*parts[:index], image[index], *parts[index + 1 :]))
 
 
 # Keys in detail
@@ -279,16 +289,16 @@ class _Keys:
         self.patterns = {member: self._by_pattern(member) for member in self.members}
 
     def planned(self) -> tuple[tuple[KeyWord, ...], ...]:
-        """Each member's key. Counters go into the bits that the gathered cells leave free."""
+        """Return each member's key. Counters go into the bits that the copied cells leave free."""
         gathered = [self._gathered(member) for member in self.members]
-        used: dict[int, int] = defaultdict(int)
-        for place, part in gathered[0]:
-            used[place] |= part.mask
+        used_bits: dict[int, int] = defaultdict(int)
+        for key_word, part in gathered[0]:
+            used_bits[key_word] |= part.mask
         counted = [self._counted(member) for member in self.members]
-        places = [_claimed(_counter_bits(sources), used) for sources in counted[0]]
+        counter_positions = [_claimed(_counter_bits(sources), used_bits) for sources in counted[0]]
         return tuple(
-            _key_words(own_gathered, list(zip(places, own_counted, strict=True)))
-            for own_gathered, own_counted in zip(gathered, counted, strict=True)
+            _key_words(copied_parts, list(zip(counter_positions, counters, strict=True)))
+            for copied_parts, counters in zip(gathered, counted, strict=True)
         )
 
     def _by_pattern(self, member: int) -> dict[Pattern, list[Cell]]:
@@ -303,56 +313,66 @@ class _Keys:
         return tuple(self._opened(part, member) for part in path.parts)
 
     def _opened(self, part: Part, member: int) -> Part | Anyone:
-        """A wildcard if the group moves this part of a path, and otherwise the part itself."""
-        who = individual(part)
-        moved_by = None if who is None else self.orbits.component_of(*who)
-        if who is None or moved_by is None:
+        """Return a wildcard if the group moves this part of a path, and otherwise the part itself."""
+        scalarset_member = individual(part)
+        component = None if scalarset_member is None else self.orbits.component_of(*scalarset_member)
+        if scalarset_member is None or component is None:
             return part
-        return Anyone(moved_by, who == (self.scalarset, member))
+        return Anyone(component, scalarset_member == (self.scalarset, member))
 
     def _position(self, cell: Cell) -> Position:
         return self.orbits.packing.positions[cell.number]
 
-    # Cells that are one of a kind for each member
+    # Patterns that match one cell, whose bits are copied into the key
 
     def _gathered(self, member: int) -> list[tuple[int, Gathered]]:
-        """The gathered parts of a member's key, each with its word in the key.
+        """Return the parts of a member's key that are copied from the state, each with its word in the key.
 
-        Bits go where the first member has them.
+        Bits go where the first member has them, so that the keys of all members have the same layout.
         """
         masks: dict[tuple[int, Source, int], int] = defaultdict(int)
-        for pattern, (of_first, *_) in self.patterns[self.members[0]].items():
+        for pattern, (first_members_cell, *_) in self.patterns[self.members[0]].items():
             if _is_single(pattern):
                 (cell,) = self.patterns[member][pattern]
-                for source, here, there in self._bits_of(cell, pattern, member, self._position(of_first)):
-                    masks[there.word, source, there.shift - here.shift] |= there.mask
+                for source, position, target in self._bits_of(
+                    cell, pattern, member, self._position(first_members_cell)
+                ):
+                    masks[target.word, source, target.shift - position.shift] |= target.mask
         return [(word, Gathered(source, distance, mask)) for (word, source, distance), mask in masks.items()]
 
     def _bits_of(
-        self, cell: Cell, pattern: Pattern, member: int, first: Position
+        self, cell: Cell, pattern: Pattern, member: int, key_position: Position
     ) -> Iterator[tuple[Source, Position, Position]]:
         """Yield the bits that a cell adds to a member's key: their source, their position there and in the key."""
-        here = self._position(cell)
-        named = named_by(cell.domain)
-        own = _is_own(pattern)
-        lowest = Position(here.word, here.shift, 1)
-        if named is None or not self._is_moved(named):
-            if own:
-                yield here.word, here, first
+        position = self._position(cell)
+        named_scalarset = named_by(cell.domain)
+        belongs_to_member = _is_own(pattern)
+        lowest_bit = Position(position.word, position.shift, 1)
+        if named_scalarset is None or not self._is_moved(named_scalarset):
+            if belongs_to_member:
+                yield position.word, position, key_position
             return
         # Permutations change this cell's value, so the key has only whether it names the member, or none.
-        if named == self.scalarset:
-            yield Naming(named, member, here.word), lowest, Position(first.word, first.shift, 1)
-        if own and isinstance(cell.domain, Option):
-            yield Naming(named, -1, here.word), lowest, Position(first.word, first.shift + 1, 1)
+        if named_scalarset == self.scalarset:
+            yield (
+                Naming(named_scalarset, member, position.word),
+                lowest_bit,
+                Position(key_position.word, key_position.shift, 1),
+            )
+        if belongs_to_member and isinstance(cell.domain, Option):
+            yield (
+                Naming(named_scalarset, -1, position.word),
+                lowest_bit,
+                Position(key_position.word, key_position.shift + 1, 1),
+            )
 
     def _is_moved(self, scalarset: str) -> bool:
         return any(component.scalarset == scalarset for component in self.orbits.group.components)
 
-    # Cells of which there are several
+    # Patterns that match several cells, whose bits are counted
 
     def _counted(self, member: int) -> list[tuple[tuple[Source, int], ...]]:
-        """The counters of a member's key, each as its sources with their masks."""
+        """Return the counters of a member's key, each as its sources with their masks."""
         counters = []
         for pattern in self.patterns[self.members[0]]:
             if not _is_single(pattern):
@@ -362,21 +382,24 @@ class _Keys:
 
     def _counts(self, cells: Sequence[Cell], pattern: Pattern, member: int) -> Iterator[dict[Source, int]]:
         """Yield what to count over a pattern's cells: how many name the member, or else each bit of their codes."""
-        named = named_by(cells[0].domain)
-        if named == self.scalarset:
-            yield _masks((Naming(named, member, at.word), 1 << at.shift) for at in map(self._position, cells))
-        elif _is_own(pattern) and not (named and self._is_moved(named)):
+        named_scalarset = named_by(cells[0].domain)
+        if named_scalarset == self.scalarset:
+            yield _masks(
+                (Naming(named_scalarset, member, position.word), 1 << position.shift)
+                for position in map(self._position, cells)
+            )
+        elif _is_own(pattern) and not (named_scalarset and self._is_moved(named_scalarset)):
             for bit in range(cells[0].domain.bits):
-                yield _masks((at.word, 1 << (at.shift + bit)) for at in map(self._position, cells))
+                yield _masks((position.word, 1 << (position.shift + bit)) for position in map(self._position, cells))
 
 
 def _is_single(pattern: Pattern) -> bool:
-    """Whether only one cell can fit, once the member is fixed."""
+    """Return whether the pattern has no wildcard for another member."""
     return all(part.itself for part in pattern if isinstance(part, Anyone))
 
 
 def _is_own(pattern: Pattern) -> bool:
-    """Whether the path has the member itself."""
+    """Return whether the pattern contains the member whose key is being planned."""
     return any(part.itself for part in pattern if isinstance(part, Anyone))
 
 
@@ -389,17 +412,17 @@ def _masks(bits: Iterable[tuple[Source, int]]) -> dict[Source, int]:
 
 
 def _counter_bits(sources: Iterable[tuple[Source, int]]) -> int:
-    """The bits that a counter needs if every bit under these masks is set."""
+    """Return how many bits a counter needs if every bit under these masks is set."""
     return sum(mask.bit_count() for _, mask in sources).bit_length()
 
 
-def _claimed(size: int, used: dict[int, int]) -> tuple[int, int]:
-    """Claim this many free bits of the key; returns their word and shift."""
-    for word in [*sorted(used), max(used, default=-1) + 1]:
+def _claimed(size: int, used_bits: dict[int, int]) -> tuple[int, int]:
+    """Mark `size` free bits of the key as used, and return their word and shift."""
+    for word in [*sorted(used_bits), max(used_bits, default=-1) + 1]:
         for shift in range(WORD_BITS - size + 1):
             mask = ((1 << size) - 1) << shift
-            if not used[word] & mask:
-                used[word] |= mask
+            if not used_bits[word] & mask:
+                used_bits[word] |= mask
                 return word, shift
     raise AssertionError("an empty word has room for a counter")
 

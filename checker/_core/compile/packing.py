@@ -1,12 +1,16 @@
-"""Lays out a state in 64-bit words: the fewest that first-fit packing finds, with no cell across two words.
-
-A cell is stored as its *code*: its value minus the lowest value of its domain, in as many bits as the domain needs. The
-cells of one *individual*, such as a replica, stay together and in the same order for every individual, so that swapping
-two moves two blocks of bits. A set stays together too, so that one operation copies or compares it. If whole blocks
-would cost an extra word, they are cut into pieces.
+"""Packs a state into as few 64-bit words as first-fit bin packing finds. Searches store states in this form.
 
     words = packing.pack(state)
     assert packing.unpack(words) == state
+
+A state consists of cells, which are scalar variables with a path such as `replicas[A].isr[B]`. A cell is stored as a
+code, which is its value minus the lowest value of its domain. It takes as many bits as the domain needs, and never
+spans two words.
+
+Replicas form a scalarset, a type whose members are interchangeable. The cells of one member stay together, in the same
+order for every member, so that symmetry reduction can swap two members by moving two blocks of bits. The cells of a set
+stay together too, so that one operation copies or compares the set. If whole blocks would cost an extra word, they are
+cut into pieces.
 """
 
 from __future__ import annotations
@@ -73,7 +77,7 @@ class Packing:
         return sum(position.bits for position in self.positions)
 
     def pack(self, state: State) -> Words:
-        """The words of a state. Raises `ValueError` for a value outside its cell's domain."""
+        """Return the words of a state. Raise `ValueError` for a value outside its cell's domain."""
         words = [0] * self.words
         for cell, position, value in zip(self.protocol.cells, self.positions, state, strict=True):
             if value not in cell.domain.codes():
@@ -89,7 +93,7 @@ class Packing:
         )
 
     def table(self) -> str:
-        """The layout as text, one line a cell: word, first and last bit, path, domain."""
+        """Return the layout as text, with a line for each cell: its word, first and last bit, path and domain."""
         rows = sorted(zip(self.positions, self.protocol.cells, strict=True), key=_by_place)
         lines = [f"{position.word:>4}  {_span(position):>5}  {cell.path}: {cell.domain}" for position, cell in rows]
         return "\n".join(["word   bits  cell", *lines])
@@ -101,12 +105,12 @@ def _by_place(row: tuple[Position, Cell]) -> tuple[int, int, int]:
 
 
 def _span(position: Position) -> str:
-    last = position.shift + position.bits - 1
+    last_bit = position.shift + position.bits - 1
     if position.bits == 0:
         return "-"
     if position.bits == 1:
         return str(position.shift)
-    return f"{position.shift}-{last}"
+    return f"{position.shift}-{last_bit}"
 
 
 # Which cells share a word
@@ -115,18 +119,18 @@ def _span(position: Position) -> str:
 def _fewest_words(cells: Sequence[Cell]) -> list[list[Chunk]]:
     """Distribute the cells over words. Groups are cut into the fewest pieces that give the fewest words."""
     groups = _groups(cells)
-    least = -(-_bits(cells) // WORD_BITS)  # rounded up; no packing has fewer words
-    best: list[list[Chunk]] | None = None
-    for pieces in range(1, max(map(len, groups), default=0) + 1):
-        chunks = [piece for group in groups for piece in _cut(group, pieces)]
+    min_words = -(-_bits(cells) // WORD_BITS)  # rounded up; no packing has fewer words
+    best_layout: list[list[Chunk]] | None = None
+    for piece_count in range(1, max(map(len, groups), default=0) + 1):
+        chunks = [piece for group in groups for piece in _cut(group, piece_count)]
         if max(map(_bits, chunks)) > WORD_BITS:
             continue
-        words = _first_fit(chunks)
-        if best is None or len(words) < len(best):
-            best = words
-        if len(best) <= least:
+        layout = _first_fit(chunks)
+        if best_layout is None or len(layout) < len(best_layout):
+            best_layout = layout
+        if len(best_layout) <= min_words:
             break
-    return best or []
+    return best_layout or []
 
 
 def _groups(cells: Sequence[Cell]) -> list[Chunk]:
@@ -141,7 +145,7 @@ def _groups(cells: Sequence[Cell]) -> list[Chunk]:
 
 
 def _group_of(cell: Cell) -> object:
-    """The individual that the cell belongs to, or the record it is a part of. A set stays whole."""
+    """Return the scalarset member that owns the cell, or else the record that contains it. A set is never divided."""
     parts: tuple[Part, ...] = cell.path.parts
     if isinstance(parts[-1], Key) and isinstance(cell.domain, Bool):  # a member of a set, such as `isr[B]`
         parts = parts[:-1]
@@ -153,24 +157,24 @@ def _group_of(cell: Cell) -> object:
 
 
 def individual(part: Part) -> tuple[str, int] | None:
-    """The scalarset and member that a part of a path stands for, if it does."""
+    """Return the scalarset's name and the member if this part of a path is an index such as `[A]`, or else None."""
     if not isinstance(part, Key):
         return None
-    named = named_by(part.domain)
-    if named is None or part.code < 0:  # the code of None is -1
+    scalarset = named_by(part.domain)
+    if scalarset is None or part.code < 0:  # the code of None is -1
         return None
-    return named, part.code
+    return scalarset, part.code
 
 
 def named_by(domain: Scalar) -> str | None:
-    """The scalarset whose members a value of this domain may name."""
-    named = domain.without_none
-    return named.name if isinstance(named, Scalarset) else None
+    """Return the name of the scalarset whose members are values of this domain, or None if there is none."""
+    base_domain = domain.without_none
+    return base_domain.name if isinstance(base_domain, Scalarset) else None
 
 
-def _cut(group: Chunk, pieces: int) -> Iterator[Chunk]:
-    """The group in this many consecutive pieces of about the same number of cells."""
-    size = -(-len(group) // pieces)  # rounded up
+def _cut(group: Chunk, piece_count: int) -> Iterator[Chunk]:
+    """Yield the group in at most `piece_count` consecutive pieces, with about the same number of cells in each."""
+    size = -(-len(group) // piece_count)  # rounded up
     for start in range(0, len(group), size):
         yield group[start : start + size]
 
@@ -178,15 +182,15 @@ def _cut(group: Chunk, pieces: int) -> Iterator[Chunk]:
 def _first_fit(chunks: Sequence[Chunk]) -> list[list[Chunk]]:
     """Place each chunk in the first word that has room, the largest chunks first, and equal ones in the given order."""
     words: list[list[Chunk]] = []
-    room: list[int] = []
+    free_bits: list[int] = []
     for chunk in sorted(chunks, key=_bits, reverse=True):
         size = _bits(chunk)
-        word = next((number for number, free in enumerate(room) if free >= size), len(words))
+        word = next((number for number, free in enumerate(free_bits) if free >= size), len(words))
         if word == len(words):
             words.append([])
-            room.append(WORD_BITS)
+            free_bits.append(WORD_BITS)
         words[word].append(chunk)
-        room[word] -= size
+        free_bits[word] -= size
     return words
 
 

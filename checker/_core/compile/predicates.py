@@ -1,10 +1,13 @@
-"""Emits the functions that test all predicates. Each has a bit, which is set for a false invariant or a true witness.
+"""Emits the LLVM IR of the functions with which a search tests each new state. `native.py` compiles them.
 
-violated(state) -> mask
-violated_by_any(states) -> the union of the masks of eight consecutive states
+    violated(state) -> mask
+    violated_by_any(states) -> the union of the masks of eight consecutive states
 
-A search checks every new state, and nearly always no bit is set. Eight states at once, in the lanes of vectors, take
-about as long as one.
+A mask has a bit for each invariant, which is set if the invariant is false. After these it has a bit for each witness
+(a condition that some run should reach), which is set if the witness is true.
+
+Nearly always no bit is set, and testing eight states in SIMD lanes takes about as long as testing one state. So a
+search calls `violated_by_any` first.
 """
 
 from __future__ import annotations
@@ -30,23 +33,24 @@ LANES: Final = 8
 
 def emit_predicates(module: ir.Module, protocol: Protocol, packing: Packing) -> None:
     """Add both functions to the module."""
-    kind = ir.FunctionType(WORD, [ir.PointerType()])
-    many = ir.Function(module, kind, NAME_OF_MANY)
-    one = ir.Function(module, kind, NAME)
-    _emit_many(many, protocol, packing)
-    _emit_one(one, many, packing.words)
+    function_type = ir.FunctionType(WORD, [ir.PointerType()])
+    violated_by_any = ir.Function(module, function_type, NAME_OF_MANY)
+    violated = ir.Function(module, function_type, NAME)
+    _emit_many(violated_by_any, protocol, packing)
+    _emit_one(violated, violated_by_any, packing.words)
 
 
 def _emit_many(function: ir.Function, protocol: Protocol, packing: Packing) -> None:
-    """Emit `violated_by_any`."""
     builder = Builder(function.append_basic_block("entry"))
     conditions = list(_conditions(protocol))
-    lanes = ir.IntType(LANES)
+    lane_mask_type = ir.IntType(LANES)
     mask = word(0)
     words = words_of_many(builder, function.args[0], packing.words)
     emitter = Emitter(builder, packing, number_type(conditions), words)
     for bit, condition in enumerate(conditions):
-        in_any_lane = builder.icmp_unsigned("!=", builder.bitcast(emitter.value(condition), lanes), lanes(0))
+        in_any_lane = builder.icmp_unsigned(
+            "!=", builder.bitcast(emitter.value(condition), lane_mask_type), lane_mask_type(0)
+        )
         mask = builder.or_(mask, builder.shl(builder.zext(in_any_lane, WORD), word(bit)))
     builder.ret(mask)
 
@@ -56,13 +60,13 @@ def words_of_many(builder: ir.IRBuilder, states: ir.Value, count: int) -> list[i
     return load_lanes(builder, states, count, LANES)
 
 
-def _emit_one(function: ir.Function, many: ir.Function, count: int) -> None:
+def _emit_one(function: ir.Function, violated_by_any: ir.Function, count: int) -> None:
     """Emit `violated`, which passes eight copies of the state to `violated_by_any`."""
     builder = Builder(function.append_basic_block("entry"))
     states = builder.alloca(WORD, LANES * count)
     words = load_words(builder, function.args[0], count)
     store_words(builder, states, words * LANES)
-    builder.ret(builder.call(many, [states]))
+    builder.ret(builder.call(violated_by_any, [states]))
 
 
 def _conditions(protocol: Protocol) -> Iterator[Expr]:

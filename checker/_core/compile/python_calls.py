@@ -1,7 +1,8 @@
-"""Compiled functions as Python functions of states: for inspecting single states, not for searching.
+"""Wraps a protocol's machine code in Python functions, for looking at single states, as when a trace is rebuilt.
 
-A `NativeProtocol` has only the addresses of its functions, and their machine code is freed with it. So each function
-that is returned here mentions `native`, in an assertion. That makes its closure hold the object, and keeps the code.
+Searches do not use these wrappers in their loops. A `NativeProtocol` has only the addresses of its functions, and their
+machine code is freed with it. So each wrapper mentions `native` in an assertion, which makes the closure keep the
+object alive.
 """
 
 from __future__ import annotations
@@ -19,51 +20,53 @@ _CANONICAL = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_void_p)
 
 
 def representative_of(native: NativeProtocol) -> Callable[[Words], Words]:
-    """The function that turns a packed state into the one that the search stores for its orbit."""
+    """Return the function that maps a packed state to the representative that a search stores in its place."""
     if not native.canonical:
         return lambda state: state
     canonical = _CANONICAL(native.canonical)
-    state_array = ctypes.c_uint64 * native.words  # the C type of a packed state
+    state_type = ctypes.c_uint64 * native.words  # the C type of a packed state
 
     def representative(state: Words) -> Words:
-        packed = state_array(*state)
-        canonical(packed, packed)
+        state_buffer = state_type(*state)
+        canonical(state_buffer, state_buffer)
         assert native.loaded is not None  # keeps the code alive as long as this function
-        return tuple(packed)
+        return tuple(state_buffer)
 
     return representative
 
 
 def successors_of(native: NativeProtocol) -> Callable[[Words], list[Words]]:
-    """A function that returns a packed state's successors, one for each enabled step, without canonicalising them.
+    """Return a function that lists a packed state's successors, one for each enabled step, without symmetry reduction.
 
-    It is meant for states that a search has already expanded: after a model error it returns nothing.
+    It is meant for states that a search has already expanded. If a step assigns outside a domain, the list is empty.
     """
     expand = EXPAND(native.expand)
-    words = native.words
-    most_successors = native.max_successors
-    state_array = ctypes.c_uint64 * words
-    after = (ctypes.c_uint64 * (words * most_successors))()
-    steps = (ctypes.c_uint16 * most_successors)()
+    word_count = native.words
+    max_successors = native.max_successors
+    state_type = ctypes.c_uint64 * word_count
+    successor_buffer = (ctypes.c_uint64 * (word_count * max_successors))()
+    step_buffer = (ctypes.c_uint16 * max_successors)()
 
     def successors(state: Words) -> list[Words]:
-        count = expand(state_array(*state), after, steps)
+        count = expand(state_type(*state), successor_buffer, step_buffer)
         assert native.loaded is not None  # keeps the code alive as long as this function
-        return [tuple(after[first : first + words]) for first in range(0, count * words, words)]
+        return [
+            tuple(successor_buffer[start : start + word_count]) for start in range(0, count * word_count, word_count)
+        ]
 
     return successors
 
 
 def mask_of(native: NativeProtocol) -> Callable[[Words], int]:
-    """The function that says which invariants a packed state violates, and which witnesses it reaches.
+    """Return the function that says which invariants a packed state violates, and which witnesses it satisfies.
 
-    Its result is a mask with a bit for each invariant, lowest first, and then one for each witness.
+    Its result is a mask with a bit for each invariant, lowest first, and then a bit for each witness.
     """
     violated = _VIOLATED(native.violated)  # makes the address callable
-    state_array = ctypes.c_uint64 * native.words  # the C type of a packed state
+    state_type = ctypes.c_uint64 * native.words  # the C type of a packed state
 
     def mask(state: Words) -> int:
         assert native.loaded is not None  # keeps the code alive as long as this function
-        return int(violated(state_array(*state)))
+        return int(violated(state_type(*state)))
 
     return mask

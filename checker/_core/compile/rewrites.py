@@ -1,7 +1,8 @@
-"""Machine code for the rewrites of a reduced protocol: guarded updates of a packed state, one after the other.
+"""Emits the LLVM IR that normalises a packed state before a search stores it, as in dead-variable reduction.
 
-A *rewrite* has the form of a step, and maps a state to an equivalent one before it is stored. For example, it resets a
-value that nothing will read again. `prove/reductions/` proves that this changes no verdict.
+A rewrite is a guard with updates, like a step, and maps a state to an equivalent state. For example, it resets a value
+that nothing will read again, so that states which differ only in that value are stored once. `prove/reductions/` proves
+that this changes no verdict, and `canonical.py` calls this module.
 """
 
 from __future__ import annotations
@@ -24,25 +25,27 @@ def emit_rewrites(
 ) -> list[ir.Value]:
     """Emit the rewrites in order, and return the words after them. They are proved to need no range checks."""
     is_vector = isinstance(words[0].type, ir.VectorType)
-    for step in rewrites:
-        assigned = [packing.protocol.cells[update.cell].domain for update in step.updates]
-        number = number_type(list(step.expressions()), assigned)
-        emitter = Emitter(builder, packing, WORD if is_vector else number, words)  # converting vectors is slow
-        applies = emitter.all_of(condition.expr for condition in step.guard)
-        computed = sum(not update.value.is_constant for update in step.updates)
-        if is_vector or computed <= _MOST_WITHOUT_BRANCH:
-            # Compute the new words in any case, and select. Lanes cannot branch apart.
-            pairs = zip(_updated(emitter, step), words, strict=True)
-            words = [old if new is old else builder.select(applies, new, old) for new, old in pairs]
+    for rewrite in rewrites:
+        assigned_domains = [packing.protocol.cells[update.cell].domain for update in rewrite.updates]
+        integer_type = number_type(list(rewrite.expressions()), assigned_domains)
+        emitter = Emitter(builder, packing, WORD if is_vector else integer_type, words)  # converting vectors is slow
+        guard_holds = emitter.all_of(condition.expr for condition in rewrite.guard)
+        computed_count = sum(not update.value.is_constant for update in rewrite.updates)
+        if is_vector or computed_count <= _MOST_WITHOUT_BRANCH:
+            # Compute the new words in any case, and select. The lanes of a vector cannot take different branches.
+            pairs = zip(_updated(emitter, rewrite), words, strict=True)
+            words = [old if new is old else builder.select(guard_holds, new, old) for new, old in pairs]
             continue
-        before = builder.block
-        with builder.if_then(applies):
-            updated = _updated(emitter, step)
-            inside = builder.block
-        words = [joined(builder, {before: old, inside: new}) for new, old in zip(updated, words, strict=True)]
+        block_before = builder.block
+        with builder.if_then(guard_holds):
+            new_words = _updated(emitter, rewrite)
+            block_inside = builder.block
+        words = [
+            joined(builder, {block_before: old, block_inside: new}) for new, old in zip(new_words, words, strict=True)
+        ]
     return words
 
 
-def _updated(emitter: Emitter, step: Step) -> list[ir.Value]:
+def _updated(emitter: Emitter, rewrite: Step) -> list[ir.Value]:
     """Emit a rewrite's updates, without its guard, and return the new words."""
-    return WordWriter(emitter).words_changed(emitter.words, [(each.cell, each.value) for each in step.updates])
+    return WordWriter(emitter).words_changed(emitter.words, [(update.cell, update.value) for update in rewrite.updates])

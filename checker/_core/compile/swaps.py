@@ -1,8 +1,11 @@
-"""Emits the code that swaps two members of a scalarset in a packed state, as `orbits.py` has planned it.
+"""Emits the LLVM IR that swaps and sorts interchangeable members, such as replicas, in a packed state.
 
-To swap replicas A and B takes two things. Their blocks of bits change places (`_exchange`). And each *field*, which is
-a cell that names a replica, such as a leader, turns from A to B or from B to A (`_renamed`). All fields of one word are
-handled at once: a word with just the lowest bit of some fields set stands for the set of those fields.
+Symmetry reduction (`canonical.py`) uses this, with the masks and shifts that `orbits.py` has planned. Swapping replicas
+A and B takes two things. Their blocks of bits change places. And each bit field that names a replica, such as the
+leader, turns from A to B or from B to A.
+
+All such fields of one word are handled at once. A set of fields is written as a word in which the lowest bit of each of
+these fields is set.
 """
 
 from __future__ import annotations
@@ -17,7 +20,7 @@ from tidegauge.checker._core.compile.orbits import Exchange, Fields, Sorting, Sw
 
 
 def differing(builder: ir.IRBuilder, value: ir.Value, fields: Fields, member: int) -> ir.Value:
-    """A word in which the lowest bit of each field is set if that field does not name the member."""
+    """Return a word in which the lowest bit of each field is set if that field does not name the member."""
     difference = builder.xor(value, constant(value.type, fields.filled(member)))
     # A field differs if any of its bits does, so OR them all into its lowest one.
     any_bit = difference
@@ -39,67 +42,76 @@ class SwapWriter:
         members, so the branches are predicted well. Masked swaps would always wait for one another, but vector code has
         no other way.
         """
-        result = list(words)
+        new_words = list(words)
         for last in range(len(keys) - 1, 0, -1):
-            for place in range(last):
-                result = self._sort_two(result, sorting.swaps[place], keys, place)
-        return result
+            for index in range(last):
+                new_words = self._sort_two(new_words, sorting.swaps[index], keys, index)
+        return new_words
 
     def _sort_two(self, words: Sequence[ir.Value], swap: Swap, keys: list[ir.Value], place: int) -> list[ir.Value]:
-        """Swap the members at `place` and the next place, and their keys, if they are out of order."""
-        build = self.builder
-        before = build.block
-        one, other = keys[place : place + 2]
-        greater = build.icmp_unsigned(">", one, other)
-        if isinstance(one.type, ir.VectorType):
-            keys[place : place + 2] = build.select(greater, other, one), build.select(greater, one, other)
-            return [build.select(greater, *pair) for pair in zip(self.swapped(words, swap), words, strict=True)]
-        wrong, right = (build.append_basic_block(name) for name in ("wrong", "right"))
-        build.cbranch(greater, wrong, right)
-        build.position_at_end(wrong)
-        swapped = self.swapped(words, swap)
-        build.branch(right)
-        build.position_at_end(right)
+        """Swap the members at `index` and `index + 1`, and their keys, if they are out of order."""
+        builder = self.builder
+        block_before = builder.block
+        left_key, right_key = keys[place : place + 2]
+        is_out_of_order = builder.icmp_unsigned(">", left_key, right_key)
+        if isinstance(left_key.type, ir.VectorType):
+            keys[place : place + 2] = (
+                builder.select(is_out_of_order, right_key, left_key),
+                builder.select(is_out_of_order, left_key, right_key),
+            )
+            return [
+                builder.select(is_out_of_order, *pair) for pair in zip(self.swapped(words, swap), words, strict=True)
+            ]
+        swap_block, block_after = (builder.append_basic_block(name) for name in ("wrong", "right"))
+        builder.cbranch(is_out_of_order, swap_block, block_after)
+        builder.position_at_end(swap_block)
+        swapped_words = self.swapped(words, swap)
+        builder.branch(block_after)
+        builder.position_at_end(block_after)
         keys[place : place + 2] = [
-            joined(build, {before: one, wrong: other}),
-            joined(build, {before: other, wrong: one}),
+            joined(builder, {block_before: left_key, swap_block: right_key}),
+            joined(builder, {block_before: right_key, swap_block: left_key}),
         ]
-        pairs = zip(words, swapped, strict=True)
-        return [joined(build, {before: old, wrong: new}) for old, new in pairs]
+        pairs = zip(words, swapped_words, strict=True)
+        return [joined(builder, {block_before: old, swap_block: new}) for old, new in pairs]
 
     def changes_any(self, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]) -> ir.Value:
-        """Whether the swap of some tied neighbours changes the state. `ties` has a bit for each swap."""
-        build = self.builder
+        """Emit whether swapping some neighbours with equal keys changes the state. `ties` has a bit for each swap."""
+        builder = self.builder
         changes = []
         for swap, tie in zip(swaps, ties, strict=True):
-            difference = reduce(build.or_, map(build.xor, words, self.swapped(words, swap)))
-            changes.append(build.and_(tie, build.icmp_unsigned("!=", difference, constant(difference.type, 0))))
-        return reduce(build.or_, changes)
+            difference = reduce(builder.or_, map(builder.xor, words, self.swapped(words, swap)))
+            changes.append(builder.and_(tie, builder.icmp_unsigned("!=", difference, constant(difference.type, 0))))
+        return reduce(builder.or_, changes)
 
     def swapped(self, words: Sequence[ir.Value], swap: Swap) -> list[ir.Value]:
-        """The words of the state after the swap."""
-        result = list(words)
+        """Return the words of the state after the swap."""
+        new_words = list(words)
         for exchange in swap.exchanges:
-            self._exchange(result, exchange)
+            self._exchange(new_words, exchange)
         for fields in swap.names:
-            result[fields.word] = self._renamed(result[fields.word], fields, swap)
-        return result
+            new_words[fields.word] = self._renamed(new_words[fields.word], fields, swap)
+        return new_words
 
     def _exchange(self, words: list[ir.Value], exchange: Exchange) -> None:
         """Exchange two runs of bits in place, by XOR with their difference."""
-        build = self.builder
+        builder = self.builder
         distance = exchange.distance
-        moved = move(build, words[exchange.lower], distance)
-        difference = build.and_(build.xor(moved, words[exchange.upper]), constant(moved.type, exchange.mask))
-        words[exchange.upper] = build.xor(words[exchange.upper], difference)
-        words[exchange.lower] = build.xor(words[exchange.lower], move(build, difference, -distance))
+        shifted_word = move(builder, words[exchange.lower], distance)
+        difference = builder.and_(
+            builder.xor(shifted_word, words[exchange.upper]), constant(shifted_word.type, exchange.mask)
+        )
+        words[exchange.upper] = builder.xor(words[exchange.upper], difference)
+        words[exchange.lower] = builder.xor(words[exchange.lower], move(builder, difference, -distance))
 
     def _renamed(self, value: ir.Value, fields: Fields, swap: Swap) -> ir.Value:
-        """The word in which each field that named one of the two members names the other."""
-        build = self.builder
-        neither = reduce(build.and_, (differing(build, value, fields, member) for member in (swap.one, swap.other)))
-        either = build.xor(neither, constant(value.type, fields.lowest))
+        """Return the word in which each field that named one of the two members names the other member."""
+        builder = self.builder
+        names_neither = reduce(
+            builder.and_, (differing(builder, value, fields, member) for member in (swap.one, swap.other))
+        )
+        names_either = builder.xor(names_neither, constant(value.type, fields.lowest))
         # Flipping the bits in which the two codes differ turns each into the other.
-        change = (swap.one - fields.low) ^ (swap.other - fields.low)
-        flips = (move(build, either, bit) for bit in range(fields.bits) if (change >> bit) & 1)
-        return reduce(build.xor, flips, value)
+        code_difference = (swap.one - fields.low) ^ (swap.other - fields.low)
+        flips = (move(builder, names_either, bit) for bit in range(fields.bits) if (code_difference >> bit) & 1)
+        return reduce(builder.xor, flips, value)

@@ -1,8 +1,9 @@
-"""Machine code that starts unoptimised, and is optimised once it has done enough work to pay for that.
+"""Tiered compilation: machine code starts unoptimised, and is optimised once it has done enough work to pay for that.
 
-Optimising a Kafka protocol takes ten times as long as translating it, and longer than most searches. Callers hold the
-addresses of stubs, each of which jumps through a pointer. Optimising changes the pointers, so no caller has to know.
-Both levels compute the same functions.
+Optimising a Kafka protocol takes ten times as long as compiling it without optimisation, and longer than most searches.
+`native.py` therefore loads its functions through `tiered`, and gets the addresses of stubs, each of which jumps through
+a pointer. A search reports its progress to the `Optimiser`, which at some point compiles again and changes the
+pointers. Both tiers compute the same functions, so no caller notices.
 """
 
 from __future__ import annotations
@@ -15,12 +16,13 @@ from typing import Final, NamedTuple
 from tidegauge.checker._base.cache import Cache
 from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object, load_object, object_key
 
-#: States from which code that looks at each state once, eight at a time, is worth optimising.
+#: Code that reads each stored state only once, eight at a time, is worth optimising from this many states on.
 WORTH_OPTIMISING_A_SCAN: Final = 2**23
 
+# the name of the function that applies symmetry to many states
 CANONICAL_MANY: Final = "canonical_many"
-#: States that `canonical_many` takes at once. It may overwrite memory up to the next multiple.
-#: Eight do not fit AVX2's registers.
+#: How many states `canonical_many` takes at once. It may overwrite memory up to the next multiple of this number. Eight
+#: states do not fit AVX2's registers.
 VECTOR_LANES: Final = 4
 
 
@@ -33,9 +35,10 @@ class Signature(NamedTuple):
 
 @dataclass(slots=True)
 class Optimiser:
-    """Counts the states that unoptimised code has produced, and replaces the code when there are `enough`.
+    """Counts the states that unoptimised code has produced, and replaces the code once there are `enough`.
 
-    `compiled` makes the optimised code. `pointers` has the address of each stub's pointer, by the function's name.
+    `compiled` is the function that builds the optimised code. `pointers` has the address of each stub's pointer, by
+    name.
     """
 
     enough: int
@@ -60,18 +63,18 @@ class Optimiser:
 
 @dataclass(frozen=True, slots=True)
 class _Stubs(LoadedObject):
-    """Loaded code whose addresses are those of stubs, with what will optimise it."""
+    """Loaded code whose addresses are those of stubs, together with its optimiser."""
 
     optimiser: Optimiser = field(repr=False)
 
 
 def optimiser_of(code: object) -> Optimiser | None:
-    """The optimiser of this code, or None if it was optimised from the start."""
+    """Return the optimiser of this code, or None if the code was optimised from the start."""
     return code.optimiser if isinstance(code, _Stubs) else None
 
 
 def canonical_many_of(code: object, canonical: int) -> int:
-    """The address of the `canonical_many` that belongs to the function at `canonical`, or 0 if there is none."""
+    """Return the address of the batch version of the function at the address `canonical`, or 0 if there is none."""
     addresses = code.addresses if isinstance(code, LoadedObject) else {}
     return addresses.get(CANONICAL_MANY, 0) if addresses.get("canonical") == canonical else 0
 
@@ -89,41 +92,40 @@ def tiered(
     They are optimised at once if the cache has that version, and otherwise after `enough` states. `source` returns
     their IR, given whether it is to be optimised.
     """
-    if (content := _kept_optimised(cache, kind, identity)) is not None:
-        return load_object(content, functions), True
+    if (object_file := _kept_optimised(cache, kind, identity)) is not None:
+        return load_object(object_file, functions), True
     stubs = "".join(_stub(name, signature) for name, signature in functions.items())
-    content, cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)
-    loaded = load_object(content, [f"{name}.stub" for name in functions])
+    object_file, was_cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)
+    loaded = load_object(object_file, [f"{name}.stub" for name in functions])
 
-    def compiled() -> LoadedObject:
+    def compile_optimised() -> LoadedObject:
         return load_object(kept_object(cache, kind, identity, lambda: source(True))[0], functions)
 
     pointers = {name: loaded.engine.get_global_value_address(f"{name}.pointer") for name in functions}
     addresses = {name: loaded.addresses[f"{name}.stub"] for name in functions}
-    return _Stubs(addresses, loaded.engine, Optimiser(enough, compiled, pointers)), cached
+    return _Stubs(addresses, loaded.engine, Optimiser(enough, compile_optimised, pointers)), was_cached
 
 
 def object_for_scan(cache: Cache, kind: str, identity: Sequence[str], text: str, states: int | None) -> bytes:
-    """The object file for code that reads each state once. It is optimised unless the `states` are known to be few."""
+    """Return the object file for code that reads each state once. Optimise it unless `states` is known to be small."""
     if states is None or states >= WORTH_OPTIMISING_A_SCAN:
         return kept_object(cache, kind, identity, lambda: text)[0]
     return _kept_optimised(cache, kind, identity) or kept_object(cache, kind, identity, lambda: text, speed_level=0)[0]
 
 
 def _kept_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes | None:
-    """The optimised object file, if the cache has it."""
     return cache.load(kind, object_key(identity, None))
 
 
 def _stub(name: str, signature: Signature) -> str:
-    """The IR of a function that jumps through a global pointer, which at first points to `name`."""
-    result = signature.result
-    arguments = ", ".join(f"{kind} %a{number}" for number, kind in enumerate(signature.arguments))
-    call = f"musttail call {result} %target({arguments})"
-    body = f"{call}\n  ret void" if result == "void" else f"%result = {call}\n  ret {result} %result"
+    """Return the IR of a function that jumps through a global pointer, which at first points to `name`."""
+    result_type = signature.result
+    arguments = ", ".join(f"{ir_type} %a{number}" for number, ir_type in enumerate(signature.arguments))
+    call = f"musttail call {result_type} %target({arguments})"
+    body = f"{call}\n  ret void" if result_type == "void" else f"%result = {call}\n  ret {result_type} %result"
     return f"""
 @{name}.pointer = global ptr @{name}
-define {result} @{name}.stub({arguments}) {{
+define {result_type} @{name}.stub({arguments}) {{
   %target = load ptr, ptr @{name}.pointer
   {body}
 }}

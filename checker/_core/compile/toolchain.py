@@ -1,7 +1,8 @@
-"""Drives LLVM: compiles the text of a module to an object file, and loads an object file into memory.
+"""Drives LLVM: compiles IR to an object file, caches the file on disk, and loads it into memory.
 
-The object is compiled for this processor and loaded beside an empty module, so that cached and fresh code are loaded
-alike. The execution engine's own cache hook cannot be used, because it is not keyed by module.
+Both a protocol's functions and the checker's inner loops (its kernels) are compiled here. An object file is compiled
+for this processor and loaded beside an empty module, so that cached and fresh code are loaded alike. The execution
+engine's own cache hook cannot be used, because it is not keyed by module.
 """
 
 from __future__ import annotations
@@ -46,24 +47,24 @@ class LoadedObject:
 
 
 def machine() -> str:
-    """What machine code depends on beside its source: the version of LLVM, the processor and its features."""
+    """Describe what machine code depends on besides its source: the version of LLVM, the processor and its features."""
     return " ".join(("llvmlite", llvmlite.__version__, llvm.get_process_triple(), *_processor()))
 
 
 def kept_object(
     cache: Cache, kind: str, identity: Iterable[str], source: Callable[[], str], speed_level: int | None = None
 ) -> tuple[bytes, bool]:
-    """The object file for a module, and whether the cache had it. If not, it is compiled and stored.
+    """Return the object file for a module, and whether the cache had it. On a miss, compile and cache it.
 
     `identity` must have everything that the code depends on, except the processor.
     """
     key = object_key(identity, speed_level)
-    content = cache.load(kind, key)
-    if content is not None:
-        return content, True
-    content = compile_object(source(), speed_level)
-    cache.store(kind, key, content)
-    return content, False
+    object_file = cache.load(kind, key)
+    if object_file is not None:
+        return object_file, True
+    object_file = compile_object(source(), speed_level)
+    cache.store(kind, key, object_file)
+    return object_file, False
 
 
 def object_key(identity: Iterable[str], speed_level: int | None) -> str:
@@ -77,9 +78,9 @@ def compile_object(source: str, speed_level: int | None = None) -> bytes:
     runs only the two passes that a protocol's code needs.
     """
     if _may_take_long(source, speed_level):
-        content = _compiled_apart(source, speed_level)
-        if content:  # otherwise the child process has failed, so compile here
-            return content
+        object_file = _compiled_apart(source, speed_level)
+        if object_file:  # otherwise the child process has failed, so compile here
+            return object_file
     return _compiled(source, speed_level)
 
 
@@ -96,14 +97,13 @@ def _compiled_apart(source: str, speed_level: int | None) -> bytes:
     command = [sys.executable, "-m", __name__, "" if speed_level is None else str(speed_level), str(os.getpid())]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
     try:
-        ended = subprocess.run(command, check=False, input=source.encode(), capture_output=True, env=environment)
+        process = subprocess.run(command, check=False, input=source.encode(), capture_output=True, env=environment)
     except OSError:
         return b""
-    return b"" if ended.returncode else ended.stdout
+    return b"" if process.returncode else process.stdout
 
 
 def _compiled(source: str, speed_level: int | None) -> bytes:
-    """Compile in this process."""
     _initialise()
     module = llvm.parse_assembly(source)
     # LLVM 22.1.0 can give a masked vpternlog the wrong truth table. The search loops have no such instruction.
@@ -115,12 +115,14 @@ def _compiled(source: str, speed_level: int | None) -> bytes:
         _improve(module, target)
     elif speed_level:
         _optimise(module, target, speed_level)
-    emitted: bytes = target.emit_object(module)
-    return emitted
+    object_file: bytes = target.emit_object(module)
+    return object_file
 
 
 def simplified(source: str) -> str:
-    """Run the part of LLVM's standard pipeline that is the same for all processors, so that little is left to do."""
+    """Return the IR after the standard optimisations that are the same for all processors, so that little is left
+    to do.
+    """
     _initialise()
     module = llvm.parse_assembly(source)
     options = llvm.create_pipeline_tuning_options(speed_level=2)
@@ -160,7 +162,9 @@ def _initialise() -> None:
 
 
 def _target_machine(level: int = CODE_GENERATION_LEVEL, avx512: bool = True) -> Any:
-    """Create a target machine. It is not cached, because an engine takes ownership of its own."""
+    """Create a target machine. It cannot be cached, because an execution engine takes ownership of its target
+    machine.
+    """
     target = llvm.Target.from_triple(llvm.get_process_triple())
     name, features = _processor()
     if not avx512 and "+avx512f" in features:
@@ -170,7 +174,7 @@ def _target_machine(level: int = CODE_GENERATION_LEVEL, avx512: bool = True) -> 
 
 @cache
 def _processor() -> tuple[str, str]:
-    """The name and the features of this host's processor."""
+    """Return the name and the features of this host's processor."""
     return llvm.get_host_cpu_name(), llvm.get_host_cpu_features().flatten()
 
 
@@ -181,7 +185,7 @@ def _exit_with(parent: int) -> None:
     os._exit(1)
 
 
-if __name__ == "__main__":  # the child process of `_compiled_apart`
+if __name__ == "__main__":  # the child process of `_compile_in_subprocess`
     threading.Thread(target=_exit_with, args=[int(sys.argv[2])], daemon=True).start()
     _level = int(sys.argv[1]) if sys.argv[1] else None
     sys.stdout.buffer.write(_compiled(sys.stdin.read(), _level))

@@ -1,10 +1,12 @@
-"""Emits `truths`, which evaluates many conditions on many states, and writes a bit for each pair.
+"""Compiles `truths`, which evaluates many conditions on many packed states, and writes a bit for each pair.
 
     truths(states, count, bits, stride)
 
-Byte i of a condition has states 8 * i to 8 * i + 7, the first in its lowest bit. Each condition's bytes begin `stride`
-after those of the one before. The code takes eight states at a time, so the array must be padded to a multiple of
-eight.
+Liveness checking (`progress/stored.py`) uses it to find, for example, all stored states that satisfy a goal.
+
+`bits` has a row of `stride` bytes for each condition. Byte i of a row covers the states 8 * i to 8 * i + 7, the first
+in its lowest bit. The code takes eight states at a time in SIMD lanes, so the array of states must be padded to a
+multiple of eight.
 """
 
 from __future__ import annotations
@@ -33,7 +35,9 @@ _LANE_MASK: Final = ir.IntType(LANES)
 
 @dataclass(frozen=True, slots=True)
 class NativeTruths:
-    """The address of the function, callable as long as this object lives, and what a caller must know."""
+    """The address `truths`, which is callable while this object lives, with the counts of a state's words and
+    conditions.
+    """
 
     words: int
     conditions: int
@@ -44,27 +48,27 @@ class NativeTruths:
 def compile_truths(
     packing: Packing, conditions: Sequence[Expr], cache: Cache, stored: int | None = None
 ) -> NativeTruths:
-    """Compile `truths` for these conditions. The code is not optimised for few `stored` states."""
+    """Compile `truths` for these conditions. If the number of `stored` states is small, skip optimisation."""
     module = ir.Module(NAME)
     _emit(module, packing, conditions)
-    text = str(module)
-    content = object_for_scan(cache, CACHE_KIND, (text, code_hash(__name__)), text, stored)
-    loaded = load_object(content, [NAME])
+    ir_text = str(module)
+    object_file = object_for_scan(cache, CACHE_KIND, (ir_text, code_hash(__name__)), ir_text, stored)
+    loaded = load_object(object_file, [NAME])
     return NativeTruths(packing.words, len(conditions), loaded.addresses[NAME], loaded)
 
 
 def _emit(module: ir.Module, packing: Packing, conditions: Sequence[Expr]) -> None:
-    arguments = [ir.PointerType(), WORD, ir.PointerType(), WORD]
-    function = ir.Function(module, ir.FunctionType(ir.VoidType(), arguments), NAME)
+    argument_types = [ir.PointerType(), WORD, ir.PointerType(), WORD]
+    function = ir.Function(module, ir.FunctionType(ir.VoidType(), argument_types), NAME)
     states, _, bits, stride = function.args
 
-    def body(builder: ir.IRBuilder, index: ir.Value) -> None:
+    def emit_body(builder: ir.IRBuilder, index: ir.Value) -> None:
         words = words_of_many(builder, state_at(builder, states, index, packing.words), packing.words)
         emitter = Emitter(builder, packing, number_type(conditions), words)
-        place = builder.udiv(index, word(LANES))
+        byte_offset = builder.udiv(index, word(LANES))
         for condition in conditions:
             truths = builder.bitcast(emitter.value(condition), _LANE_MASK)
-            builder.store(truths, builder.gep(bits, [place], source_etype=_LANE_MASK))
-            place = builder.add(place, stride)
+            builder.store(truths, builder.gep(bits, [byte_offset], source_etype=_LANE_MASK))
+            byte_offset = builder.add(byte_offset, stride)
 
-    loop(function, LANES, body)
+    loop(function, LANES, emit_body)

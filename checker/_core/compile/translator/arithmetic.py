@@ -1,8 +1,11 @@
-"""The numbers of kernels. Each operation gives Python's result, wrapped to 64 bits.
+"""Emits the LLVM IR for integer arithmetic in kernels, the inner loops that `functions.py` translates from Python.
+
+Each operation gives Python's result, wrapped to 64 bits. For example, `-7 // 2` is -4, although LLVM's division gives
+-3. Where Python raises, kernels follow numpy: division by zero gives 0, and a negative shift count shifts every bit
+out.
 
 A result is unsigned if all operands are, except that a shift has the type of its left side. Python's own integers and
-truth values are signed. Where Python raises, kernels follow numpy: division by zero gives 0, and a negative shift count
-shifts every bit out.
+truth values are signed.
 """
 
 from __future__ import annotations
@@ -23,37 +26,37 @@ _WRAPPING: Final = {ast.Add: Builder.add, ast.Sub: Builder.sub, ast.Mult: Builde
 
 @dataclass(frozen=True, slots=True)
 class Value:
-    """A word, a vector, or a pointer, which has the signedness of its items."""
+    """A run-time integer, vector or pointer. `code` is its LLVM value. For a pointer, `signed` describes the items."""
 
     code: Any
     signed: bool = True
 
 
-def literal(item: Any) -> Any:
+def literal(constant: Any) -> Any:
     """Turn an integer into a `Value`. Anything else exists only during translation, and is returned as it is."""
-    if not isinstance(item, int | np.integer):
-        return item
-    if not -(2**63) <= int(item) < 2**64:
-        raise TypeError(f"{item} does not fit in 64 bits")
-    return Value(WORD(int(item)), int(item) < 2**63 and not isinstance(item, np.unsignedinteger))
+    if not isinstance(constant, int | np.integer):
+        return constant
+    if not -(2**63) <= int(constant) < 2**64:
+        raise TypeError(f"{constant} does not fit in 64 bits")
+    return Value(WORD(int(constant)), int(constant) < 2**63 and not isinstance(constant, np.unsignedinteger))
 
 
 def word(value: Any) -> Any:
-    """The IR of a 64-bit integer. Raises `TypeError` for any other value."""
+    """Return the LLVM value of a 64-bit integer. Raise `TypeError` for any other value."""
     if not isinstance(value, Value) or value.code.type != WORD:
         raise TypeError("expected an integer")
     return value.code
 
 
 def extended(builder: Builder, code: Any, signed: bool, kind: ir.Type = WORD) -> Value:
-    """Widen an integer to `kind`, by its sign. Pointers and vectors stay as they are."""
+    """Sign-extend or zero-extend an integer to the target type. Pointers and vectors stay as they are."""
     if isinstance(code.type, ir.IntType):
         code = builder.sext(code, kind) if signed else builder.zext(code, kind)
     return Value(code, signed)
 
 
 def common_sign(left: Value, right: Value) -> bool:
-    """Whether both operands are signed. Raises `TypeError` if only one is."""
+    """Return whether both operands are signed. Raise `TypeError` if only one operand is."""
     if left.signed != right.signed:
         raise TypeError("signed and unsigned operands; convert one with np.int64 or np.uint64")
     return left.signed
@@ -61,39 +64,41 @@ def common_sign(left: Value, right: Value) -> bool:
 
 def compare(builder: Builder, relation: str, left: Value, right: Value) -> Any:
     """Emit a comparison. A signed and an unsigned operand are compared in 128 bits, so that the result is exact."""
-    sides = [word(left), word(right)]
+    operands = [word(left), word(right)]
     if left.signed != right.signed:
-        sides = [extended(builder, each.code, each.signed, ir.IntType(128)).code for each in (left, right)]
-    return (builder.icmp_signed if left.signed or right.signed else builder.icmp_unsigned)(relation, *sides)
+        operands = [extended(builder, operand.code, operand.signed, ir.IntType(128)).code for operand in (left, right)]
+    return (builder.icmp_signed if left.signed or right.signed else builder.icmp_unsigned)(relation, *operands)
 
 
 def binary(builder: Builder, operator: Any, left: Any, right: Any) -> Value:
     """Emit a binary operation, given the class of its operator in `ast`."""
-    are_vectors = all(isinstance(each, Value) and isinstance(each.code.type, ir.VectorType) for each in (left, right))
+    are_vectors = all(
+        isinstance(operand, Value) and isinstance(operand.code.type, ir.VectorType) for operand in (left, right)
+    )
     if are_vectors and operator in _BITWISE:
-        first = left.code
-        second = right.code
+        left_code = left.code
+        right_code = right.code
     else:
-        first = word(left)
-        second = word(right)
+        left_code = word(left)
+        right_code = word(right)
     if operator in _WRAPPING:
-        return Value(_WRAPPING[operator](builder, first, second), left.signed or right.signed)
+        return Value(_WRAPPING[operator](builder, left_code, right_code), left.signed or right.signed)
     if operator in (ast.FloorDiv, ast.Mod):
-        quotient, remainder = _divmod(builder, first, second, common_sign(left, right))
+        quotient, remainder = _divmod(builder, left_code, right_code, common_sign(left, right))
         return Value(remainder if operator is ast.Mod else quotient, left.signed)
     if operator not in (ast.LShift, ast.RShift):
         raise TypeError(f"kernels have no operator {operator.__name__}")
-    is_short = builder.icmp_unsigned("<", second, WORD(64))  # LLVM leaves longer shifts undefined
+    is_shift_defined = builder.icmp_unsigned("<", right_code, WORD(64))  # LLVM leaves longer shifts undefined
     if operator is ast.RShift and left.signed:
-        return Value(builder.ashr(first, builder.select(is_short, second, WORD(63))))
-    shifted = (builder.shl if operator is ast.LShift else builder.lshr)(first, second)
-    return Value(builder.select(is_short, shifted, WORD(0)), left.signed)
+        return Value(builder.ashr(left_code, builder.select(is_shift_defined, right_code, WORD(63))))
+    shifted = (builder.shl if operator is ast.LShift else builder.lshr)(left_code, right_code)
+    return Value(builder.select(is_shift_defined, shifted, WORD(0)), left.signed)
 
 
 def _divmod(builder: Builder, dividend: Any, divisor: Any, signed: bool) -> tuple[Any, Any]:
     """Emit Python's `divmod`."""
-    # Dividing by 0 or -1 can trap. Multiplying by either gives the quotient.
-    # Negated and read as unsigned, those two are 0 and 1. An unsigned divisor can only be the first.
+    # Dividing by 0 or -1 can trap, but multiplying by either gives the quotient that is wanted. Negated and read as
+    # unsigned, these two divisors are 0 and 1. An unsigned divisor can only trap if it is 0.
     can_trap = builder.icmp_unsigned("<=", builder.neg(divisor), WORD(int(signed)))
     dividend = builder.select(can_trap, builder.mul(dividend, divisor), dividend)
     divisor = builder.select(can_trap, WORD(1), divisor)

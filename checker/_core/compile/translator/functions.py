@@ -1,4 +1,4 @@
-"""Translates a kernel's syntax tree to LLVM IR. Every call is inlined, and tuples exist only during translation.
+"""Translates kernels to LLVM IR. A kernel is an inner loop, such as that of the search, in a small subset of Python.
 
     @kernel
     def total(words, count):
@@ -9,9 +9,10 @@
 
     text_of({total: (0, 0)})    # the IR, for two signed arguments
 
-A `_Frame` walks over the statements of one call, and emits instructions as it goes. An expression gives a `Value`,
-which is a number at run time, or else something that is known now: a tuple of values, a module, or a function. A kernel
-may call a `part`, which is more Python, and an *intrinsic* such as `read`, which emits its own instructions.
+A kernel may call Python helpers that are marked with `@part`, and intrinsics such as `read`, which emit their own
+instructions. Every call is inlined. A `_Frame` walks over the syntax tree of one call, and emits instructions as it
+goes. An expression gives either a `Value`, which is a number at run time, or something that exists only during
+translation: a tuple of values, a module, or a function.
 
 A variable has one type, and must be assigned on every path to a use. Unsupported syntax raises `TypeError`.
 """
@@ -54,11 +55,11 @@ def as_intrinsic(*, signed: bool = False) -> Callable[[Callable[..., Any]], Any]
 
 def part(function: Callable[..., Any]) -> Any:
     """Mark a function as callable from kernels."""
-    vars(function)["py_func"] = function  # the attribute by which `_Frame.call` knows it
+    vars(function)["py_func"] = function  # the attribute by which `_Frame.emit_call` recognises it
     return function
 
 
-kernel = part  # one that is also given to `text_of`
+kernel = part  # a kernel is simply a helper that is also passed to `text_of`
 
 
 def text_of(kernels: Mapping[Any, Sequence[object]]) -> str:
@@ -77,22 +78,24 @@ def _define(module: ir.Module, function: Any, examples: tuple[object, ...]) -> N
     entry = ir.Function(module, ir.FunctionType(WORD, [WORD.as_pointer()]), function.__name__)
     stack = ir.IRBuilder(entry.append_basic_block())
     builder = Builder(entry.append_basic_block())
-    addresses = (builder.gep(entry.args[0], [WORD(place)]) for place in itertools.count())
+    addresses = (builder.gep(entry.args[0], [WORD(position)]) for position in itertools.count())
     arguments = _each(lambda example: Value(builder.load(next(addresses)), example.signed), examples)
     result = _Frame(function, builder, stack, ()).inline(arguments)
     builder.ret(WORD(0) if result is None else word(result))
     stack.branch(entry.blocks[1])
 
 
-def _each(change: Callable[..., Any], item: Any, *alike: Any) -> Any:
-    """Apply `change` to each value in nested tuples, with the matching values of the tuples in `alike`."""
+def _each(transform: Callable[..., Any], item: Any, *parallel_items: Any) -> Any:
+    """Apply `transform` to each value in nested tuples, together with the matching values of the `parallel_items`."""
     if isinstance(item, tuple):
         # `_make` keeps the type of a named tuple.
-        return getattr(item, "_make", tuple)([_each(change, *row) for row in zip(item, *alike, strict=True)])
+        return getattr(item, "_make", tuple)(
+            [_each(transform, *row) for row in zip(item, *parallel_items, strict=True)]
+        )
     item = literal(item)
     if not isinstance(item, Value | None):
         raise TypeError(f"kernels have no values of type {type(item).__name__}")
-    return None if item is None else change(item, *alike)
+    return None if item is None else transform(item, *parallel_items)
 
 
 def _type_of(item: Any) -> Any:
@@ -104,7 +107,7 @@ def _type_of(item: Any) -> Any:
 
 @cache
 def _parsed(code: CodeType) -> tuple[list[ast.stmt], set[str]]:
-    """A function's body, and the names that it assigns."""
+    """Return a function's body, and the names that it assigns."""
     tree = ast.parse(textwrap.dedent(inspect.getsource(code))).body[0]
     if not isinstance(tree, ast.FunctionDef):
         raise TypeError("write a kernel with `def`")
@@ -151,8 +154,8 @@ class _Frame:
         if name not in self.slots:
             slot = _each(lambda value: Value(self.stack.alloca(value.code.type), value.signed), item)
             self.slots[name] = _type_of(item), slot
-        kind, slot = self.slots[name]
-        if kind != _type_of(item):
+        slot_type, slot = self.slots[name]
+        if slot_type != _type_of(item):
             raise TypeError(f"{name if isinstance(name, str) else 'an expression'} has two types, or two signs")
         _each(lambda value, address: self.builder.store(value.code, address.code), item, slot)
         self.assigned.add(name)
@@ -187,7 +190,7 @@ class _Frame:
         return block in self.assigned_at
 
     def run(self, body: Sequence[ast.stmt], loop: Sequence[ir.Block], after: ir.Block) -> None:
-        """Emit statements, and then jump to `after`. `loop` has the targets of `continue` and `break`."""
+        """Emit statements, and then jump to `after`. `loop_targets` are the blocks for `continue` and `break`."""
         for node in body:
             try:
                 self.statement(node, loop)
@@ -198,8 +201,7 @@ class _Frame:
                 return
         self.jump(after)
 
-    def statement(self, node: ast.stmt, loop: Sequence[ir.Block]) -> None:
-        """Emit one statement. `loop` has the targets of `continue` and `break`."""
+    def statement(self, node: ast.stmt, loop_targets: Sequence[ir.Block]) -> None:
         match node:
             case ast.Pass():
                 pass
@@ -216,29 +218,29 @@ class _Frame:
                 self.store("the result", self.evaluate(result) if result else None)
                 self.jump(self.exit)
             case ast.Continue():
-                self.jump(loop[0])
+                self.jump(loop_targets[0])
             case ast.Break():
-                self.jump(loop[1])
+                self.jump(loop_targets[1])
             case ast.If(test, body, otherwise):
-                yes, no, after = self.blocks(3)
-                self.branch(test, yes, no)
-                for block, statements in ((yes, body), (no, otherwise)):
+                true_block, false_block, after = self.blocks(3)
+                self.branch(test, true_block, false_block)
+                for block, statements in ((true_block, body), (false_block, otherwise)):
                     self.enter(block)
-                    self.run(statements, loop, after)
+                    self.run(statements, loop_targets, after)
                 self.enter(after)
             case ast.While(test, body, []):
-                head, inside, after = self.blocks(3)
+                head, body_block, after = self.blocks(3)
                 self.jump(head)
                 self.enter(head)
                 if isinstance(test, ast.Constant) and test.value:
-                    self.jump(inside)
+                    self.jump(body_block)
                 else:
-                    self.branch(test, inside, after)
-                self.enter(inside)
+                    self.branch(test, body_block, after)
+                self.enter(body_block)
                 self.run(body, (head, after), head)
                 self.enter(after)
             case ast.For(_, ast.Call(ast.Name() as callee, bounds, []), _, []) if self.evaluate(callee) is range:
-                self.count(node, *[self.evaluate(each) for each in bounds])
+                self.count(node, *[self.evaluate(bound) for bound in bounds])
             case ast.For(target, ast.Tuple([_, *_] as items), body, []):  # a loop over a tuple is unrolled
                 ends = self.blocks(len(items))
                 for item, end in zip(self.evaluate(node.iter), ends, strict=True):
@@ -250,28 +252,27 @@ class _Frame:
                 raise TypeError(f"kernels do not support this form of {type(node).__name__}")
 
     def count(self, node: ast.For, start: Value, stop: Value | None = None, step: Value | None = None) -> None:
-        """Emit a `for` loop over a `range`."""
         if stop is None:
             stop = start
             start = Value(word(stop).type(0), stop.signed)
         stride = word(step or literal(1))
         if getattr(stride, "constant", 0) <= 0:  # only a constant has that attribute
             raise TypeError("the step of a range must be a positive constant")
-        inside, end, after = self.blocks(3)
+        body_block, end, after = self.blocks(3)
         # The counter is a temporary, which is named by the loop's block.
-        self.store(inside, start)
-        self.jump(inside, after, on=compare(self.builder, "<", start, stop))
-        self.enter(inside)
-        counter = self.load(inside)
+        self.store(body_block, start)
+        self.jump(body_block, after, on=compare(self.builder, "<", start, stop))
+        self.enter(body_block)
+        counter = self.load(body_block)
         self.assign(node.target, counter)
-        following = Value(self.builder.add(counter.code, stride), arithmetic.common_sign(start, stop))
+        next_counter = Value(self.builder.add(counter.code, stride), arithmetic.common_sign(start, stop))
         self.run(node.body, (end, after), end)
         if self.enter(end):
-            self.store(inside, following)
-            goes_on = compare(self.builder, "<", following, stop)
+            self.store(body_block, next_counter)
+            should_continue = compare(self.builder, "<", next_counter, stop)
             if step:  # a longer step can overflow
-                goes_on = self.builder.and_(goes_on, compare(self.builder, "<", counter, following))
-            self.jump(inside, after, on=goes_on)
+                should_continue = self.builder.and_(should_continue, compare(self.builder, "<", counter, next_counter))
+            self.jump(body_block, after, on=should_continue)
         self.enter(after)
 
     def assign(self, target: ast.expr, item: Any) -> None:
@@ -279,8 +280,8 @@ class _Frame:
             case ast.Name(name):
                 self.store(name, item)
             case ast.Tuple(targets) if isinstance(item, tuple) and len(item) == len(targets):
-                for each, value in zip(targets, item, strict=True):
-                    self.assign(each, literal(value))
+                for element_target, value in zip(targets, item, strict=True):
+                    self.assign(element_target, literal(value))
             case ast.Subscript(array, index):
                 self.write(self.address(self.evaluate(array), index), item)
             case _:
@@ -298,22 +299,22 @@ class _Frame:
     def write(self, address: Value, value: Value) -> None:
         self.builder.store(self.builder.trunc(word(value), address.code.type.pointee), address.code)
 
-    def branch(self, test: ast.expr, yes: ir.Block, no: ir.Block, keep: object = None) -> None:
+    def branch(self, test: ast.expr, true_block: ir.Block, false_block: ir.Block, keep: object = None) -> None:
         """Jump by the truth of an expression. Its value goes to the temporary `keep`, if there is one."""
         if isinstance(test, ast.BoolOp):
             for operand in test.values[:-1]:
-                (rest,) = self.blocks(1)
+                (next_operand_block,) = self.blocks(1)
                 if isinstance(test.op, ast.And):
-                    self.branch(operand, rest, no, keep)
+                    self.branch(operand, next_operand_block, false_block, keep)
                 else:
-                    self.branch(operand, yes, rest, keep)
-                self.enter(rest)
-            self.branch(test.values[-1], yes, no, keep)
+                    self.branch(operand, true_block, next_operand_block, keep)
+                self.enter(next_operand_block)
+            self.branch(test.values[-1], true_block, false_block, keep)
             return
         value = self.evaluate(test)
         if keep:
             self.store(keep, value)
-        self.jump(yes, no, on=self.builder.icmp_unsigned("!=", word(value), WORD(0)))
+        self.jump(true_block, false_block, on=self.builder.icmp_unsigned("!=", word(value), WORD(0)))
 
     def evaluate(self, node: ast.expr) -> Any:
         """Emit an expression, and return its value."""
@@ -332,8 +333,8 @@ class _Frame:
                 return tuple(map(self.evaluate, items))
             case ast.Subscript(base, index):
                 match self.evaluate(base), index:
-                    case tuple(values), ast.Constant(int(place)) if place < len(values):
-                        return literal(values[place])
+                    case tuple(values), ast.Constant(int(position)) if position < len(values):
+                        return literal(values[position])
                     case array, _:
                         return self.read(self.address(array, index))
             case ast.BinOp(left, operator, right):
@@ -352,9 +353,9 @@ class _Frame:
                 self.enter(after)
                 return self.load(after)
             case ast.IfExp(test, then, otherwise):
-                yes, no, after = self.blocks(3)
-                self.branch(test, yes, no)
-                for block, side in ((yes, then), (no, otherwise)):
+                true_block, false_block, after = self.blocks(3)
+                self.branch(test, true_block, false_block)
+                for block, side in ((true_block, then), (false_block, otherwise)):
                     self.enter(block)
                     self.store(after, self.evaluate(side))
                     self.jump(after)
@@ -365,7 +366,7 @@ class _Frame:
                 if name in getattr(owner, "_fields", ()):  # a field of a named tuple
                     return owner._replace(**{name: self.evaluate(value)})
             case ast.Call(callee, arguments, []):
-                return self.call(self.evaluate(callee), [self.evaluate(each) for each in arguments])
+                return self.call(self.evaluate(callee), [self.evaluate(argument) for argument in arguments])
         raise TypeError(f"kernels do not support `{ast.unparse(node)}`")
 
     def call(self, callee: Any, arguments: list[Any]) -> Any:
