@@ -1,6 +1,7 @@
-"""How a verdict was reached, or why it was not.
+"""Notes for the report on how a verdict was reached, or why none was.
 
-Reports print this, and plans and caches read whether lemmas were learned. A *claim* is an invariant or a lemma.
+The searches and proofs of a check fill in an `Account`, which the check's `Outcome` carries. Reports print the notes.
+Caches also read whether lemmas were learned, since such a proof is always checked again.
 """
 
 from __future__ import annotations
@@ -22,9 +23,10 @@ SCENARIO: Final = "a scenario"
 
 @dataclass(frozen=True)
 class RuledOut:
-    """Smaller bounds at which a complete search found no violation.
+    """Smaller bounds at which a complete search of `states` states found no violation.
 
-    `spec` has the lines of a spec that would gate on these bounds. It is empty if the edit does not run there.
+    `text` says so in the report. `spec` has the lines that a user would put in a spec to check these bounds in CI. It
+    is empty if the user's edited code never runs at these bounds.
     """
 
     bounds: Mapping[str, int]
@@ -40,18 +42,18 @@ class Account:
     replayed: str = ""  # `LISTED`, `LAST`, `KNOWN` or `SCENARIO`, if the counterexample needed no search
     sliced: Sliced | None = None  # how many states were sampled, and at which smaller bounds
     learned: int = 0  # the number of learned lemmas that the proof has
-    guesses: str = ""  # their source, if they were guessed
-    has_history: bool = False  # whether the proof has the history of epochs
+    guesses: str = ""  # the Python source of those lemmas, if they were guessed from templates
+    has_history: bool = False  # whether the proof needed history variables about earlier leader epochs
     suggestion: Suggestion | None = None  # the learned lemmas as Python, if they are few
     failure: str = ""  # a sentence on the step that induction failed on
-    counterexample: Any = None  # the `InductionCounterexample` for that
-    false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
-    #: Lines of advice after a failed proof: which lemmas are false, and for which claims the user must write one.
+    counterexample: Any = None  # the `InductionCounterexample` for that step
+    false_lemmas: tuple[str, ...] = ()  # the shipped lemmas that are false in a reachable state
+    #: Lines of advice after a failed proof: which lemmas are false, and what needs a further lemma.
     to_write: tuple[str, ...] = ()
-    is_reviewed: bool = False  # whether those lines also show the state from which a step breaks a claim
+    is_reviewed: bool = False  # whether that advice also shows the counterexample to induction
     ruled_out: RuledOut | None = None
 
     @property
     def aids(self) -> Aids:
-        """What this proof added to the machine's file, and a proof at other sizes therefore needs too."""
+        """The history variables and auxiliary lemmas that this proof added. A proof at other sizes needs them too."""
         return Aids(self.has_history, self.guesses)

@@ -1,11 +1,11 @@
 """Coverage: how often each action is enabled, and how often each condition of a guard disables it.
 
-A *conjunct* is one condition of a guard, as written on a line of the source. It *decides alone* where it is false and
-the rest of the guard is true. A conjunct that never decides alone is redundant: without it, the same steps would be
-enabled in the same states. A *choice* is the condition of a `where`, which selects one of two values in an action.
+The counts show a user which code is dead or redundant. Take the guard `up and is_leader`. If no reachable state has
+`up` false and `is_leader` true, the conjunct `up` never disables the action alone, and so is redundant. Choices are
+counted too: a choice is a call of `where`, the modelling language's conditional expression.
 
-The counts are of pairs of a reachable state and a step. This file lists what to count and reads the counters, which
-machine code fills.
+The counts are of pairs of a reachable state and a step (an action with its arguments). `guards_of` lists what to count,
+the code that `compile/coverage.py` generates fills the counters, and `coverage_of` reads them for the report.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Action, Protocol, Step
 from tidegauge.model.language.show import show_expr
 
-#: Characters of a condition that are kept: what a log's length depends on, written out, can fill the memory.
+#: The most characters of a condition's text. Written out in full, a condition could fill the memory.
 LONGEST_SHOWN: Final = 200
 
 
@@ -64,14 +64,18 @@ def guards_of(protocol: Protocol) -> tuple[ActionGuards, ...]:
 
 def _guards_of(protocol: Protocol, action: Action) -> ActionGuards:
     """Number the action's conjuncts in the order in which its steps have them."""
-    numbers: dict[Conjunct, int] = {}
+    conjunct_numbers: dict[Conjunct, int] = {}
     steps: list[dict[int, Expr]] = []
     for step in protocol.steps:
         if step.action == action.name:
             parts = {_conjunct(protocol, step, key, expr): expr for key, expr in _parts(step).items()}
-            steps.append({numbers.setdefault(conjunct, len(numbers)): expr for conjunct, expr in parts.items()})
-    on_line = Counter(conjunct.place for conjunct in numbers)
-    conjuncts = (replace(each, is_one_of_several=on_line[each.place] > 1) for each in numbers)
+            steps.append(
+                {conjunct_numbers.setdefault(conjunct, len(conjunct_numbers)): expr for conjunct, expr in parts.items()}
+            )
+    count_by_line = Counter(conjunct.place for conjunct in conjunct_numbers)
+    conjuncts = (
+        replace(conjunct, is_one_of_several=count_by_line[conjunct.place] > 1) for conjunct in conjunct_numbers
+    )
     return ActionGuards(action, tuple(conjuncts), tuple(steps), *_choices_of(protocol, action))
 
 
@@ -82,24 +86,26 @@ def _choices_of(
     steps = [step for step in protocol.steps if step.action == action.name]
     # A choice is identified by its line and its `site`, which tells it from others on that line.
     # In reverse, so that the first occurrence of a choice overwrites the later ones.
-    first = {(each.place, each.site): each.expr for step in reversed(steps) for each in reversed(step.choices)}
-    order = sorted(first, key=lambda key: _source_order(*key))
-    on_line: Counter[SourceLocation | None] = Counter()
+    first_conditions = {
+        (choice.place, choice.site): choice.expr for step in reversed(steps) for choice in reversed(step.choices)
+    }
+    sorted_keys = sorted(first_conditions, key=lambda key: _source_order(*key))
+    count_by_line: Counter[SourceLocation | None] = Counter()
     choices = []
-    for place, site in order:
-        on_line[place] += 1
-        shown = show_expr(protocol, first[place, site], LONGEST_SHOWN)
-        choices.append(Conjunct(action.name, place, on_line[place], shown))
-    numbers = {key: number for number, key in enumerate(order)}
-    chosen: list[dict[int, tuple[Expr, ...]]] = []
+    for place, site in sorted_keys:
+        count_by_line[place] += 1
+        text = show_expr(protocol, first_conditions[place, site], LONGEST_SHOWN)
+        choices.append(Conjunct(action.name, place, count_by_line[place], text))
+    choice_numbers = {key: number for number, key in enumerate(sorted_keys)}
+    conditions_by_step: list[dict[int, tuple[Expr, ...]]] = []
     for step in steps:
         conditions: dict[int, tuple[Expr, ...]] = {}
-        for each in step.choices:
-            number = numbers[each.place, each.site]
-            conditions[number] = (*conditions.get(number, ()), each.expr)
-        chosen.append(conditions)
-    several = (replace(each, is_one_of_several=on_line[each.place] > 1) for each in choices)
-    return tuple(several), tuple(chosen)
+        for choice in step.choices:
+            number = choice_numbers[choice.place, choice.site]
+            conditions[number] = (*conditions.get(number, ()), choice.expr)
+        conditions_by_step.append(conditions)
+    marked_choices = (replace(choice, is_one_of_several=count_by_line[choice.place] > 1) for choice in choices)
+    return tuple(marked_choices), tuple(conditions_by_step)
 
 
 def _source_order(place: SourceLocation | None, site: tuple[int, int]) -> tuple[str, int, tuple[int, int]]:
@@ -113,13 +119,15 @@ _Key: TypeAlias = "tuple[SourceLocation | None, int]"
 
 
 def _parts(step: Step) -> dict[_Key, Expr]:
-    """The conditions of a guard, each once, by place and number on the line."""
-    placed: dict[_Key, Expr] = {
+    """Return the distinct conditions of a guard, by their source line and their number on that line."""
+    with_line: dict[_Key, Expr] = {
         (place, number): expr for _, parts in numbered_parts(step) for expr, place, number in parts
     }
-    known = set(placed.values())
-    unplaced = dict.fromkeys(each.expr for each in step.guard if each.place is None and each.expr not in known)
-    return {**placed, **{(None, number): expr for number, expr in enumerate(unplaced, start=1)}}
+    exprs_with_line = set(with_line.values())
+    without_line = dict.fromkeys(
+        condition.expr for condition in step.guard if condition.place is None and condition.expr not in exprs_with_line
+    )
+    return {**with_line, **{(None, number): expr for number, expr in enumerate(without_line, start=1)}}
 
 
 def _conjunct(protocol: Protocol, step: Step, key: _Key, expr: Expr) -> Conjunct:
@@ -131,7 +139,7 @@ def _conjunct(protocol: Protocol, step: Step, key: _Key, expr: Expr) -> Conjunct
 
 @dataclass(frozen=True, slots=True)
 class ConjunctCount:
-    """The numbers of pairs of a state and a step in which a conjunct is evaluated, is false, and decides alone."""
+    """How often a conjunct is evaluated (`asked`), is `false`, and is its guard's only false conjunct (`alone`)."""
 
     conjunct: Conjunct
     asked: int
@@ -178,7 +186,7 @@ class Coverage:
 
     @property
     def undecided(self) -> tuple[ConjunctCount, ...]:
-        """The conjuncts that never decide alone. Empty unless the search is complete.
+        """The redundant conjuncts, which never disable a step alone. Empty unless the search is complete.
 
         Actions that are never enabled are left out, since one false conjunct there makes all the others look redundant.
         """
@@ -198,13 +206,13 @@ class Coverage:
     @property
     def never_enabled(self) -> tuple[str, ...]:
         """The actions that have steps, of which none is ever enabled. Empty unless the search is complete."""
-        return tuple(each.action for each in self.actions if each.steps and not each.taken and self.complete)
+        return tuple(count.action for count in self.actions if count.steps and not count.taken and self.complete)
 
 
 def counters_of(guards: Sequence[ActionGuards]) -> int:
-    """How many numbers `coverage_of` needs."""
+    """Return the number of counters that `coverage_of` needs."""
     # A pair for each action, conjunct and choice.
-    return sum(2 + 2 * len(each.conjuncts) + 2 * len(each.choices) for each in guards)
+    return sum(2 + 2 * len(action.conjuncts) + 2 * len(action.choices) for action in guards)
 
 
 def coverage_of(guards: Sequence[ActionGuards], counters: Sequence[int], states: int, complete: bool) -> Coverage:
@@ -213,21 +221,21 @@ def coverage_of(guards: Sequence[ActionGuards], counters: Sequence[int], states:
     Each action has a pair (enabled, taken), then a pair (false, decides alone) for each conjunct, and then a pair
     (true, false) for each choice.
     """
-    numbers = iter(counters)
-    return Coverage(states, tuple(_action_count(each, numbers, states) for each in guards), complete)
+    remaining = iter(counters)
+    return Coverage(states, tuple(_action_count(action, remaining, states) for action in guards), complete)
 
 
-def _action_count(guards: ActionGuards, numbers: Iterator[int], states: int) -> ActionCount:
-    enabled = next(numbers)
-    taken = next(numbers)
-    asked = Counter(number for step in guards.steps for number in step)
+def _action_count(guards: ActionGuards, counters: Iterator[int], states: int) -> ActionCount:
+    enabled_count = next(counters)
+    taken_count = next(counters)
+    step_counts = Counter(number for step in guards.steps for number in step)
     conjuncts = tuple(
-        ConjunctCount(conjunct, asked=states * asked[number], false=next(numbers), alone=next(numbers))
+        ConjunctCount(conjunct, asked=states * step_counts[number], false=next(counters), alone=next(counters))
         for number, conjunct in enumerate(guards.conjuncts)
     )
-    choices = tuple(ChoiceCount(choice, true=next(numbers), false=next(numbers)) for choice in guards.choices)
+    choices = tuple(ChoiceCount(choice, true=next(counters), false=next(counters)) for choice in guards.choices)
     action = guards.action
-    return ActionCount(action.name, action.place, len(guards.steps), enabled, taken, conjuncts, choices)
+    return ActionCount(action.name, action.place, len(guards.steps), enabled_count, taken_count, conjuncts, choices)
 
 
 # Invariants and mutations
@@ -235,12 +243,13 @@ def _action_count(guards: ActionGuards, numbers: Iterator[int], states: int) -> 
 
 @dataclass(frozen=True, slots=True)
 class VacuityReport:
-    """Whether each invariant that holds can be violated by any of the `tried` mutants.
+    """Which invariants fail in a mutant, a protocol with one rule weakened. One that never fails may be vacuous.
 
     threatened   the invariants that a mutant violates, each with that mutant
-    safe         those that no mutant violates
-    unknown      those for which some search reached a limit
-    fallen       those that the protocol itself violates
+    safe         the invariants that no mutant violates
+    unknown      the invariants for which some search reached a limit
+    fallen       the invariants that the protocol itself violates
+    tried        the number of mutants
     """
 
     threatened: Mapping[str, Mutant]

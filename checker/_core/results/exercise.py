@@ -1,7 +1,11 @@
-"""Finds out whether an invariant that holds was *exercised*: whether the search reached states that could violate it.
+"""Detects an invariant that holds vacuously, because the bounds are too small to put it to the test.
 
-An invariant may declare such *situations*, such as "a record is acknowledged". They join the search as ordinary
-witnesses, so symmetry and reductions are proved to preserve them. Afterwards they are removed from the outcome.
+"No acknowledged record is lost" says nothing if no record is ever acknowledged. So an invariant may declare the
+situations that it is about, and counts as exercised only if the search reaches them all.
+
+Before a search, a check calls `with_situations`, which adds each situation as a witness (a condition that some run must
+reach). Symmetry and reductions are then proved to preserve it, like any witness. Afterwards `with_exercise` takes those
+witnesses out of the outcome, and gives the invariants an `Exercise` that says whether they were reached.
 """
 
 from __future__ import annotations
@@ -19,20 +23,22 @@ from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protoc
 
 
 def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
-    """The protocol with a witness for each situation of its invariants, up to the limit on predicates."""
+    """Add a witness for each situation, up to the limit on predicates. `resume` is a checkpoint to continue."""
     if resume is not None and was_begun_as(protocol, resume):
         return protocol
     # A situation that is constant, or that a witness has already, needs no further one.
-    known = {TRUE, FALSE, *(witness.expr for witness in protocol.witnesses)}
-    added = []
+    covered_exprs = {TRUE, FALSE, *(witness.expr for witness in protocol.witnesses)}
+    new_witnesses = []
     for invariant in protocol.invariants:
         for number, situation in enumerate(invariant.situations, start=1):
-            if situation.expr not in known:
-                known.add(situation.expr)
+            if situation.expr not in covered_exprs:
+                covered_exprs.add(situation.expr)
                 name = f"situation {number} of {invariant.name}"
-                added.append(Predicate(name, situation.formula, situation.place, situation.summary))
-    room = max(0, PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses))
-    return replace(protocol, witnesses=(*protocol.witnesses, *added[:room])) if added else protocol
+                new_witnesses.append(Predicate(name, situation.formula, situation.place, situation.summary))
+    free_slots = max(0, PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses))
+    return (
+        replace(protocol, witnesses=(*protocol.witnesses, *new_witnesses[:free_slots])) if new_witnesses else protocol
+    )
 
 
 def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
@@ -46,47 +52,49 @@ def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
 
 def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> Outcome:
     """Turn the outcome of `searched`, which `with_situations` made from `protocol`, into the outcome of `protocol`."""
-    met = {witness.expr: outcome.witnesses.get(witness.name) is not None for witness in searched.witnesses}
+    is_met_by_expr = {witness.expr: outcome.witnesses.get(witness.name) is not None for witness in searched.witnesses}
     # An incomplete search does not show that a situation is unreachable.
-    reached = {expr: is_met for expr, is_met in met.items() if is_met or outcome.explored.complete}
-    reached |= {TRUE: True, FALSE: False}
-    exercises = {invariant.name: _exercise(invariant, reached) for invariant in protocol.invariants}
+    reachability = {expr: is_met for expr, is_met in is_met_by_expr.items() if is_met or outcome.explored.complete}
+    reachability |= {TRUE: True, FALSE: False}
+    exercises = {invariant.name: _exercise(invariant, reachability) for invariant in protocol.invariants}
 
-    def rebased(trace: Trace) -> Trace:
-        """Return the same trace as one of `protocol`."""
+    def rebase_trace(trace: Trace) -> Trace:
+        """Return the trace with the caller's `protocol` in place of the searched protocol."""
         if trace.bounds and trace.protocol.steps != protocol.steps:
             return trace  # an unbounded search replayed it at other bounds
         return replace(trace, protocol=protocol)
 
-    def restored(result: InvariantOutcome) -> InvariantOutcome:
-        exercise = exercises.get(result.name) if result.verdict is Verdict.HOLDS else None
-        return replace(result, exercise=exercise, trace=result.trace and rebased(result.trace))
+    def attach_exercise(invariant: InvariantOutcome) -> InvariantOutcome:
+        exercise = exercises.get(invariant.name) if invariant.verdict is Verdict.HOLDS else None
+        return replace(invariant, exercise=exercise, trace=invariant.trace and rebase_trace(invariant.trace))
 
-    asked_for = protocol.witness_names
+    requested_names = protocol.witness_names
     return replace(
         outcome,
-        invariants=tuple(map(restored, outcome.invariants)),
-        witnesses={name: steps for name, steps in outcome.witnesses.items() if name in asked_for},
-        reached=tuple(rebased(trace) for trace in outcome.reached if trace.predicate.name in asked_for),
+        invariants=tuple(map(attach_exercise, outcome.invariants)),
+        witnesses={name: steps for name, steps in outcome.witnesses.items() if name in requested_names},
+        reached=tuple(rebase_trace(trace) for trace in outcome.reached if trace.predicate.name in requested_names),
     )
 
 
 def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcome:
     """Mark properties that hold as not exercised, because a number in a user's comparison is beyond the bounds.
 
-    `missing` describes that number, by the property's name.
+    For example, `offset > 5` is never true in logs of two records. `missing` describes the number, by property name.
     """
-    marked = (
-        replace(each, exercise=missing[each.name]) if each.verdict is Verdict.HOLDS and each.name in missing else each
-        for each in outcome.invariants
+    invariants = (
+        replace(invariant, exercise=missing[invariant.name])
+        if invariant.verdict is Verdict.HOLDS and invariant.name in missing
+        else invariant
+        for invariant in outcome.invariants
     )
-    return replace(outcome, invariants=tuple(marked))
+    return replace(outcome, invariants=tuple(invariants))
 
 
-def _exercise(invariant: Predicate, reached: Mapping[Expr, bool]) -> Exercise | None:
+def _exercise(invariant: Predicate, reachability: Mapping[Expr, bool]) -> Exercise | None:
     """Whether all situations of the invariant were reached. None if that is unknown, or if it declares none."""
     for situation in invariant.situations:
-        if reached.get(situation.expr) is False:
+        if reachability.get(situation.expr) is False:
             return Exercise(reached=False, situation=" ".join(situation.summary.split()), bound=situation.bound)
-    is_known = invariant.situations and all(situation.expr in reached for situation in invariant.situations)
+    is_known = invariant.situations and all(situation.expr in reachability for situation in invariant.situations)
     return Exercise(reached=True) if is_known else None

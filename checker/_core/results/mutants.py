@@ -1,13 +1,13 @@
-"""Mutants of a protocol, each with one rule weakened, and one protocol that contains them all.
+"""Generates the mutants of a protocol, each with one rule weakened, for `tidegauge mutate` and `--threats`.
 
-A mutant changes one place of the source, in every step of one action. It does one of these:
+Checking the mutants shows which rules an invariant depends on. A mutant changes one place of the source, in every step
+(choice of arguments) of one action. It drops one condition of a guard, loosens a comparison from `<` to `<=`, or omits
+an assignment.
 
-- it drops one condition of a guard, where a quantifier counts as one;
-- it loosens a comparison from `<` to `<=`;
-- it omits an assignment.
-
-`mutant_schema` combines them into one protocol, so that machine code is compiled only once. That has one more cell,
-which never changes: 0 selects the original, and `n` the n-th mutant.
+`mutant_schema` combines all mutants into one protocol, so that machine code is compiled only once (Untch, Offutt and
+Harrold, "Mutation analysis using mutant schemata", 1993). That protocol has one more variable, the selector, which
+never changes: 0 selects the unchanged protocol, and `n` the n-th mutant. If mutant 3 drops the condition `up`, the
+schema has `mutant == 3 or up` in its place.
 """
 
 from __future__ import annotations
@@ -64,17 +64,17 @@ class Mutant:
         return self.place.source()
 
     def _document(self) -> dict[str, object]:
-        what = {"action": self.action, "change": self.change.value, "source": self.source}
-        return {**what, "part": self.part, "where": self.place.portable}
+        description = {"action": self.action, "change": self.change.value, "source": self.source}
+        return {**description, "part": self.part, "where": self.place.portable}
 
     @property
     def function(self) -> str:
         """The name of the function that contains the line, or an empty string if the file cannot be read."""
         lines = source_text(self.place.file).split("\n")[: self.place.line]
-        depth = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
-        heads = (_HEAD.match(line) for line in reversed(lines[:-1]))
+        indent = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
+        matches = (_HEAD.match(line) for line in reversed(lines[:-1]))
         # The nearest `def` above the line that is indented less.
-        return next((head["name"] for head in heads if head and len(head["indent"]) < depth), "")
+        return next((match["name"] for match in matches if match and len(match["indent"]) < indent), "")
 
 
 #: What a mutant of an action changes: the line, how, and the number of the part on that line. An assignment is part 1.
@@ -90,12 +90,12 @@ def mutants_of(protocol: Protocol) -> tuple[Mutant, ...]:
     for step in protocol.steps:
         for mutant, condition in _mutants_of_step(step):
             mutants.setdefault(mutant, condition)
-    on_line = Counter((mutant.action, mutant.place, mutant.change) for mutant in mutants)
+    count_by_line = Counter((mutant.action, mutant.place, mutant.change) for mutant in mutants)
     return tuple(
         replace(
             mutant,
             shown="" if condition is None else show_expr(protocol, condition),
-            is_one_of_several=on_line[mutant.action, mutant.place, mutant.change] > 1,
+            is_one_of_several=count_by_line[mutant.action, mutant.place, mutant.change] > 1,
         )
         for mutant, condition in mutants.items()
     )
@@ -133,7 +133,7 @@ def numbered_parts(step: Step) -> Iterator[tuple[Condition, list[_Numbered]]]:
 
 
 def _parts(formula: Formula) -> Iterator[Formula]:
-    """The conjuncts of a formula. A quantifier counts as one, although staging has expanded it."""
+    """Yield the conjuncts of a formula. A quantifier counts as one, although it has been expanded to a conjunction."""
     if formula.shape is Shape.ALL and not any(part.bindings for part in formula.parts):
         for part in formula.parts:
             yield from _parts(part)
@@ -145,12 +145,12 @@ def _parts(formula: Formula) -> Iterator[Formula]:
 
 
 def mutant_schema(protocol: Protocol, mutants: Sequence[Mutant]) -> Protocol:
-    """The protocol and its mutants in one. `initial_states_of` says where each of them starts."""
+    """Combine the protocol and its mutants. `initial_states_of` says where each mutant starts."""
     selector = ex.read(len(protocol.cells), INT, 0, len(mutants))
     by_action: dict[str, dict[_Spot, Expr]] = {}
     for number, mutant in enumerate(mutants, start=1):
-        spots = by_action.setdefault(mutant.action, {})
-        spots[mutant.place, mutant.change, mutant.part] = ex.equal(selector, ex.constant(number))
+        selected_when = by_action.setdefault(mutant.action, {})
+        selected_when[mutant.place, mutant.change, mutant.part] = ex.equal(selector, ex.constant(number))
     steps = tuple(_with_mutants(protocol, step, by_action.get(step.action, {})) for step in protocol.steps)
     return replace(
         protocol,
@@ -166,40 +166,41 @@ def initial_states_of(schema: Protocol, number: int) -> tuple[State, ...]:
     return tuple(state for state in schema.initial if state[-1] == number)
 
 
-def _with_mutants(protocol: Protocol, step: Step, spots: Mapping[_Spot, Expr]) -> Step:
-    """The step with all its mutations. `spots` has, for each, the condition that the selector chooses it."""
-    if not spots:
+def _with_mutants(protocol: Protocol, step: Step, selected_when: Mapping[_Spot, Expr]) -> Step:
+    """Add all mutations to a step. `selected_when` has the condition on the selector for each mutation."""
+    if not selected_when:
         return step
-    changed = {id(condition): _guarded(condition, parts, spots) for condition, parts in numbered_parts(step)}
+    mutated_conditions = {
+        id(condition): _guarded(condition, parts, selected_when) for condition, parts in numbered_parts(step)
+    }
     # Ranges were proved with the whole guard, so with less of it every assignment has to be checked again.
     return replace(
         step,
-        guard=tuple(changed.get(id(condition), condition) for condition in step.guard),
-        updates=tuple(_assigned(protocol, update, spots) for update in step.updates),
+        guard=tuple(mutated_conditions.get(id(condition), condition) for condition in step.guard),
+        updates=tuple(_assigned(protocol, update, selected_when) for update in step.updates),
     )
 
 
-def _guarded(condition: Condition, parts: Sequence[_Numbered], spots: Mapping[_Spot, Expr]) -> Condition:
-    """The condition with the mutations of all its parts."""
-    weakened = [_weakened(part, place, number, spots) for part, place, number in parts]
-    if all(new is part for new, (part, _, _) in zip(weakened, parts, strict=True)):
+def _guarded(condition: Condition, parts: Sequence[_Numbered], selected_when: Mapping[_Spot, Expr]) -> Condition:
+    weakened_parts = [_weakened(part, place, number, selected_when) for part, place, number in parts]
+    if all(new is part for new, (part, _, _) in zip(weakened_parts, parts, strict=True)):
         return condition
-    return Condition(ex.conjunction(weakened), condition.place)
+    return Condition(ex.conjunction(weakened_parts), condition.place)
 
 
-def _weakened(part: Expr, place: SourceLocation, number: int, spots: Mapping[_Spot, Expr]) -> Expr:
-    """The part, which is true where the selector drops it, and has `<=` for `<` where the selector loosens it."""
-    dropped = spots.get((place, Change.DROPPED, number), ex.FALSE)
-    loosened = spots.get((place, Change.LOOSENED, number), ex.FALSE)
-    if loosened is not ex.FALSE and part.op is Op.LESS:
-        part = ex.choose(loosened, ex.at_most(part.args[0], part.args[1]), part)
-    return ex.disjunction((dropped, part))
+def _weakened(part: Expr, place: SourceLocation, number: int, selected_when: Mapping[_Spot, Expr]) -> Expr:
+    """Make the part true where the selector drops it, and turn `<` into `<=` where the selector loosens it."""
+    is_dropped = selected_when.get((place, Change.DROPPED, number), ex.FALSE)
+    is_loosened = selected_when.get((place, Change.LOOSENED, number), ex.FALSE)
+    if is_loosened is not ex.FALSE and part.op is Op.LESS:
+        part = ex.choose(is_loosened, ex.at_most(part.args[0], part.args[1]), part)
+    return ex.disjunction((is_dropped, part))
 
 
-def _assigned(protocol: Protocol, update: Update, spots: Mapping[_Spot, Expr]) -> Update:
-    """The assignment, which keeps the old value where the selector omits it. Its range is no longer `proved`."""
+def _assigned(protocol: Protocol, update: Update, selected_when: Mapping[_Spot, Expr]) -> Update:
+    """Keep the old value where the selector omits the assignment, and mark its range as no longer `proved`."""
     if update.place is None:
         return replace(update, proved=False)
-    forgotten = spots.get((update.place, Change.FORGOTTEN, 1), ex.FALSE)
-    value = ex.choose(forgotten, protocol.cells[update.cell].read(), update.value)
+    is_omitted = selected_when.get((update.place, Change.FORGOTTEN, 1), ex.FALSE)
+    value = ex.choose(is_omitted, protocol.cells[update.cell].read(), update.value)
     return replace(update, value=value, proved=False)

@@ -1,11 +1,14 @@
-"""What a check found: verdicts, counts, and the exit code that follows from them.
+"""The result of a check: a verdict for each property, the search's counts, and the exit code that follows.
 
-The verdict depends only on what was found. A limit that was hit, a state space without steps, or a witness that was not
-reached turns `holds` into `inconclusive`. Nothing turns `violated` into anything else.
+`_decide` builds an `Outcome`. Reports, the gate (the CI check) and users' programs read it.
 
-A check has a *method*. `search` is breadth-first search alone. `auto` tries a proof first, and its search stops as
-`SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be shortest ones.
-*Findings* are the warnings and assumptions that qualify a verdict. A *scenario* is a run that a spec lists as a test.
+Three things turn `holds` into `inconclusive`: a limit that was hit, a state space without steps, and a witness (a
+condition that some run must reach) that was not reached. Nothing turns `violated` into anything else. Warnings and
+assumptions, together called findings, qualify a verdict without changing it.
+
+The user chooses one of three methods. `search` is breadth-first search alone. `auto` tries a proof first, and its
+search stops as `SETTLED` once nothing is left to decide. `quick` also samples long runs, so its traces need not be the
+shortest.
 """
 
 from __future__ import annotations
@@ -79,7 +82,11 @@ class SymmetryUsed:
 
 @dataclass(frozen=True, slots=True)
 class Exercise:
-    """Whether the situations that test an invariant were reached; if not, the first missing one and its bound."""
+    """Whether an invariant that holds was put to the test, or may hold only vacuously.
+
+    An invariant declares the situations that it is about, such as "a record is acknowledged". Unless all were
+    `reached`, `situation` is the first that is missing, and `bound` the bound to raise.
+    """
 
     reached: bool
     situation: str = ""
@@ -112,21 +119,21 @@ class InvariantOutcome:
     counted: int | None = None
     #: For a violated progress property, the number of stored states to which every run is confined after the trace.
     trap: int | None = None
-    is_about_runs: bool = False  # it is a progress property
+    is_about_runs: bool = False  # it is a progress (liveness) property
     remark: str = ""  # what else was noticed, in a clause
     exercise: Exercise | None = None  # only if it holds and declares situations
     method: str = SEARCH  # or `proof`; or `quick`, whose counterexample need not be a shortest one
-    # Under `all-sizes`, where the verdict was reached. If it is inconclusive, where the invariant is known to hold.
+    # Under `all-sizes`, the bounds of the verdict. If it is inconclusive, bounds at which the invariant holds.
     _bounds: tuple[tuple[str, int | str], ...] = field(default=(), repr=False, kw_only=True)
     _provisos: tuple[str, ...] = field(default=(), repr=False, kw_only=True)  # sentences that qualify `holds`
 
     def __post_init__(self) -> None:
-        if self.trace and self.method == QUICK:  # a saved trace keeps this
+        if self.trace and self.method == QUICK:  # the flag is on the trace, so that it is saved with it
             object.__setattr__(self, "trace", replace(self.trace, _may_be_long=True))
 
     @property
     def _is_stall(self) -> bool:
-        """Whether it has a trace to a stuck state. No method finds a shortest one, so its length is never compared."""
+        """Whether a trace would end in a state that cannot recover. No method finds the shortest such trace."""
         return self.is_about_runs and self.method == QUICK
 
     @property
@@ -161,10 +168,12 @@ class Ending:
 
 
 class ScenarioResult(NamedTuple):
+    """The result of replaying a scenario, which is a run that a spec lists as a test."""
+
     name: str
     trace: Trace  # as far as it got
     place: SourceLocation | None
-    failure: str  # what is wrong with that line, if anything
+    failure: str  # what is wrong with the line at `place`, if anything
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,45 +188,50 @@ class Outcome:
     never_written: tuple[str, ...] = ()  # variables that have one value for ever
     cannot_fail: tuple[str, ...] = ()  # invariants that are true in every state, reachable or not
     phases: dict[str, float] = field(default_factory=dict)  # seconds: staging, proof, compile, search, replay
-    reservations: tuple[InconclusiveReason, ...] = ()  # what else was asked for and could not be done
+    # further reasons for `inconclusive`, beside the search's
+    reservations: tuple[InconclusiveReason, ...] = ()
     coverage: Coverage | None = None  # if it was asked for
-    threats: VacuityReport | None = None  # if it was asked for
+    # which invariants fail if a rule is weakened, if that was asked for
+    threats: VacuityReport | None = None
     endings: Mapping[str, Endings] = field(default_factory=dict)  # by invariant, if they were asked for
-    fault: ModelFault | None = None  # what ended the search, after an invariant was violated
-    reached: tuple[Trace, ...] = ()  # a shortest trace to each witness, where traces can go
+    fault: ModelFault | None = None  # a model error that ended the search, after an invariant was violated
+    reached: tuple[Trace, ...] = ()  # a shortest trace to each witness; `without_traces` drops them
     sought: tuple[str, ...] = ()  # the requested witnesses: not reaching one is a result, not inconclusive
-    reductions: tuple[ReductionResult, ...] = ()  # what was tried, if the search was large enough
+    reductions: tuple[ReductionResult, ...] = ()  # the state-space reductions that were tried
     method: str = SEARCH  # or `auto` or `quick`
     _spec: Spec | None = field(default=None, repr=False, compare=False)  # if other rules or bounds were checked
     _advice: str = field(default="", repr=False, compare=False)  # follows the reason why the search is not complete
-    # Of the actions that `auto` looked for, those that it saw run, and those that it neither saw nor showed to be idle.
+    # Of the actions that `auto` looked for, `_seen` ones ran. `_unseen` ones neither ran nor were proved dead.
     _seen: tuple[str, ...] = field(default=(), repr=False)
     _unseen: tuple[str, ...] = field(default=(), repr=False)
+    # Notes for the report on how the verdict was reached.
     _account: Account = field(default_factory=Account, repr=False, compare=False, kw_only=True)
-    #: The findings about the spec and its custom code.
-    _found: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)  # once it is finished
+    #: The findings about the spec and its custom code. None until the check has finished.
+    _found: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)
     #: Further findings, which methods have noted during the check.
     _noted: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
-    #: Whether its plan was one for all sizes, however far that got.
+    #: Whether the check set out to prove the invariants for all sizes, however far it got.
     _is_sizeless: bool = field(default=False, repr=False, compare=False, kw_only=True)
     _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
 
     def _findings(self, spec: Spec) -> Findings:
         """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
-        found = *self._about(spec).found, *self._noted, *self._vacuity()
-        return Findings(tuple(dict.fromkeys(found)), spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS))
+        findings = *self._about(spec).found, *self._noted, *self._vacuity()
+        return Findings(
+            tuple(dict.fromkeys(findings)), spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS)
+        )
 
     def _about(self, spec: Spec) -> Findings:
         """Return the findings about the spec and its custom code.
 
-        A finished outcome has them. For one that a program has built, this stages and solves.
+        A finished check has stored them. For an outcome that a program has built, this must run the solver.
         """
         stopped = Stopped.INTERRUPTED if self.was_interrupted else self.explored.stopped
         return self._found or findings_of(self._spec or spec, stopped)
 
     def _vacuity(self) -> Iterator[Caveat]:
         """Yield a caveat for each of the public fields that can make `holds` vacuous."""
-        if names := [result.name for result in self.invariants if result.unexercised]:
+        if names := [invariant.name for invariant in self.invariants if invariant.unexercised]:
             text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
             yield Caveat(CaveatKind.UNEXERCISED, text)
         yield from idle_caveats(self.never_enabled, self._unseen)
@@ -229,37 +243,39 @@ class Outcome:
 
     def _noting(self, *caveats: Caveat | Difference) -> Outcome:
         """Return the outcome with these further findings, apart from those without a text."""
-        return replace(self, _noted=(*self._noted, *(each for each in caveats if each.text)))
+        return replace(self, _noted=(*self._noted, *(caveat for caveat in caveats if caveat.text)))
 
     def without_traces(self) -> Outcome:
         """Return the outcome without its traces, so that it can be sent to another process."""
-        invariants = tuple(result.without_trace() for result in self.invariants)
+        invariants = tuple(invariant.without_trace() for invariant in self.invariants)
         account = replace(self._account, counterexample=None)
         return replace(self, invariants=invariants, reached=(), endings={}, _account=account)
 
     @property
     def verdict(self) -> Verdict:
         """The verdict of the whole check. A failed scenario or an unreachable condition is a violation too."""
-        is_refuted = self.unreachable or any(each.failure for each in self._scenarios)
-        if is_refuted or any(result.verdict is Verdict.VIOLATED for result in self.invariants):
+        is_refuted = self.unreachable or any(scenario.failure for scenario in self._scenarios)
+        if is_refuted or any(invariant.verdict is Verdict.VIOLATED for invariant in self.invariants):
             return Verdict.VIOLATED
         return Verdict.INCONCLUSIVE if self._is_open else Verdict.HOLDS
 
     @property
     def _is_open(self) -> bool:
-        """Whether anything is left undecided."""
-        return any(result.verdict is Verdict.INCONCLUSIVE for result in self.invariants) or bool(self.reasons)
+        return any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in self.invariants) or bool(self.reasons)
 
     @property
     def _is_reusable(self) -> bool:
-        """Whether a later run may take it as it is. Learned lemmas are always proved again."""
+        """Whether a later run may take this outcome from a cache. Learned lemmas are always proved again."""
         return not (self._is_open or self.fault or self._account.learned)
 
     def _is_sampled(self, name: str) -> bool:
         """Whether this counterexample is from a partial search or a known run, so that its length means nothing."""
+        # Either only a sample of the states was searched, or a stored run was replayed without any search.
         is_partial = self._account.sliced or self._account.replayed in (KNOWN, LAST, SCENARIO)
-        sampled = (each.name for each in self.invariants if each.method == QUICK and not each._is_stall)
-        return bool(is_partial) and name in sampled
+        sampled_names = (
+            invariant.name for invariant in self.invariants if invariant.method == QUICK and not invariant._is_stall
+        )
+        return bool(is_partial) and name in sampled_names
 
     @property
     def unreachable(self) -> tuple[str, ...]:
@@ -283,17 +299,21 @@ class Outcome:
         if self.is_answered or stopped is Stopped.SETTLED:
             return ()
         if stopped is not None:
-            why = f"The search is not complete: {stopped.text}. {self._advice}".rstrip()
-            return (InconclusiveReason(ReasonKind.SEARCH, why, stopped),)
+            explanation = f"The search is not complete: {stopped.text}. {self._advice}".rstrip()
+            return (InconclusiveReason(ReasonKind.SEARCH, explanation, stopped),)
         if self.explored.single:
-            why = "The state space is a single state: nothing can happen, so nothing was checked."
-            return (InconclusiveReason(ReasonKind.SEARCH, why),)
+            explanation = "The state space is a single state: nothing can happen, so nothing was checked."
+            return (InconclusiveReason(ReasonKind.SEARCH, explanation),)
         if self.explored.generated == 0:
-            why = "No step can be taken in any of the initial states, so nothing was checked."
-            return (InconclusiveReason(ReasonKind.SEARCH, why),)
-        missing = [name for name, steps in self.witnesses.items() if steps is None and name not in self.sought]
-        why = "was not reached: the model may be vacuous."
-        return tuple(InconclusiveReason(ReasonKind.WITNESS, f"The witness {name} {why}") for name in missing)
+            explanation = "No step can be taken in any of the initial states, so nothing was checked."
+            return (InconclusiveReason(ReasonKind.SEARCH, explanation),)
+        missing_witnesses = [
+            name for name, steps in self.witnesses.items() if steps is None and name not in self.sought
+        ]
+        explanation = "was not reached: the model may be vacuous."
+        return tuple(
+            InconclusiveReason(ReasonKind.WITNESS, f"The witness {name} {explanation}") for name in missing_witnesses
+        )
 
     def or_fault(self) -> Outcome:
         """Return the outcome, or raise its model error if no violation was found before that."""
@@ -308,7 +328,7 @@ class Outcome:
     @property
     def is_reduced(self) -> bool:
         """Whether the counts are those of a search with more reductions than symmetry."""
-        return any(each.is_used for each in self.reductions)
+        return any(reduction.is_used for reduction in self.reductions)
 
     @property
     def was_interrupted(self) -> bool:
@@ -324,24 +344,26 @@ def unfinished(
 ) -> Outcome:
     """Return the outcome of a check that ended before it could search. `explanation` is a sentence on the reason."""
     explored = Explored(distinct=0, generated=0, depth=0, stopped=why, seconds=0.0)
-    nothing = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
-    outcome = Outcome(explored, SymmetryUsed("trivial", 1, proved=False), nothing, {}, (), phases=dict(phases or {}))
+    open_verdicts = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
+    outcome = Outcome(
+        explored, SymmetryUsed("trivial", 1, proved=False), open_verdicts, {}, (), phases=dict(phases or {})
+    )
     if explanation:
         return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, explanation, why))
     return outcome
 
 
 def surprise(spec: Spec, found: InvariantOutcome) -> str:
-    """Say what the spec expects in place of what was found. Return "" if it expects just that, or nothing.
+    """Return the spec's expectation as text if the result `found` contradicts it, and otherwise "".
 
-    An inconclusive search is no surprise: it may still have come to what is expected.
+    An inconclusive result contradicts nothing, since a longer search may still end as expected.
     """
     expected = spec.expect.get(found.name)
     if expected is None or found.verdict is Verdict.INCONCLUSIVE:
         return ""
     if expected._run and found.verdict is Verdict.VIOLATED:  # a listed run need not be a shortest one
         return ""
-    # A trace from `quick` may be longer than the shortest one. The length of a stall is never compared.
+    # A trace from `quick` may be longer than the shortest. If it ends in a stuck state, any length is accepted.
     if found.method == QUICK and expected.steps:
         length = found.steps or 0  # it has no trace if it holds
         if found._is_stall or expected.steps <= length:

@@ -1,4 +1,8 @@
-"""Replays a stored trace on a model whose variables or initial states have changed since."""
+"""Replays a stored trace on a model whose variables or initial states have changed since.
+
+`trace_file.py` calls this when the stored first state is no longer an initial state. For example, a user adds a
+variable to fix a bug, and replays the old counterexample to see whether it still applies.
+"""
 
 from __future__ import annotations
 
@@ -17,14 +21,14 @@ def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], 
     apart from new fields. Otherwise it is an `UndecidedTraceError`. For a *lasso*, a trace that ends in a cycle, a
     failure is always undecided, since a new variable may merely have made the cycle longer.
     """
-    matching = [state for state in protocol.initial if _extends(to_json(protocol, state), start)]
+    matching_states = [state for state in protocol.initial if _extends(to_json(protocol, state), start)]
     failures = []
-    for state in matching or protocol.initial:
+    for state in matching_states or protocol.initial:
         try:
             return follow(state)
         except StaleTraceError as error:
             failures.append(error)
-    if matching and not is_lasso:
+    if matching_states and not is_lasso:
         raise failures[0]
     raise UndecidedTraceError(f"the model's variables or initial states have changed, and {failures[0].what}")
 

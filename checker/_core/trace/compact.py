@@ -1,7 +1,8 @@
-"""The compact form of a counterexample (schema `tidegauge/steps/1`), in which the shipped ones are stored.
+"""Reads and writes steps as text, and the compact trace files (schema `tidegauge/steps/1`) that consist of such steps.
 
-It names the model as a full trace file does and lists the steps, one a line. It has no states and no model hash, so it
-stays the same when the model changes elsewhere. `start` is the index of the initial state, if that is not the first.
+The shipped counterexamples are stored in this form. A file names the model as a full trace file does, and lists steps
+such as `write(leader=A)`, one on a line. It has no states and no model hash, so it stays the same when the model
+changes elsewhere. Its key `start` is the index of the initial state, if that is not the first.
 """
 
 from __future__ import annotations
@@ -24,10 +25,10 @@ _ARGUMENT: Final = r"\w+=\w+"
 
 def render(trace: Trace, document: dict[str, Any]) -> str:
     """Return the compact text of a trace. `document` is its full JSON form."""
-    head = {key: value for key, value in document.items() if key not in (*DERIVED, "steps")} | {"schema": SCHEMA}
+    header = {key: value for key, value in document.items() if key not in (*DERIVED, "steps")} | {"schema": SCHEMA}
     if start := trace.protocol.initial.index(trace.states[0]):
-        head["start"] = start
-    lines = [f" {json.dumps(key)}: {json.dumps(value)}," for key, value in head.items()]
+        header["start"] = start
+    lines = [f" {json.dumps(key)}: {json.dumps(value)}," for key, value in header.items()]
     steps = ",\n".join(f"  {json.dumps(step_text(trace.protocol, step))}" for step in trace.steps)
     return "\n".join(["{", *lines, ' "steps": [', steps, " ]", "}\n"])
 
@@ -42,43 +43,45 @@ def in_order(protocol: Protocol, text: str) -> str:
     call = re.fullmatch(r"\s*(\w+)\s*\((.*)\)\s*", text)
     if not call or call[1] not in protocol.action_named:
         return text
-    action, listed = call.groups()
-    positions = {each.name: at for at, each in enumerate(protocol.action_named[action].parameters)}
-    arguments = re.split(r",\s*(?=\w+\s*=)", listed.strip())  # only before `name=`, since a set has commas too
-    arguments.sort(key=lambda each: positions.get(each.partition("=")[0].strip(), len(positions)))  # unknown ones last
+    action, argument_text = call.groups()
+    positions = {parameter.name: index for index, parameter in enumerate(protocol.action_named[action].parameters)}
+    arguments = re.split(r",\s*(?=\w+\s*=)", argument_text.strip())  # only before `name=`, since a set has commas too
+    arguments.sort(
+        key=lambda argument: positions.get(argument.partition("=")[0].strip(), len(positions))
+    )  # unknown ones last
     return f"{action}({', '.join(arguments)})"
 
 
 def step_named(protocol: Protocol, text: str) -> Step:
     """Find the step that a text names, whatever its spaces and the order of its arguments.
 
-    Raises `UsageError` if there is none. That includes arguments that staging has shown no state to allow.
+    Raises `UsageError` if there is none. The protocol also lacks steps whose arguments alone make the guard false.
     """
-    wanted = in_order(protocol, text)
+    sorted_text = in_order(protocol, text)
     steps = {step_text(protocol, step): step for step in protocol.steps}
     for name, step in steps.items():
-        if name.replace(" ", "") == wanted.replace(" ", ""):
+        if name.replace(" ", "") == sorted_text.replace(" ", ""):
             return step
 
     action = text.partition("(")[0].strip()
-    of_action = [name for name, step in steps.items() if step.action == action]
-    # Under `per_pair`, a step that takes the oldest message has no argument for the number that it overtakes.
+    action_steps = [name for name, step in steps.items() if step.action == action]
+    # A step that receives from a queue says how many older messages it overtakes, but omits that argument if it is 0.
     if default_argument := re.search(rf"\w+_{OVERTAKES}=0\b", text):
-        instead = f"Leave out {default_argument[0]}"
-    elif action in protocol.action_named and not of_action:
-        instead = f"No state allows any step of {action}"
+        suggestion = f"Leave out {default_argument[0]}"
+    elif action in protocol.action_named and not action_steps:
+        suggestion = f"No state allows any step of {action}"
     else:
         # Prefer a step that shares an argument, so that the suggestion does not swap two roles.
-        written = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
-        fitting = [name for name in of_action if written.intersection(re.findall(_ARGUMENT, name))]
-        instead = nearest(wanted, fitting or of_action or steps)
-    raise UsageError(f"{text!r} is not a possible step at these bounds", instead=instead)
+        typed_arguments = {*re.findall(_ARGUMENT, text.replace(" ", ""))}
+        similar_steps = [name for name in action_steps if typed_arguments.intersection(re.findall(_ARGUMENT, name))]
+        suggestion = nearest(sorted_text, similar_steps or action_steps or steps)
+    raise UsageError(f"{text!r} is not a possible step at these bounds", instead=suggestion)
 
 
 def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate) -> Trace:
-    """Replay a compact document.
+    """Replay a compact document, and return its trace.
 
-    Raises `TraceError` unless it is a counterexample in this protocol, or a *walk*, which may end anywhere.
+    Raises `TraceError` unless it is a counterexample in this protocol, or a walk taken by hand, which may end anywhere.
     """
     texts = document["steps"]
     start = document.get("start", 0)

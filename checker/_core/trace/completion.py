@@ -1,4 +1,8 @@
-"""Adds the last step to a trace whose goal is about a step, since a search finds only the state before it."""
+"""Adds the last step to a trace whose goal is about a step.
+
+Searches test only conditions on one state. For a step invariant such as "the high watermark never falls", they find a
+state from which some step lowers it. They then call `completed`, so that the user sees that step too.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +18,10 @@ def completed(trace: Trace) -> Trace:
     invariant = trace.predicate
     if isinstance(invariant, Taken) and trace.is_counterexample:
         # The goal is that an action is taken, so add its first enabled step.
-        last = [
-            each for each in trace.protocol.steps if each.action == invariant.name and enabled(each, trace.states[-1])
+        enabled_steps = [
+            step for step in trace.protocol.steps if step.action == invariant.name and enabled(step, trace.states[-1])
         ]
-        return replay(trace.protocol, invariant, trace.states[0], (*trace.steps, *last[:1]))
+        return replay(trace.protocol, invariant, trace.states[0], (*trace.steps, *enabled_steps[:1]))
     if not isinstance(invariant, StepInvariant) or trace.is_counterexample:
         return trace
     step = violating_step(trace.protocol, invariant, trace.states[-1])

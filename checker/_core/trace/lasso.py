@@ -1,8 +1,11 @@
-"""Lassos: traces that return to one of their own states, and so can repeat forever.
+"""Confirms and explains counterexamples to liveness properties. `replay` calls `refutes` on each such trace.
 
-The evaluator decides here, state by state, whether such a run violates a liveness property. Its `expr` is the
-*goal*, which must follow its `premise`, if it has one. A step is *awaited* where it is fair and changes the state.
-`protocol.awaited` has the groups of steps that share one fairness condition.
+Most are lassos: traces that return to one of their own states, and so can repeat forever. A lasso refutes "a leader is
+eventually elected" if no state of its loop has a leader, and the loop is fair. A property's `expr` is its goal, which
+must follow its `premise`, if it has one.
+
+`awaited(protocol, step, state)` says that a step is fairly enabled: fairness applies to it there, and it changes the
+state. `protocol.awaited` has the groups of steps that share one fairness condition.
 """
 
 from __future__ import annotations
@@ -29,12 +32,13 @@ def refutes(
     Either it repeats forever from state number `loop`, or it ends where the goal is no longer reachable. For the
     latter, up to `MOST_STATES` states are examined.
     """
+    # A recovery property is violated by a last state from which no fault-free run recovers.
     if isinstance(liveness, Recovery):
         return loop is None and stall_at(protocol, liveness, states[-1]) is not None
     if loop is None:
         return not liveness.wants_fairness and _is_trap(protocol, liveness, states[-1])
     # The loop must close and be fair, and then the goal must be missed as the property forbids.
-    missed = [not evaluate(liveness.expr, state) for state in states]
+    misses_goal = [not evaluate(liveness.expr, state) for state in states]
     if states[-1] != states[loop] or not _is_fair(protocol, steps[loop:], states[loop:]):
         return False
     # A protocol that `goes_on` may stop only where no step changes anything. An `undisturbed` property is only about
@@ -45,27 +49,27 @@ def refutes(
     if liveness.undisturbed and not all(map(partial(awaited, protocol), steps[loop:], states[loop:])):
         return False
     if liveness.course is Course.EVENTUALLY_ALWAYS:
-        return any(missed[loop:])
-    return all(missed[loop:]) and (liveness.premise is None or _is_pending(liveness, states, missed))
+        return any(misses_goal[loop:])
+    return all(misses_goal[loop:]) and (liveness.premise is None or _is_pending(liveness, states, misses_goal))
 
 
 def _is_trap(protocol: Protocol, liveness: LivenessProperty, state: State) -> bool:
     """Whether a search of up to `MOST_STATES` states from this one finds no path to the goal."""
-    known = {state: None}
-    waiting = [state]
-    while waiting and len(known) < MOST_STATES:
-        state = waiting.pop()
+    visited = {state: None}
+    frontier = [state]
+    while frontier and len(visited) < MOST_STATES:
+        state = frontier.pop()
         if evaluate(liveness.expr, state):
             return False
-        unvisited = [after for _, after in successors(protocol, state) if after not in known]
-        known.update(dict.fromkeys(unvisited))
-        waiting += unvisited
-    return not any(evaluate(liveness.expr, state) for state in waiting)
+        unvisited = [after for _, after in successors(protocol, state) if after not in visited]
+        visited.update(dict.fromkeys(unvisited))
+        frontier += unvisited
+    return not any(evaluate(liveness.expr, state) for state in frontier)
 
 
-def _is_pending(liveness: LivenessProperty, states: Sequence[State], missed: Sequence[bool]) -> bool:
+def _is_pending(liveness: LivenessProperty, states: Sequence[State], misses_goal: Sequence[bool]) -> bool:
     """Whether the premise holds in a state after which the goal is never met."""
-    last_met = max((number for number, miss in enumerate(missed) if not miss), default=-1)
+    last_met = max((number for number, is_missed in enumerate(misses_goal) if not is_missed), default=-1)
     premise = liveness.premise
     return premise is not None and any(evaluate(premise.expr, state) for state in states[last_met + 1 :])
 
@@ -77,13 +81,14 @@ def _is_fair(protocol: Protocol, steps: Sequence[Step], states: Sequence[State])
 
 def _is_fair_to(protocol: Protocol, group: Sequence[Step], steps: Sequence[Step], states: Sequence[State]) -> bool:
     """Whether the loop is fair to a group of steps: it takes any one of them, or fairness does not require it to."""
-    waiting = [[step for step in group if awaited(protocol, step, state)] for state in states]
-    if any(taken in waits for taken, waits in zip(steps, waiting, strict=False)):
+    enabled_by_state = [[step for step in group if awaited(protocol, step, state)] for state in states]
+    if any(taken_step in enabled_steps for taken_step, enabled_steps in zip(steps, enabled_by_state, strict=False)):
         return True
+    # Strong fairness forces a step that is enabled anywhere in the loop, and weak fairness one that always is.
     is_strong = protocol.action_named[group[0].action].fairness is Fairness.STRONG
     if is_strong:
-        return not any(waiting)
-    return not all(waiting)
+        return not any(enabled_by_state)
+    return not all(enabled_by_state)
 
 
 # What would have to be fair for a run to be ruled out
@@ -97,30 +102,30 @@ def left_undone(
     There is one each for steps without fairness, steps whose fairness other steps satisfy, and steps that weak fairness
     does not force.
     """
-    unfair: list[Step] = []
-    passed_over: list[Step] = []
-    interrupted: list[Step] = []
-    already_fair = {step for group in protocol.awaited if any(step in steps for step in group) for step in group}
-    for step in (each for each in protocol.steps if each not in steps):
-        waits = [awaited(protocol, step, state) for state in states]
-        if any(waits):
-            if step in already_fair:
-                passed_over.append(step)
+    unfair_steps: list[Step] = []
+    bypassed_steps: list[Step] = []
+    intermittent_steps: list[Step] = []
+    satisfied_steps = {step for group in protocol.awaited if any(step in steps for step in group) for step in group}
+    for step in (step for step in protocol.steps if step not in steps):
+        enabled_by_state = [awaited(protocol, step, state) for state in states]
+        if any(enabled_by_state):
+            if step in satisfied_steps:
+                bypassed_steps.append(step)
             else:
-                interrupted.append(step)
+                intermittent_steps.append(step)
         elif not liveness.undisturbed and all(changes(protocol, step, state) for state in states):
-            unfair.append(step)
-    if unfair:
-        yield f"Continuously enabled, but not fair: {_named(protocol, unfair)}."
-    if passed_over:
-        what = _named(protocol, passed_over)
-        yield f"Enabled, but fairness is satisfied by other steps of the same action: {what}."
-    if interrupted:
-        what = _named(protocol, interrupted)
-        yield f"Enabled infinitely often but not continuously, so only strong fairness would force it: {what}."
+            unfair_steps.append(step)
+    if unfair_steps:
+        yield f"Continuously enabled, but not fair: {_named(protocol, unfair_steps)}."
+    if bypassed_steps:
+        step_list = _named(protocol, bypassed_steps)
+        yield f"Enabled, but fairness is satisfied by other steps of the same action: {step_list}."
+    if intermittent_steps:
+        step_list = _named(protocol, intermittent_steps)
+        yield f"Enabled infinitely often but not continuously, so only strong fairness would force it: {step_list}."
 
 
 def _named(protocol: Protocol, steps: Sequence[Step]) -> str:
     """List the steps by action. An action's only step is shown with its parameters."""
-    by_action = {step.action: [each for each in steps if each.action == step.action] for step in steps}
-    return listed([step_text(protocol, each[0]) if len(each) == 1 else name for name, each in by_action.items()])
+    by_action = {step.action: [other for other in steps if other.action == step.action] for step in steps}
+    return listed([step_text(protocol, group[0]) if len(group) == 1 else name for name, group in by_action.items()])

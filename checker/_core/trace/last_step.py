@@ -1,6 +1,7 @@
-"""Evaluates a predicate at the end of a run.
+"""Evaluates a predicate at the end of a run, so that traces and the explorer can treat all kinds of predicate alike.
 
-A state invariant is evaluated on the last state, and a step invariant on the last step.
+A state invariant is evaluated on the last state. A step invariant, such as "the high watermark never falls", is
+evaluated on the last two states.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 def holds_on_arrival(predicate: Predicate, before: State | None, state: State, memo: Memo | None = None) -> bool:
     """Whether the predicate holds on arriving in `state` from `before`, which is None for an initial state.
 
-    `memo` has values in `state`.
+    `memo` caches the values of subexpressions in `state`.
     """
     if isinstance(predicate, StepInvariant):
         return before is None or bool(evaluate(predicate.relation.expr, predicate.pair(before, state)))

@@ -1,12 +1,12 @@
-"""Compares what the user's lines do in one step with what Kafka does there.
+"""Compares one step of a user's design with Kafka's step, to find the user's line that makes them differ.
 
-A staged step is only expressions, and does not say which function returned what. So the step is staged again, with
-Python's profiler watching its calls, and each result is evaluated in the state at hand (`Calls`). The same is done for
-Kafka's step. A rule's result is compared with the one that the same *call site*, the line that called it, received
-there. That gives sentences such as "elect (mine.py:9) returns B; Kafka's rule returns C."
+The explanations of traces use this for sentences such as "elect (mine.py:9) returns B; Kafka's rule returns C." A rule
+is a function of the model that a user may replace.
 
-A *rule* is a function of the model that a user may replace. In *plain Python*, staging runs every branch of a function,
-and the function's `Flow` notes each `return`.
+Staging runs an action's Python on symbolic values, and keeps only expressions over cells (the integers of a state).
+Those do not say which function returned what. So `CallRecorder` stages the step again under Python's profiler, and
+evaluates each result in the state at hand. The same is done for Kafka's step, and the results that one call site (the
+calling line) received in the two steps are compared.
 """
 
 from __future__ import annotations
@@ -40,61 +40,62 @@ from tidegauge.model.language.show import differences, show_state
 
 
 class Calls:
-    """The function calls that one step makes in one state.
+    """Records the function calls that one step makes in one state.
 
-    `results` has the values that each call site received, in order. `custom` has each call into the user's `files` from
-    outside them: its name, line and result, and the call sites on the stack, the innermost first. Each site has its
-    *turn*, the position in `results` of the value that it was then waiting for.
+    `results` has the values that each call site received, in order. `user_calls` has each call into the user's `files`
+    from outside them: its name, line and result, and the call sites on the stack, the innermost first. Each site comes
+    with the index in `results` of the value that it was then waiting for.
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
         self.results: dict[object, list[str]] = defaultdict(list)
         self.custom: list[tuple[str, str, str, list[tuple[object, int]]]] = []
-        self._returns: dict[Flow, int] = {}  # plain Python stages every `return`; this is the one that is taken
+        # Staging runs every `return` of a call, and tells the call's `Flow`. This has the line that the state takes.
+        self._returns: dict[Flow, int] = {}
         self._protocol = protocol
         self._step = step
         self._state = state
         self._memo = Memo()
-        self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
+        self._is_users = cache(lambda file: Path(file).resolve() in {path.resolve() for path in files})
         stage_again(protocol, step, self._observe)
 
     def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
         """Yield the user's lines in this step, each with a sentence, the likeliest to be wrong first.
 
         The order is: a rule whose result differs from that in `other`, an assignment whose value differs from that in
-        the state `right`, a custom action, and last any other function that the step runs. `after` is the state after
-        the step, and `right` what it should be. `who` is what the sentences call `other`.
+        the state `expected`, a custom action, and last any other function that the step runs. `after` is the state
+        after the step, and `expected` what it should be.
         """
         protocol = self._protocol
-        theirs = other.results if other else {}
+        other_results = other.results if other else {}
         who = who or "Kafka's rule"
-        ran = []
+        last_resorts = []
         for name, line, value, sites in self.custom:
             # Where a call site passed this value on, find what the same site received in the other protocol.
             counterparts = (
                 result
-                for site, turn in sites
-                if value in self.results[site][turn : turn + 1]
-                for result in theirs.get(site, ())[turn:]
+                for site, index in sites
+                if value in self.results[site][index : index + 1]
+                for result in other_results.get(site, ())[index:]
             )
             if not value:
-                ran.append((line, f"The step runs {name} ({line})."))
+                last_resorts.append((line, f"The step runs {name} ({line})."))
                 continue
-            usual = next(counterparts, "")
-            if not usual:
-                ran.append((line, f"{name} ({line}) returns {value}."))
-            elif usual != value:
-                yield line, f"{name} ({line}) returns {value}; {who} returns {usual}."
-        shown = dict(show_state(protocol, after))
-        for each in self._step.updates:
-            if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
-                line = each.place.portable
-                path = unit_of(str(protocol.cells[each.cell].path), shown)
-                yield line, f"{line} sets {path} to {shown[path]}."
+            other_value = next(counterparts, "")
+            if not other_value:
+                last_resorts.append((line, f"{name} ({line}) returns {value}."))
+            elif other_value != value:
+                yield line, f"{name} ({line}) returns {value}; {who} returns {other_value}."
+        shown_values = dict(show_state(protocol, after))
+        for update in self._step.updates:
+            if update.place and not update.place.is_ours and after[update.cell] != right[update.cell]:
+                line = update.place.portable
+                path = unit_of(str(protocol.cells[update.cell].path), shown_values)
+                yield line, f"{line} sets {path} to {shown_values[path]}."
         place = protocol.action_named[self._step.action].place
         if place and not place.is_ours:
             yield place.portable, f"The step is {self._step.action} ({place.portable})."
-        yield from reversed(ran)
+        yield from reversed(last_resorts)
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
         """Record a call's result. Python's profiler calls this while the step is staged."""
@@ -113,13 +114,15 @@ class Calls:
         value = self._shown(result)
         # A user's function returns. It counts only if no other one of the user's has called it.
         if self._is_users(code.co_filename) and self._is_reached():
-            sites = [(each.f_code, each.f_lineno) for each, _ in walk_stack(caller)]
-            if not any(self._is_users(each.co_filename) for each, _ in sites):
+            sites = [(outer.f_code, outer.f_lineno) for outer, _ in walk_stack(caller)]
+            if not any(self._is_users(outer_code.co_filename) for outer_code, _ in sites):
                 # Name the `return` that is taken, or the `def` if there is no result to show.
-                taken = (self._returns.get(each) for each in frame.f_locals.values() if isinstance(each, Flow))
-                number = next(filter(None, taken), frame.f_lineno) if value else code.co_firstlineno
-                line = SourceLocation(code.co_filename, number).portable
-                self.custom.append((code.co_name, line, value, [(at, len(self.results[at])) for at in sites]))
+                return_lines = (
+                    self._returns.get(local) for local in frame.f_locals.values() if isinstance(local, Flow)
+                )
+                line_number = next(filter(None, return_lines), frame.f_lineno) if value else code.co_firstlineno
+                line = SourceLocation(code.co_filename, line_number).portable
+                self.custom.append((code.co_name, line, value, [(site, len(self.results[site])) for site in sites]))
         self.results[caller.f_code, caller.f_lineno].append(value)
 
     def _is_reached(self) -> bool:
@@ -132,33 +135,37 @@ class Calls:
             code = evaluate(value.expr, self._state, self._memo)
             return str(bool(code)) if isinstance(value, Truth) else value.domain.show(code)
         if isinstance(value, SetValue):
-            members = (each for each in value.members() if evaluate(value.has(each).expr, self._state, self._memo))
+            members = (
+                member for member in value.members() if evaluate(value.has(member).expr, self._state, self._memo)
+            )
             return f"{{{', '.join(map(self._shown, members))}}}"
         if is_dataclass(value) and not isinstance(value, type):
-            parts = {each.name: getattr(value, each.name) for each in fields(value)}
-            if all(isinstance(each, Scalarlike | int) for each in parts.values()):
-                shown = ", ".join(f"{name}={self._shown(part)}" for name, part in parts.items())
-                return f"{type(value).__name__}({shown})"
+            parts = {field.name: getattr(value, field.name) for field in fields(value)}
+            if all(isinstance(part, Scalarlike | int) for part in parts.values()):
+                fields_text = ", ".join(f"{name}={self._shown(part)}" for name, part in parts.items())
+                return f"{type(value).__name__}({fields_text})"
         return str(value) if isinstance(value, int) else ""
 
 
-def edit_behind(edits: Edits, found: Sequence[Deviation], details: Sequence[Deviation]) -> tuple[list[str], list[str]]:
-    """Return the edited lines by which a step departs from the original, and their diff.
+def edit_behind(
+    edits: Edits, deviations: Sequence[Deviation], details: Sequence[Deviation]
+) -> tuple[list[str], list[str]]:
+    """Return the edited lines by which a step departs from the shipped state machine, and their diff.
 
-    Each deviation in `found` names one such line. For a new action, `details` has one for each line that matters, and
-    those are quoted instead.
+    Each deviation names one such line. For a new action, `details` has a deviation for each line that matters, and
+    those lines are quoted instead.
     """
-    places = [each.place for each in details or found]
+    places = [deviation.place for deviation in details or deviations]
     if details:
         diff = edits.quote(places)
     else:
-        hunks = dict.fromkeys(tuple(edits.diff(each)) for each in places)  # several lines may be in one
+        hunks = dict.fromkeys(tuple(edits.diff(place)) for place in places)  # several lines may be in one
         diff = [text for hunk in hunks for text in hunk]
-    return [*dict.fromkeys(each.portable for each in places)], diff
+    return [*dict.fromkeys(place.portable for place in places)], diff
 
 
 class Beside:
-    """Two protocols to compare.
+    """Translates states and steps between the protocol being explained (`own`) and an `other` protocol.
 
     `shared` maps the cells of `own` to the cells of `other` with the same path and domain.
     """
@@ -166,9 +173,9 @@ class Beside:
     def __init__(self, own: Protocol, other: Protocol) -> None:
         self.own = own
         self.other = other
-        theirs = {(cell.path, cell.domain): cell.number for cell in other.cells}
+        other_numbers = {(cell.path, cell.domain): cell.number for cell in other.cells}
         keys = ((cell.number, (cell.path, cell.domain)) for cell in own.cells)
-        self.shared = {number: theirs[key] for number, key in keys if key in theirs}
+        self.shared = {number: other_numbers[key] for number, key in keys if key in other_numbers}
 
     def as_own(self, theirs: State, own: State) -> State:
         """The state `own`, with the shared variables taken from `theirs`."""
@@ -186,35 +193,36 @@ class Beside:
 
 
 class Usual(Beside):
-    """A user's design, compared with Kafka.
+    """Compares a user's design (`own`) with Kafka's usual behaviour (`other`).
 
-    A protocol without user's code is compared with itself, so nothing differs.
+    `edits` is set if the design is an edited copy of the shipped state machine. A protocol without user's code is
+    compared with itself, so nothing differs.
     """
 
     def __init__(self, own: Protocol, spec: Spec | None = None) -> None:
-        other = own
+        kafka_protocol = own
         self._code: Collection[Path] = ()
         self.edits = None
         if spec and spec.code:
             self._code = spec.code
             traits = traits_of(spec.protocol_source)
-            base = traits.without_code(spec.document) or spec.protocol_source
-            # If there is still a custom policy or feature, take the first alternative to it.
-            base = next((each.source for each in traits_of(base).other_choices()), base)
+            base_source = traits.without_code(spec.document) or spec.protocol_source
+            # If the spec still selects a user's rule or feature, take the first alternative to it.
+            base_source = next((choice.source for choice in traits_of(base_source).other_choices()), base_source)
             with prints_aside(), sized_for_proofs():
-                other = base.protocol()
+                kafka_protocol = base_source.protocol()
                 self.edits = traits.edits()
-        super().__init__(own, other)
+        super().__init__(own, kafka_protocol)
 
     def after(self, step: Step, state: State, own: State) -> State | None:
         """Return the state after Kafka's version of the step, or None if Kafka disables it.
 
         The custom variables, which Kafka lacks, have their values from `own`.
         """
-        twin = self.twin(step)
+        kafka_step = self.twin(step)
         before = self.as_theirs(state, self.other.initial[0])
-        if twin and enabled(twin, before):
-            return self.as_own(apply(self.other, twin, before), own)
+        if kafka_step and enabled(kafka_step, before):
+            return self.as_own(apply(self.other, kafka_step, before), own)
         return None
 
     def takes(self, step: Step, state: State) -> bool:
@@ -235,21 +243,23 @@ class Usual(Beside):
         Empty if none is found.
         """
         after = state if guard else apply(self.own, step, state)
-        twin = self.twin(step)
-        right = self.after(step, state, after)  # the state after Kafka's step
-        if not (twin and right):
+        kafka_step = self.twin(step)
+        kafka_after = self.after(step, state, after)
+        if not (kafka_step and kafka_after):
             return ""
         if self.edits and guard:
             return f"The edit at {self.edits.line(step.action, guard).portable} is in the way."
         if self.edits:
             # A cause with a text is about a guard or the initial state, and not about the effect.
-            lines = [each.place.portable for each in self.edits.causes([step], [state, after]) if not each.text]
+            lines = [cause.place.portable for cause in self.edits.causes([step], [state, after]) if not cause.text]
             return f"The edit at {' and '.join(lines)} changes its effect."
-        theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
-        blamed = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
-        text = "" if self.is_users(guard) else next((text for _, text in blamed), "")
-        changes = differences(self.own, right, after)
-        left = ", ".join(f"{each.path}={each.before} (here {each.after})" for each in changes)
+        kafka_calls = Calls(self.other, kafka_step, self.as_theirs(state, self.other.initial[0]), ())
+        blamed_lines = Calls(self.own, step, state, self._code).lines(
+            after, after if guard else kafka_after, kafka_calls
+        )
+        text = "" if self.is_users(guard) else next((text for _, text in blamed_lines), "")
+        changes = differences(self.own, kafka_after, after)
+        kafka_values = ", ".join(f"{change.path}={change.before} (here {change.after})" for change in changes)
         if guard or "rule returns" in text:  # that says already what Kafka does
             return text
-        return f"{text} Kafka leaves {left}.".lstrip()
+        return f"{text} Kafka leaves {kafka_values}.".lstrip()

@@ -1,7 +1,9 @@
-"""A guard's values in the file's own names, such as `own.leader`.
+"""Describes the values in a false guard by the names that the user's source has for them.
 
-A staged guard knows only paths, such as `replicas[B].leader`. So the step is staged again, with Python's profiler
-watching. At each call of `require`, the caller's locals show that `own` stands for `replicas[B]`.
+A user writes `own = state.replicas[broker]` and `require(own.leader == broker)`. An explanation should then say
+`own.leader is None`. But staging, which runs that Python on symbolic values to get expressions, keeps only paths such
+as `replicas[B].leader`. So the step is staged again under Python's profiler. At each call of `require`, the caller's
+locals show that `own` stands for `replicas[B]`.
 """
 
 from __future__ import annotations
@@ -47,33 +49,33 @@ def chosen(expr: Expr, state: State) -> Expr:
 
 
 class OwnNames:
-    """The locals at the first `require` of one of the `conditions`, or else at the step's last one.
+    """The locals at the first `require` of one of the `conditions`, or else at the step's last `require`.
 
-    `numbers` describes the locals on that line that hold a number, as in `offset is 1`. A call may have several
-    conditions, as in `require(a, b)`, and `argument` is the position of that one.
+    `number_phrases` describes the numeric locals on that line, as in `offset is 1`. A call may have several conditions,
+    as in `require(a, b)`, and `argument_index` is the position of the condition that was found.
     """
 
     def __init__(self, protocol: Protocol, step: Step, state: State, conditions: Collection[Expr]) -> None:
         self.numbers: list[str] = []
         self.argument = 0
-        self._records: dict[str, str] = {}  # the local for each path
-        self._lines: list[SourceLocation] = []  # of each condition so far
+        self._records: dict[str, str] = {}
+        self._lines: list[SourceLocation] = []
         self._protocol = protocol
         self._state = state
         self._conditions = conditions
         stage_again(protocol, step, self._observe)
 
-    def value(self, path: str, shown: str) -> str:
+    def value(self, path: str, value_text: str) -> str:
         """Return a variable and its value as the file would write them: `own.leader is None`."""
-        owner = max((each for each in self._records if path.startswith(f"{each}.")), key=len, default="")
-        name = self._records[owner] + path.removeprefix(owner) if owner else f"state.{path}"
-        return _in_words(name, shown)
+        record_path = max((prefix for prefix in self._records if path.startswith(f"{prefix}.")), key=len, default="")
+        name = self._records[record_path] + path.removeprefix(record_path) if record_path else f"state.{path}"
+        return _in_words(name, value_text)
 
     def _observe(self, frame: FrameType, event: str, _: object) -> None:
         """Note the caller's locals at each `require`, and stop at a wanted one. Python's profiler calls this."""
         if event != "call" or frame.f_code is not Draft.require.__code__:
             return
-        caller = next(each for each, _ in walk_stack(frame) if not is_language(each.f_code.co_filename))
+        caller = next(outer for outer, _ in walk_stack(frame) if not is_language(outer.f_code.co_filename))
         line = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
         self._lines.append(line)
         is_wanted = frame.f_locals["condition"].expr in self._conditions and "require" in line.source()
@@ -89,16 +91,16 @@ class OwnNames:
             sys.setprofile(None)
 
     def _note_record(self, name: str, record: RecordValue) -> None:
-        """Find which part of the state a local is, by the cell that its first value reads."""
-        first = chosen(record._source.load(record._base), self._state)
-        if first.op is Op.READ:
+        """Find which part of the state a local stands for, by the cell (position in the state) of its first field."""
+        first_value = chosen(record._source.load(record._base), self._state)
+        if first_value.op is Op.READ:
             # The record's path is that of its first cell, without the cell's path within the record.
-            inner = next(iter(leaves(record._domain))).path
-            self._records[str(self._protocol.cells[first.value].path).removesuffix(f".{inner}")] = name
+            inner_path = next(iter(leaves(record._domain))).path
+            self._records[str(self._protocol.cells[first_value.value].path).removesuffix(f".{inner_path}")] = name
 
 
-def _in_words(name: str, shown: str) -> str:
+def _in_words(name: str, value_text: str) -> str:
     """Return a phrase such as `own.up is True`, for a value as a trace shows it."""
-    if shown.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
-        return f"{name} has {shown[1:-1]}"
-    return f"{name} is {_IN_PYTHON.get(shown, shown)}"
+    if value_text.startswith("{("):  # a set of messages: drop its braces, within which a report never breaks a line
+        return f"{name} has {value_text[1:-1]}"
+    return f"{name} is {_IN_PYTHON.get(value_text, value_text)}"

@@ -1,14 +1,13 @@
-"""Explains why an invariant fails in a state: which part of its formula is false, and what that part reads.
+"""Explains why an invariant or a guard is false in a state, for reports of traces and for the explorer.
 
-The formula is walked from the top. The walk enters the first false part of a conjunction, the consequence of an
-implication, and a disjunction that has only one part. On the way it collects the values of quantified variables, such
-as a replica or an offset. The result lists what the failing part reads, and what the invariant's premise reads.
+Take "every replica in the ISR has every committed offset". Its `Reason` has the bindings of the quantified variables
+(`replica = B, offset = 0`), the source of the part that fails, the false comparison in that part
+(`replicas[B].log.length > 0, which would be 0 > 0`), and the values that it reads.
 
-A condition is quoted as its author wrote it, however many lines it takes. The false comparison in it is stated in the
-names of the protocol's variables.
-
-A `Formula` is a condition with the structure in which it was written, and its `expr` is the simplified expression. A
-*binding* is the value of one quantified variable. The *scope* of a failure is the innermost part that binds one.
+A `Formula` keeps the structure in which a condition was written. Its `expr` is the simplified expression over cells,
+the integers that encode a state. The formula is walked from the top, into the first false part of a conjunction, the
+consequence of an implication, and a disjunction that has only one part. The innermost part on the way that binds a
+variable is the scope of the failure.
 """
 
 from __future__ import annotations
@@ -75,10 +74,10 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
     """
     if isinstance(predicate, StepInvariant) and before is not None:
         # It is an ordinary invariant of a protocol whose state is a pair of states.
-        one = Record(**protocol.variables)
-        both = replace(protocol, variables={"before": one, "after": one})
+        state_record = Record(**protocol.variables)
+        pair_protocol = replace(protocol, variables={"before": state_record, "after": state_record})
         relation = Predicate(predicate.name, predicate.relation, predicate.place, predicate.summary)
-        return reason_for(both, relation, predicate.pair(before, state))
+        return reason_for(pair_protocol, relation, predicate.pair(before, state))
     if evaluate(predicate.expr, state):
         raise ValueError(f"{predicate.name} holds in this state")
     reason = _reason(protocol, predicate.formula, predicate.place, state)
@@ -88,21 +87,24 @@ def reason_for(protocol: Protocol, predicate: Predicate, state: State, before: S
 
 
 def obstacle(protocol: Protocol, step: Step, state: State) -> Reason:
-    """Why a step is not enabled in a state: the first condition of its guard that is false."""
-    unmet = _unmet(step, state)
-    formula = unmet.formula or Formula(Shape.ATOM, unmet.expr)
-    return _reason(protocol, replace(formula, place=unmet.place), unmet.place, state)
+    """Explain why a step is disabled in a state, by the first false condition of its guard."""
+    condition = _unmet(step, state)
+    formula = condition.formula or Formula(Shape.ATOM, condition.expr)
+    return _reason(protocol, replace(formula, place=condition.place), condition.place, state)
 
 
 def obstacle_as_written(protocol: Protocol, step: Step, state: State) -> Reason:
-    """As `obstacle`, but a machine's false condition is in the names of its file. That takes some milliseconds."""
+    """Like `obstacle`, but for a user's edited state machine, use the local names of its file.
+
+    Finding those names takes some milliseconds.
+    """
     reason = obstacle(protocol, step, state)
-    unmet = _unmet(step, state)
-    if not (protocol._edited_step and unmet.place):
+    condition = _unmet(step, state)
+    if not (protocol._edited_step and condition.place):
         return reason
-    names = OwnNames(protocol, step, state, [unmet.expr])
-    values = ", ".join(values_behind(protocol, state, [unmet.expr], names))
-    return replace(reason, comparison=f"`{_argument(quoted(unmet.place), names.argument)}` is false: {values}")
+    names = OwnNames(protocol, step, state, [condition.expr])
+    values = ", ".join(values_behind(protocol, state, [condition.expr], names))
+    return replace(reason, comparison=f"`{_argument(quoted(condition.place), names.argument)}` is false: {values}")
 
 
 def _argument(call: str, number: int) -> str:
@@ -116,15 +118,18 @@ def _argument(call: str, number: int) -> str:
 
 def values_behind(protocol: Protocol, state: State, conditions: Iterable[Expr], names: OwnNames) -> list[str]:
     """Return the locals and the variables that decide these conditions, each with its value."""
-    shown = dict(show_state(protocol, state))
-    return [*names.numbers, *(names.value(path, shown[path]) for path in deciding_paths(protocol, state, conditions))]
+    shown_values = dict(show_state(protocol, state))
+    return [
+        *names.numbers,
+        *(names.value(path, shown_values[path]) for path in deciding_paths(protocol, state, conditions)),
+    ]
 
 
 def deciding_paths(protocol: Protocol, state: State, conditions: Iterable[Expr]) -> list[str]:
     """Return the variables that decide these conditions in this state, as `show_state` names them."""
-    shown = dict(show_state(protocol, state))
-    cells = sorted({cell for each in conditions for cell in deciding(each, state)})
-    return [*dict.fromkeys(unit_of(str(protocol.cells[cell].path), shown) for cell in cells)]
+    shown_values = dict(show_state(protocol, state))
+    cells = sorted({cell for condition in conditions for cell in deciding(condition, state)})
+    return [*dict.fromkeys(unit_of(str(protocol.cells[cell].path), shown_values) for cell in cells)]
 
 
 def _reason(protocol: Protocol, formula: Formula, start: SourceLocation | None, state: State) -> Reason:
@@ -143,30 +148,30 @@ def _reason(protocol: Protocol, formula: Formula, start: SourceLocation | None, 
 
 def _missing(protocol: Protocol, state: State) -> Iterator[str]:
     """For each action, what disables it, judged by its step that is nearest to being enabled."""
-    nearest: dict[str, tuple[int, Step]] = {}
+    nearest_steps: dict[str, tuple[int, Step]] = {}
     for step in protocol.steps:
-        unmet = sum(not evaluate(condition.expr, state) for condition in step.guard)
-        if step.action not in nearest or unmet < nearest[step.action][0]:
-            nearest[step.action] = unmet, step
-    for _, step in nearest.values():
+        false_count = sum(not evaluate(condition.expr, state) for condition in step.guard)
+        if step.action not in nearest_steps or false_count < nearest_steps[step.action][0]:
+            nearest_steps[step.action] = false_count, step
+    for _, step in nearest_steps.values():
         condition = _unmet(step, state)
-        required = quoted(condition.place) if condition.place else "a condition that has no line"
+        requirement = quoted(condition.place) if condition.place else "a condition that has no line"
         if comparison := _comparison(protocol, condition.expr, state):
-            required += f"; false condition: {comparison}"
-        yield f"{step_text(protocol, step)}: {required}"
+            requirement += f"; false condition: {comparison}"
+        yield f"{step_text(protocol, step)}: {requirement}"
 
 
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """A sentence on why a step is disabled: its first false condition, with its line and its false comparison."""
-    unmet = _unmet(step, state)
-    kinds = protocol.action_named[step.action]._messages.values()
+    condition = _unmet(step, state)
+    message_kinds = protocol.action_named[step.action]._messages.values()
     # The language adds the condition that a message is there, so that has no line.
-    if unmet.place is None and any(each.per_pair for each in kinds):
+    if condition.place is None and any(kind.per_pair for kind in message_kinds):
         return "No such message is in flight"
-    comparison = _comparison(protocol, unmet.expr, state)
+    comparison = _comparison(protocol, condition.expr, state)
     parts = []
-    if unmet.place:
-        parts.append(f"The failing guard is {quoted(unmet.place)} in {unmet.place.portable}")
+    if condition.place:
+        parts.append(f"The failing guard is {quoted(condition.place)} in {condition.place.portable}")
     if comparison:
         parts.append(f"false condition: {comparison}")
     return ", ".join(parts)
@@ -223,17 +228,14 @@ def _failing_part(formula: Formula, state: State) -> Formula | None:
 
 def _readings(protocol: Protocol, parts: list[Formula], state: State) -> tuple[Reading, ...]:
     """The variables that the parts read, with their values. A sequence or set is always shown whole."""
-    shown = dict(show_state(protocol, state))
+    shown_values = dict(show_state(protocol, state))
     cells = {cell for part in parts for expr in _looked_at(part) for cell in cells_read(expr)}
-    units = {unit_of(str(protocol.cells[cell].path), shown) for cell in cells}
-    return tuple(Reading(path, value) for path, value in shown.items() if path in units)
+    variable_paths = {unit_of(str(protocol.cells[cell].path), shown_values) for cell in cells}
+    return tuple(Reading(path, value) for path, value in shown_values.items() if path in variable_paths)
 
 
 def _looked_at(formula: Formula) -> Iterator[Expr]:
-    """The expressions whose variables are worth listing.
-
-    Those about enabled steps are left out, since they read nearly everything.
-    """
+    """Yield the formula's expressions, except those about enabled steps, which read nearly every variable."""
     if _asks_about_steps(formula):
         yield from (expr for part in formula.parts for expr in _looked_at(part))
     else:
@@ -258,17 +260,20 @@ def deciding(root: Expr, state: State) -> frozenset[int]:
             condition, then, otherwise = parts
             parts = (condition, then if memo[condition] else otherwise)
         elif node.op is (Op.OR if value else Op.AND):
-            decisive = (each for each in parts if memo[each] == value)
-            parts = (min(decisive, key=lambda each: len(cells[each])),)
-        cells[node] = frozenset().union(*(cells[each] for each in parts))
+            decisive_parts = (part for part in parts if memo[part] == value)
+            parts = (min(decisive_parts, key=lambda part: len(cells[part])),)
+        cells[node] = frozenset().union(*(cells[part] for part in parts))
         if node.op is Op.READ:
             cells[node] |= {node.value}
     return cells[root]
 
 
-def unit_of(path: str, units: Iterable[str]) -> str:
-    """The path of the whole set or sequence that a cell belongs to, among the `units` that `show_state` names."""
-    return max((unit for unit in units if path == unit or path.startswith((f"{unit}[", f"{unit}."))), key=len)
+def unit_of(path: str, variable_paths: Iterable[str]) -> str:
+    """Return the path of the variable, such as a whole set or sequence, to which the cell at `path` belongs."""
+    return max(
+        (prefix for prefix in variable_paths if path == prefix or path.startswith((f"{prefix}[", f"{prefix}."))),
+        key=len,
+    )
 
 
 # The condition as it was written
@@ -296,11 +301,11 @@ def _expressions_at(text: str, line: int) -> Iterator[ast.expr]:
 
     For an assignment or a `return`, that is its value.
     """
-    indent = [len(each.encode()) - len(each.lstrip().encode()) for each in text.split("\n")]
+    indents = [len(source_line.encode()) - len(source_line.lstrip().encode()) for source_line in text.split("\n")]
     for node in ast.walk(ast.parse(text)):  # breadth first, hence the outermost first
         if isinstance(node, ast.Return | ast.Assign | ast.AnnAssign) and node.lineno == line and node.value:
             yield node.value
-        elif isinstance(node, ast.expr) and (node.lineno, node.col_offset) == (line, indent[line - 1]):
+        elif isinstance(node, ast.expr) and (node.lineno, node.col_offset) == (line, indents[line - 1]):
             yield node
 
 
@@ -314,10 +319,10 @@ _TURNED: Final = {"<": ">", "≥": "≤"}
 
 def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     """Describe the false comparison in an expression: `replicas[B].log.length > 0, which would be 0 > 0`."""
-    expr, wanted = _blamed(expr, state)
+    expr, required_value = _blamed(expr, state)
     if expr.op is Op.READ:
-        return f"{show_expr(protocol, expr)} is {'false' if wanted else 'true'}, but must be {str(wanted).lower()}"
-    relation = _RELATIONS.get((expr.op, wanted))
+        return f"{show_expr(protocol, expr)} is {'false' if required_value else 'true'}, but must be {str(required_value).lower()}"
+    relation = _RELATIONS.get((expr.op, required_value))
     if relation is None:
         return ""
     left, right = (chosen(side, state) for side in expr.args)
@@ -332,15 +337,15 @@ def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
 
 def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
     """The smallest part that alone makes the whole false, and whether it should be true."""
-    wanted = True
+    required_value = True
     # One part is to blame for a conjunction that should be true, or for a disjunction that should be false.
-    while expr.op is Op.NOT or expr.op is (Op.AND if wanted else Op.OR):
+    while expr.op is Op.NOT or expr.op is (Op.AND if required_value else Op.OR):
         if expr.op is Op.NOT:
             expr = expr.args[0]
-            wanted = not wanted
+            required_value = not required_value
         else:
-            expr = next(part for part in expr.args if bool(evaluate(part, state)) is not wanted)
-    return expr, wanted
+            expr = next(part for part in expr.args if bool(evaluate(part, state)) is not required_value)
+    return expr, required_value
 
 
 def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:

@@ -1,10 +1,13 @@
-"""Decides whether a state is *stuck*: whether no benign run from it recovers. A run is *benign* if it has no faults.
+"""Decides whether a state is stuck: whether no fault-free (benign) run from it recovers.
 
-Recovery is a list of *milestones*, and a state's *height* is the number of them that it has reached in order. The
-evaluator tries every benign run. This check is trusted, unlike the heuristics that suggest stuck states.
+`Recoverability` is the property that the partition can recover once faults stop. Heuristics suggest states that violate
+it, and replay calls `stall_at` to confirm each by trying every fault-free run. Only this check is trusted.
 
-`Recoverability` has two *clauses*: in one every broker restarts, and in the other stopped brokers stay down. Each lists
-its milestones, and its benign steps with the condition under which each counts. It demands recovery only from a state
+Recovery is a list of subgoals (milestones), such as "there is a leader". A state's rank is the number of subgoals that
+it meets in order, and a state that meets them all has recovered.
+
+The property has two clauses: in one every broker restarts, and in the other stopped brokers stay down. A `Clause` lists
+its subgoals, and its fault-free steps with the condition under which each counts. It demands recovery only from a state
 that `qualifies`, such as one with enough running brokers. Where `at_bound` holds, a bound alone may disable a step.
 """
 
@@ -37,47 +40,49 @@ def conjuncts(condition: Expr) -> tuple[Expr, ...]:
 
 
 def _remembering(expr: Expr) -> Callable[[State], int]:
-    """A function that evaluates the expression in a state, once for each combination of the cells that it reads."""
-    read = itemgetter(*cells_read(expr) or (0,))  # `itemgetter` needs at least one index
-    known = dict[object, int]()
+    """Return a function that evaluates the expression in a state, once for each combination of the values it reads."""
+    read_inputs = itemgetter(*cells_read(expr) or (0,))  # `itemgetter` needs at least one index
+    value_cache = dict[object, int]()
 
-    def value(state: State) -> int:
-        key = read(state)
-        result = known.get(key)
-        if result is None:
-            result = known[key] = evaluate(expr, state)
-        return result
+    def evaluate_cached(state: State) -> int:
+        key = read_inputs(state)
+        expr_value = value_cache.get(key)
+        if expr_value is None:
+            expr_value = value_cache[key] = evaluate(expr, state)
+        return expr_value
 
-    return value
+    return evaluate_cached
 
 
 class Runs:
-    """The benign runs under one clause of `Recoverability`."""
+    """Explores the fault-free runs under one clause of `Recoverability`."""
 
     def __init__(self, protocol: Protocol, clause: Clause) -> None:
         self.protocol = protocol
         self.clause = clause
-        #: `value(expr)(state)` evaluates an expression, and remembers the result.
+        #: `evaluator_for(expr)(state)` evaluates an expression, and caches the result.
         self.value = cache(_remembering)
-        #: Each benign step, the test of whether it counts, and each condition of its guard with its test.
+        #: Each fault-free step, the test of whether it counts, and each condition of its guard with its test.
         self._guards = [
-            (step, self.value(is_benign), [(part, self.value(part)) for part in conjuncts(step.enabled)])
-            for step, is_benign in clause.benign
+            (step, self.value(is_fault_free), [(part, self.value(part)) for part in conjuncts(step.enabled)])
+            for step, is_fault_free in clause.benign
         ]
 
     def height(self, state: State) -> int:
-        """How many milestones hold before the first that does not."""
-        milestones = self.clause.milestones
-        return next((at for at, each in enumerate(milestones) if not self.value(each.expr)(state)), len(milestones))
+        """Return how many subgoals hold before the first that does not."""
+        subgoals = self.clause.milestones
+        return next(
+            (index for index, subgoal in enumerate(subgoals) if not self.value(subgoal.expr)(state)), len(subgoals)
+        )
 
     def enabled(self, state: State, waived: Container[Expr] = ()) -> Iterator[Step]:
-        """Yield the benign steps that are enabled in the state, ignoring the `waived` conditions of their guards."""
-        for step, is_benign, parts in self._guards:
+        """Yield the fault-free steps that are enabled, ignoring the `waived` conditions of their guards."""
+        for step, is_fault_free, parts in self._guards:
             for part, holds in parts:
                 if not holds(state) and part not in waived:
                     break
             else:
-                if is_benign(state):
+                if is_fault_free(state):
                     yield step
 
     def after(self, step: Step, state: State) -> State:
@@ -92,14 +97,17 @@ class Runs:
     def reach(
         self, starts: Iterable[State], known: Collection[State] = (), waived: Container[Expr] = ()
     ) -> Iterator[tuple[State, int]]:
-        """Yield each reachable state that is not `known`, with its height. Higher states are expanded first."""
-        # A heap, ordered by falling height and then by the order in which states were found.
-        queue = sorted((-self.height(each), 0, each) for each in starts if each not in known)
-        seen = {*known, *(each for *_, each in queue)}
+        """Yield each reachable state that is not `excluded`, with its rank.
+
+        States of higher rank are expanded first, so that a recovery is found early.
+        """
+        # A heap, ordered by falling rank and then by the order in which states were found.
+        queue = sorted((-self.height(start), 0, start) for start in starts if start not in known)
+        seen = {*known, *(start for *_, start in queue)}
         while queue:
             want_time()
-            negated_height, _, state = heappop(queue)
-            yield state, -negated_height
+            negated_rank, _, state = heappop(queue)
+            yield state, -negated_rank
             for step in self.enabled(state, waived):
                 successor = self.after(step, state)
                 if successor not in seen:
@@ -107,25 +115,25 @@ class Runs:
                     heappush(queue, (-self.height(successor), len(seen), successor))
 
     def trap(self, start: State, known: Collection[State] = ()) -> dict[State, int] | None:
-        """The heights of all states that benign runs reach from `start`, or None if one of them has recovered.
+        """Return the ranks of all states that fault-free runs reach from `start`, or None if one has recovered.
 
-        The `known` states are stuck, and are left out. Raises `UndecidedTraceError` if there are too many others, or if
+        The states in `known_stuck` are left out. Raises `UndecidedTraceError` if there are too many other states, or if
         a bound may be what prevents recovery.
         """
-        heights: dict[State, int] = {}
-        for state, height in self.reach([start], known):
-            if height == len(self.clause.milestones):
+        ranks: dict[State, int] = {}
+        for state, rank in self.reach([start], known):
+            if rank == len(self.clause.milestones):
                 return None
-            heights[state] = height
-            if len(heights) > MOST_STATES:
+            ranks[state] = rank
+            if len(ranks) > MOST_STATES:
                 raise UndecidedTraceError(f"more than {MOST_STATES:,} states follow the trace, so it may not be stuck")
-        if any(map(self.value(self.clause.at_bound), heights)):
+        if any(map(self.value(self.clause.at_bound), ranks)):
             raise UndecidedTraceError("a bound stops the recovery after the trace, so it may not be stuck")
-        return heights
+        return ranks
 
 
 class Stall(NamedTuple):
-    """A set of states that benign steps cannot leave, and in which none has recovered. Each has its height."""
+    """Stuck states, each with its rank. Fault-free steps cannot leave this set, and no state in it has recovered."""
 
     runs: Runs
     states: dict[State, int]
@@ -142,18 +150,19 @@ def stall_at(protocol: Protocol, recovery: Recovery, state: State) -> Stall | No
 
     Raises `UndecidedTraceError` and `ModelFault`.
     """
-    undecided = None
-    for clause in (each for each in recovery.clauses if evaluate(each.qualifies, state)):
-        known = _known(clause)
-        if state not in known:
+    undecided_error = None
+    for clause in (clause for clause in recovery.clauses if evaluate(clause.qualifies, state)):
+        stall_by_state = _known(clause)
+        if state not in stall_by_state:
             try:
                 runs = Runs(protocol, clause)
-                trap = runs.trap(state)
-                known[state] = Stall(runs, trap) if trap else None
+                stuck_states = runs.trap(state)
+                stall_by_state[state] = Stall(runs, stuck_states) if stuck_states else None
             except UndecidedTraceError as error:
-                undecided = error
-        if stall := known.get(state):
+                # another clause may still show that the state is stuck
+                undecided_error = error
+        if stall := stall_by_state.get(state):
             return stall
-    if undecided:
-        raise undecided
+    if undecided_error:
+        raise undecided_error
     return None

@@ -1,10 +1,11 @@
-"""A trace: steps and states that the evaluator has replayed, in the replicas' own names.
+"""`Trace`, a run that has been replayed step by step, and the functions that make one.
 
-`replay` is the only way to make one, so a trace cannot be inconsistent, and whatever is shown, stored or exported has
-been confirmed by the protocol's meaning and not only by the engine that found it.
+Searches and stored files only propose steps. `replay` takes those steps with the evaluator, the plain interpreter that
+defines a protocol's meaning. So a bug in a search engine cannot give a false counterexample.
 
-A counterexample to `Recoverability` ends in a *stuck* state, from which no run without faults recovers. The states that
-can follow it are its *stall*, and the *obstacle* is the guard or effect that is likeliest to blame.
+A trace leads to a violation, or to a witness (a condition that some run must reach). A counterexample to
+`Recoverability`, the property that the system can recover once faults stop, ends in a stuck state. The states that can
+follow it are a `Stall`, and the guard or effect that is likeliest to blame is an `Obstacle`.
 """
 
 from __future__ import annotations
@@ -50,12 +51,14 @@ class Trace:
     states: tuple[State, ...]
     loop: int | None = None
     bounds: tuple[tuple[str, int], ...] = ()  # of `protocol`, where the spec is unbounded
-    #: Where known, for the rules with which to compare it.
+    #: The spec, if it is known. Explanations need it to compare the user's rules with Kafka's.
     _spec: Spec | None = field(default=None, compare=False, repr=False, kw_only=True)
     #: A cache of the obstacles, which take a search to find, by property and states. Releases have it by this name.
     _guards: dict[object, Obstacle] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
-    _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)  # not a shortest one
-    _scenario: str = field(default="", compare=False, repr=False, kw_only=True)  # the scenario that gave the steps
+    # a shorter trace may exist
+    _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)
+    # the spec's test run, if it is one
+    _scenario: str = field(default="", compare=False, repr=False, kw_only=True)
 
     @property
     def _stall(self) -> Stall | None:
@@ -105,9 +108,11 @@ class Trace:
             if stall := self._stall:
                 return never_text(stall)
             return self._course
-        undone = left_undone(self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :])
+        untaken_sentences = left_undone(
+            self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :]
+        )
         final_stall = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
-        text = " ".join((self._course, *undone))
+        text = " ".join((self._course, *untaken_sentences))
         if self.loop == len(self.steps):  # the run stops, so name a step that should help but changes nothing
             text += futile_text(final_stall)
         return text
@@ -115,14 +120,14 @@ class Trace:
     @property
     def _course(self) -> str:
         """A sentence on how the run goes on forever."""
-        last = len(self.steps)
+        step_count = len(self.steps)
         if self.loop is None:
             return f"{self.predicate.name} is unreachable from this state."
-        if self.loop == last:
+        if self.loop == step_count:
             return "The behaviour can stutter here forever: no fair action changes the state."
-        which = f"Step {last}" if self.loop == last - 1 else f"Steps {self.loop + 1} to {last}"
-        where = f"after step {self.loop}" if self.loop else "at the start"
-        return f"{which} can repeat forever: the state is the same as {where}."
+        loop_steps = f"Step {step_count}" if self.loop == step_count - 1 else f"Steps {self.loop + 1} to {step_count}"
+        loop_start = f"after step {self.loop}" if self.loop else "at the start"
+        return f"{loop_steps} can repeat forever: the state is the same as {loop_start}."
 
     def reason(self) -> Reason:
         """Why the invariant fails in the last state."""
@@ -143,13 +148,13 @@ class Trace:
         if key not in self._guards:
             cycle = self.states[-1 if self.loop is None else self.loop :]
             stall = self._stall or stall_of_cycle(self.protocol, self.predicate, cycle)
-            compared_with = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
+            find_obstacle = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
             try:
                 # With a spec, `Usual` compares the user's design with Kafka at the trace's bounds.
                 spec = self._spec and self._spec._resized(dict(self.bounds))
-                self._guards[key] = compared_with(Usual(self.protocol, spec))
+                self._guards[key] = find_obstacle(Usual(self.protocol, spec))
             except TidegaugeError:  # a file may have changed since, or Kafka's step may fail in the design's state
-                self._guards[key] = compared_with(Usual(self.protocol))
+                self._guards[key] = find_obstacle(Usual(self.protocol))
         return self._guards[key]
 
     @property
@@ -175,7 +180,7 @@ class Trace:
 
 def model_hash(protocol: Protocol, predicate: str) -> str:
     """The content hash of the protocol with only this predicate, so that adding another makes no trace stale."""
-    invariants = {each.name for each in protocol.properties if each.name == predicate}
+    invariants = {invariant.name for invariant in protocol.properties if invariant.name == predicate}
     witnesses = {name for name in protocol.witness_names if name == predicate}
     return protocol.selecting(list(invariants), list(witnesses)).content_hash
 
@@ -194,34 +199,38 @@ def replay(
     for position, step in enumerate(steps, start=1):
         if not enabled(step, states[-1]):
             name = step_text(protocol, step)
-            what = f"step {position}, {name}, is not enabled in the state before it"
-            raise StaleTraceError(what, why=unmet_requirement(protocol, step, states[-1]))
+            message = f"step {position}, {name}, is not enabled in the state before it"
+            raise StaleTraceError(message, why=unmet_requirement(protocol, step, states[-1]))
         states.append(apply(protocol, step, states[-1]))
     if isinstance(predicate, LivenessProperty) and predicate.further:
         # The property is a conjunction, and the trace is about the first conjunct that it violates.
-        unmet = (each for each in predicate.conjuncts if not evaluate(each.expr, states[-1]))
-        predicate = next((each for each in unmet if refutes(protocol, each, steps, states, loop)), predicate)
+        false_conjuncts = (conjunct for conjunct in predicate.conjuncts if not evaluate(conjunct.expr, states[-1]))
+        predicate = next(
+            (conjunct for conjunct in false_conjuncts if refutes(protocol, conjunct, steps, states, loop)), predicate
+        )
     if isinstance(predicate, LivenessProperty) and not refutes(protocol, predicate, steps, states, loop):
         raise StaleTraceError(f"the steps still apply, but no longer violate {predicate.name}")
     return Trace(protocol, predicate, tuple(steps), tuple(states), loop)
 
 
 def unpermuted(protocol: Protocol, path: Sequence[State], representative: Callable[[State], State]) -> list[Step]:
-    """Turn a path of stored states into steps in which the replicas keep their names.
+    """Turn a path from a search with symmetry reduction into steps in which the replicas keep their names.
 
-    Each stored state is the representative of its orbit. Starting from a real initial state, this takes the first
-    successor whose representative is next on the path. One exists because the group was proved to map steps to steps,
-    so it is an `InternalError` if the evaluator finds none.
+    The search stores one representative for all states that differ only in those names. Starting from a real initial
+    state, this takes the first successor whose representative is next on the path. One exists because the symmetry was
+    proved to map steps to steps, so it is an `InternalError` if the evaluator finds none.
     """
-    state = next((s for s in protocol.initial if representative(s) == path[0]), None)
+    state = next((initial for initial in protocol.initial if representative(initial) == path[0]), None)
     if state is None:
         raise InternalError("the search started from a state that is not initial")
     steps = []
-    for stored in path[1:]:
-        matching = ((step, after) for step, after in successors(protocol, state) if representative(after) == stored)
-        found = next(matching, None)
-        if found is None:
+    for stored_state in path[1:]:
+        transitions = (
+            (step, after) for step, after in successors(protocol, state) if representative(after) == stored_state
+        )
+        transition = next(transitions, None)
+        if transition is None:
             raise InternalError("the search took a step that the evaluator does not know")
-        steps.append(found[0])
-        state = found[1]
+        steps.append(transition[0])
+        state = transition[1]
     return steps

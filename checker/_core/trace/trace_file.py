@@ -1,13 +1,12 @@
-"""Traces as JSON files (schema `tidegauge/trace/1`): stored, loaded, and replayed against today's model.
+"""Saves traces as JSON files (schema `tidegauge/trace/1`), and loads them by replaying them in today's model.
 
-A file says which model it is about (a variant and features, or a custom protocol; and bounds) and carries that model's
-content hash. Loading stages today's model and replays the steps; the states in the file are compared with what the
-replay gives. So a trace from an older model is either confirmed, with a warning, or refused at the first step that no
-longer applies.
+A file names its model (a Kafka variant with features, or a custom protocol) and the bounds, and carries the model's
+content hash. Loading builds today's model, replays the steps, and compares the resulting states with the stored states.
+So a trace from an older model is either confirmed, with a warning, or refused at the first step that no longer applies.
 
-A trace leads to a violation, to a witness, or, as a *walk*, nowhere in particular. A *lasso* ends in a cycle. A *query*
-is a condition that the user gave as text, in place of a named predicate. The shipped traces are in a *compact* form
-without states (`compact.py`).
+A trace leads to the violation of an invariant, or to a witness (a condition that some run must reach). It may also be a
+walk, which the user took by hand and ended anywhere. The shipped traces are in a compact form without states, which
+`load` reads too.
 """
 
 from __future__ import annotations
@@ -52,16 +51,17 @@ from tidegauge.model.text_files import read_text
 
 SCHEMA = "tidegauge/trace/1"
 _KEYS = ("schema", "model_hash", "spec", "bounds", "steps", "states")
+# A file has one of these three keys, which says what the trace leads to.
 INVARIANT = "invariant"
-WITNESS = "witness"  # instead of an invariant
-WALKED = "walk"  # instead of both
+WITNESS = "witness"
+WALKED = "walk"
 _SHORTEST = "shortest"  # written only as false, for a trace that may not be a shortest one
 _SCENARIO = "scenario"
-LOOP = "loop"  # of a lasso only
+LOOP = "loop"  # only for a lasso, a trace that ends in a cycle
 _OF_KAFKA = ("variant", "features")  # or else `protocol`
 SUFFIX = ".json"
 MOST_NAMED = 8  # shipped counterexamples that an error message lists
-MOST_OF_QUERY = 24  # characters of a query in a file's name
+MOST_OF_QUERY = 24  # characters of a query (a condition that the user gave as text) in a file's name
 LARGEST_FILE = 64 * 2**20  # bytes
 
 
@@ -85,17 +85,17 @@ def trace_path(name: str) -> Path:
     """
     if name.endswith(SUFFIX) or Path(name).exists():
         return Path(name)
-    shipped = {path.stem: path for path in sorted(counterexamples_folder().glob(f"*{SUFFIX}"))}
-    wanted = name.replace("/", "-")
-    meant = _ending(shipped, wanted)
-    if len(meant) == 1:
-        return shipped[meant[0]]
+    shipped_paths = {path.stem: path for path in sorted(counterexamples_folder().glob(f"*{SUFFIX}"))}
+    wanted_stem = name.replace("/", "-")
+    matching_stems = _ending(shipped_paths, wanted_stem)
+    if len(matching_stems) == 1:
+        return shipped_paths[matching_stems[0]]
     # It may be the name of a spec, which is any part of a stem between hyphens.
-    of_spec = [stem for stem in shipped if f"-{wanted}-" in f"-{stem}"]
-    what = f"{name!r} is neither a file nor a shipped counterexample"
-    if 0 < len(of_spec) <= MOST_NAMED:
-        raise UsageError(what, instead=f"There are {listed(of_spec)}")
-    raise UsageError(what, instead=nearest(wanted, shipped))
+    stems_of_spec = [stem for stem in shipped_paths if f"-{wanted_stem}-" in f"-{stem}"]
+    message = f"{name!r} is neither a file nor a shipped counterexample"
+    if 0 < len(stems_of_spec) <= MOST_NAMED:
+        raise UsageError(message, instead=f"There are {listed(stems_of_spec)}")
+    raise UsageError(message, instead=nearest(wanted_stem, shipped_paths))
 
 
 def is_trace_name(name: str) -> bool:
@@ -105,7 +105,7 @@ def is_trace_name(name: str) -> bool:
 
 
 def _ending(stems: Iterable[str], wanted: str) -> list[str]:
-    """The file stems that are `wanted`, or end with it after a hyphen."""
+    """Return the file stems that equal `suffix`, or end with it after a hyphen."""
     return [stem for stem in stems if stem == wanted or stem.endswith(f"-{wanted}")]
 
 
@@ -150,9 +150,11 @@ def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:
     return document
 
 
-def _base(name: str, written: Document) -> dict[str, str]:
+def _base(name: str, spec_file: Document) -> dict[str, str]:
     """The entry that names the shipped spec on which this one is based, since a reader may lack the user's files."""
-    nearest_shipped = next((each for each in (name, written.name, written.base) if each in shipped_specs()), name)
+    nearest_shipped = next(
+        (candidate for candidate in (name, spec_file.name, spec_file.base) if candidate in shipped_specs()), name
+    )
     return {} if nearest_shipped == name else {"base": nearest_shipped}
 
 
@@ -195,7 +197,10 @@ def _model(spec: Spec) -> dict[str, Any]:
 def parameters_of(protocol: Protocol, step: Step) -> dict[str, Any]:
     """The parameters of a step by name, as JSON has them."""
     parameters = protocol.action_named[step.action].parameters
-    return {p.name: p.domain.to_json(code) for p, code in zip(parameters, step.arguments, strict=True)}
+    return {
+        parameter.name: parameter.domain.to_json(code)
+        for parameter, code in zip(parameters, step.arguments, strict=True)
+    }
 
 
 def render(trace: Trace, spec: Spec) -> str:
@@ -213,9 +218,9 @@ def save(trace: Trace, spec: Spec, directory: Path) -> Path:
 def crashes_used(text: str) -> int:
     """How many of the crashes that the bounds allow happen in a trace, by the text of its file."""
     document = json.loads(text)
-    allowed = document["bounds"].get("crashes")
-    left = document["states"][-1].get("crashes_left")
-    return allowed - left if isinstance(allowed, int) and isinstance(left, int) else 0
+    crashes_allowed = document["bounds"].get("crashes")
+    crashes_left = document["states"][-1].get("crashes_left")
+    return crashes_allowed - crashes_left if isinstance(crashes_allowed, int) and isinstance(crashes_left, int) else 0
 
 
 def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
@@ -229,17 +234,19 @@ def load(path: Path, known: Known = NOTHING_KNOWN) -> StoredTrace:
     except TidegaugeError as error:
         if known != NOTHING_KNOWN and isinstance(error, ModelError):
             raise  # it knows its own line
-        kind = TraceError
+        error_class = TraceError
         if isinstance(error, TraceError):
-            kind = type(error)
+            error_class = type(error)
         elif isinstance(error, ModelFault):  # a model error leaves open whether the trace still applies
-            kind = UndecidedTraceError
-        raise kind(error.what, where=SourceLocation(str(path), 0), why=error.why, instead=error.instead) from error
+            error_class = UndecidedTraceError
+        raise error_class(
+            error.what, where=SourceLocation(str(path), 0), why=error.why, instead=error.instead
+        ) from error
 
 
 def _with_files(stored: StoredTrace, known: Known, base: object) -> StoredTrace:
     """Give the trace the files of its spec, or else of its base. The search for its cause reads their rules."""
-    name = next((each for each in shipped_specs() if each in (stored.spec.name, base)), None)
+    name = next((spec_name for spec_name in shipped_specs() if spec_name in (stored.spec.name, base)), None)
     if known.spec:
         document = known.spec.document
     elif name:
@@ -286,63 +293,63 @@ def _read(path: Path) -> dict[str, Any]:
         instead = f"If it is a spec, check it: tidegauge check {path}"
         raise TraceError("this is TOML, not a trace", where=where, instead=instead)
     document = read_document(path, SCHEMA, "trace", compact.SCHEMA)
-    wanted = list(_KEYS)
+    required_keys = list(_KEYS)
     if PROTOCOL not in document:
-        wanted[3:3] = _OF_KAFKA  # after "spec", as in the file
+        required_keys[3:3] = _OF_KAFKA  # after "spec", as in the file
     if WITNESS not in document and WALKED not in document:
-        wanted.append(INVARIANT)
-    missing = [key for key in wanted if key not in document]
+        required_keys.append(INVARIANT)
+    missing_keys = [key for key in required_keys if key not in document]
     if document["schema"] == compact.SCHEMA:
-        missing = [key for key in missing if key not in compact.DERIVED]
-    if missing:
-        raise TraceError(f"the trace lacks {', '.join(missing)}", where=where, instead="Store it again with check")
+        missing_keys = [key for key in missing_keys if key not in compact.DERIVED]
+    if missing_keys:
+        raise TraceError(f"the trace lacks {', '.join(missing_keys)}", where=where, instead="Store it again with check")
     return document
 
 
 def load_within(path: Path, spec: Spec, protocol: Protocol) -> StoredTrace:
-    """Read a trace and replay it in `protocol`, which is already staged from `spec`. Raises `TraceError`."""
+    """Read a trace and replay it in `protocol`, which is already built from `spec`. Raises `TraceError`."""
     return _replayed(_read(path), spec, protocol)
 
 
 def _uncorrected(document: dict[str, Any], spec: Spec, predicate: str) -> Spec | None:
-    """The spec without the corrections of 0.5.0, if the trace was found in exactly that model."""
-    older = replace(spec, protocol_source=traits_of(spec.protocol_source).uncorrected())
+    """Return the spec without the corrections that release 0.5.0 made to the model, if that has the trace's hash."""
+    older_spec = replace(spec, protocol_source=traits_of(spec.protocol_source).uncorrected())
     with suppress(TidegaugeError):
-        if older != spec and document["model_hash"] == model_hash(older.full_protocol(), predicate):
-            return older
+        if older_spec != spec and document["model_hash"] == model_hash(older_spec.full_protocol(), predicate):
+            return older_spec
     return None
 
 
 def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = None) -> StoredTrace:
     """Replay a trace's document, in `protocol` if that is given, and otherwise in the spec's own."""
-    is_given = protocol is not None
+    has_fixed_protocol = protocol is not None
     protocol = protocol or spec.full_protocol()
     predicate = _predicate(protocol, document)
-    is_long = document.get(_SHORTEST) is False
+    may_be_long = document.get(_SHORTEST) is False
     if document["schema"] == compact.SCHEMA:
-        return StoredTrace(replace(compact.replayed(document, protocol, predicate), _may_be_long=is_long), spec, "")
-    is_same = document["model_hash"] == model_hash(protocol, predicate.name)
-    if not is_same and not is_given:
-        older = _uncorrected(document, spec, predicate.name)
-        if older:
-            return _replayed(document, older)
-    steps = [_step(protocol, position, item) for position, item in enumerate(_list(document, "steps"), start=1)]
-    states = _states(protocol, document["states"], is_same)
+        return StoredTrace(replace(compact.replayed(document, protocol, predicate), _may_be_long=may_be_long), spec, "")
+    is_same_model = document["model_hash"] == model_hash(protocol, predicate.name)
+    if not is_same_model and not has_fixed_protocol:
+        older_spec = _uncorrected(document, spec, predicate.name)
+        if older_spec:
+            return _replayed(document, older_spec)
+    steps = [_step(protocol, position, entry) for position, entry in enumerate(_list(document, "steps"), start=1)]
+    states = _states(protocol, document["states"], is_same_model)
     loop = _loop(document)
 
-    def follow(initial: State) -> Trace:
+    def replay_from(initial: State) -> Trace:
         trace = replay(protocol, predicate, initial, steps, loop)
         # It must be a counterexample just if it names an invariant.
         if trace.is_counterexample is not (INVARIANT in document):
-            ends = "is not reached" if trace.is_of_witness else "holds"
-            raise StaleTraceError(f"the steps still apply, but {predicate.name} {ends} in the last state")
+            verdict_text = "is not reached" if trace.is_of_witness else "holds"
+            raise StaleTraceError(f"the steps still apply, but {predicate.name} {verdict_text} in the last state")
         return trace
 
     if states and states[0] in protocol.initial:
-        trace = follow(states[0])
+        trace = replay_from(states[0])
     else:
-        trace = replay_changed(protocol, document["states"][0], follow, loop is not None)
-    trace = replace(trace, _may_be_long=is_long, _scenario=str(document.get(_SCENARIO, "")))
+        trace = replay_changed(protocol, document["states"][0], replay_from, loop is not None)
+    trace = replace(trace, _may_be_long=may_be_long, _scenario=str(document.get(_SCENARIO, "")))
     return StoredTrace(trace, spec, _compared(document, trace, states))
 
 
@@ -370,11 +377,11 @@ def _predicate(protocol: Protocol, document: dict[str, Any]) -> Predicate:
     """The invariant or witness that the document names. Raises `UndecidedTraceError` if the protocol lacks it."""
     if WALKED in document:
         return WALK
-    kind, known = (WITNESS, protocol.witnesses) if WITNESS in document else (INVARIANT, protocol.properties)
-    for predicate in known:
+    kind, predicates = (WITNESS, protocol.witnesses) if WITNESS in document else (INVARIANT, protocol.properties)
+    for predicate in predicates:
         if predicate.name == document[kind]:
             return predicate
-    names = [predicate.name for predicate in known]
+    names = [predicate.name for predicate in predicates]
     raise UndecidedTraceError(f"there is no {kind} {document[kind]!r}", instead=nearest(str(document[kind]), names))
 
 
@@ -400,19 +407,25 @@ def _states(protocol: Protocol, items: Any, same_model: bool) -> list[State]:
     return states
 
 
-def _step(protocol: Protocol, position: int, item: Any) -> Step:
+def _step(protocol: Protocol, position: int, entry: Any) -> Step:
     """The step that an entry of the file names."""
-    if not isinstance(item, dict) or set(item) != {"action", "parameters"} or not isinstance(item["parameters"], dict):
+    if (
+        not isinstance(entry, dict)
+        or set(entry) != {"action", "parameters"}
+        or not isinstance(entry["parameters"], dict)
+    ):
         raise TraceError(f"step {position} needs exactly action and parameters")
-    action = protocol.action_named.get(item["action"]) if isinstance(item["action"], str) else None
+    action = protocol.action_named.get(entry["action"]) if isinstance(entry["action"], str) else None
     if action is None:
-        known = nearest(str(item["action"]), protocol.action_named)
-        what = f"step {position} takes an action {item['action']!r} that the model no longer has"
-        raise UndecidedTraceError(what, instead=known)
-    if set(item["parameters"]) != {parameter.name for parameter in action.parameters}:
+        suggestion = nearest(str(entry["action"]), protocol.action_named)
+        message = f"step {position} takes an action {entry['action']!r} that the model no longer has"
+        raise UndecidedTraceError(message, instead=suggestion)
+    if set(entry["parameters"]) != {parameter.name for parameter in action.parameters}:
         raise UndecidedTraceError(f"step {position}: the parameters of {action.name} have changed")
     try:
-        arguments = tuple(p.domain.code_of(item["parameters"][p.name]) for p in action.parameters)
+        arguments = tuple(
+            parameter.domain.code_of(entry["parameters"][parameter.name]) for parameter in action.parameters
+        )
     except ValueError as error:
         raise UndecidedTraceError(f"step {position}: {error}") from error
     number = protocol.step_numbers.get((action.name, arguments))

@@ -1,7 +1,11 @@
-"""Why a proof failed: where the failure began, a small counterexample to induction, and which claims are false.
+"""Diagnoses a failed inductive proof, so that `certify` and `check` can tell the user what to fix.
 
-A *claim* is an invariant or a lemma. The prover *drops* each claim that a step breaks, until the rest are inductive,
-and records the state and the step in a `Dropped`. A step can also fail by leaving a variable's domain.
+The prover drops each claim (an invariant or a lemma) that some step breaks, until the rest are inductive. That is the
+Houdini algorithm. For each dropped claim, a `Dropped` records the counterexample to induction (CTI): a state, which may
+be unreachable, and the step. A proof can also fail because a step takes a variable out of its domain.
+
+`root_cause` picks the failure that is worth showing, `counterexample` simplifies its CTI, and `tested` runs a small
+search to tell false claims from claims that only need another lemma.
 """
 
 from __future__ import annotations
@@ -50,16 +54,20 @@ def root_cause(
     Dropping one lemma makes many other claims fail. So this starts at the first goal that was dropped, and repeatedly
     goes back to the earliest dropped claim that would have excluded the current one's counterexample.
     """
-    exprs = {each.name: each.expr for each in (*lemmas, *goals)}
-    dropped = [each for each in certificate.dropped if each.name in exprs]
+    claim_exprs = {claim.name: claim.expr for claim in (*lemmas, *goals)}
+    failures = [failure for failure in certificate.dropped if failure.name in claim_exprs]
     # If no goal was dropped, the proof failed by a step that leaves a domain.
-    cause = next((each for each in dropped if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
+    cause = next(
+        (failure for failure in failures if any(failure.name == goal.name for goal in goals)), certificate.out_of_domain
+    )
     while cause is not None and cause.state is not None and cause.step is not None:
-        earlier = dropped[: dropped.index(cause)] if cause in dropped else dropped
-        missed = next((each for each in earlier if not evaluate(exprs[each.name], cause.state)), None)
-        if missed is None:
+        earlier_failures = failures[: failures.index(cause)] if cause in failures else failures
+        missing_premise = next(
+            (failure for failure in earlier_failures if not evaluate(claim_exprs[failure.name], cause.state)), None
+        )
+        if missing_premise is None:
             break
-        cause = missed
+        cause = missing_premise
     return cause
 
 
@@ -75,7 +83,9 @@ def counterexample(
         return None
     step = protocol.steps[cause.step]
     hypothesis = conjunction(cause.assumed)
-    claim = next((each for each in (*protocol.lemmas, *protocol.properties) if each.name == cause.name), None)
+    claim = next(
+        (predicate for predicate in (*protocol.lemmas, *protocol.properties) if predicate.name == cause.name), None
+    )
     state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state, _preferring)
     if isinstance(claim, StepInvariant):
         is_broken = bool(evaluate(claim.violation(step), state))
@@ -85,37 +95,39 @@ def counterexample(
         raise InternalError(f"the SAT solver refutes {cause.name} with the state {state}, and the evaluator disagrees")
     try:
         return InductionCounterexample(protocol, step, state, apply(protocol, step, state), claim)
-    except ModelFault as fault:
-        return InductionCounterexample(protocol, step, state, fault=fault.what)
+    except ModelFault as model_error:
+        return InductionCounterexample(protocol, step, state, fault=model_error.what)
 
 
 def _minimised(
     protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Sequence[Expr]
 ) -> State:
-    """A counterexample whose cells are as near to their initial values as possible.
+    """Return a CTI's state with values as near to the initial ones as possible, so that a report has few to list.
 
-    First it is made to satisfy each of the `preferred` conditions in turn, if it can. Then the cells are fixed one at a
-    time, beginning with the lengths of sequences.
+    First the state is made to satisfy each of the `preferred` conditions in turn, if it can. Then its cells (the small
+    integers that encode the variables) are fixed one at a time. The lengths of sequences come first, since a shorter
+    sequence has fewer elements to show.
     """
-    now = arbitrary(protocol.cells)
-    after = now.after(step.updates)
-    within = now.circuit.within
+    # These are symbolic states. `holds` returns a SAT literal, and a minus sign negates it.
+    before = arbitrary(protocol.cells)
+    after = before.after(step.updates)
+    within = before.circuit.within
     # Without a claim, the failure is that the step leaves a domain.
-    broken = (after.in_domains(), -after.holds(claim.expr)) if claim else (-after.in_domains(),)
+    failure_literals = (after.in_domains(), -after.holds(claim.expr)) if claim else (-after.in_domains(),)
     if isinstance(claim, StepInvariant):
-        broken = (now.holds(claim.violation(step)),)
-    with SatSolver(now, _CONFLICTS_TO_SIMPLIFY) as solver:
-        solver.assume(now.holds(hypothesis), now.holds(step.enabled), *broken)
+        failure_literals = (before.holds(claim.violation(step)),)
+    with SatSolver(before, _CONFLICTS_TO_SIMPLIFY) as solver:
+        solver.assume(before.holds(hypothesis), before.holds(step.enabled), *failure_literals)
         # To find a state with some condition, ask the solver to prove that there is none.
-        for each in preferred:
-            if isinstance(answer := solver.prove(-now.holds(each)), Refuted):
+        for condition in preferred:
+            if isinstance(answer := solver.prove(-before.holds(condition)), Refuted):
                 state = answer.state
-                solver.assume(now.holds(each))
-        for cell in sorted(protocol.cells, key=lambda each: not isinstance(each.path.parts[-1], Length)):
-            value = now.values[cell.number]
-            initial = protocol.initial[0][cell.number]
-            for distance in range(abs(state[cell.number] - initial)):
-                answer = solver.prove(-within(value, initial - distance, initial + distance))
+                solver.assume(before.holds(condition))
+        for cell in sorted(protocol.cells, key=lambda cell: not isinstance(cell.path.parts[-1], Length)):
+            value = before.values[cell.number]
+            initial_value = protocol.initial[0][cell.number]
+            for distance in range(abs(state[cell.number] - initial_value)):
+                answer = solver.prove(-within(value, initial_value - distance, initial_value + distance))
                 if isinstance(answer, Refuted):
                     state = answer.state
                     break
@@ -124,54 +136,59 @@ def _minimised(
 
 
 def tested(found: Certification, options: Options, observer: Observer) -> Certification:
-    """Test the unproved claims by a small search. A claim that it refutes is false, and not merely not inductive."""
+    """Search for reachable violations of the claims that the proof attempt `found` left unproved.
+
+    Return the attempt's result with each refuted claim marked as false, and not merely as not inductive.
+    """
     try:
         spec = _small(found.spec)
         with prints_aside():
             protocol = spec.full_protocol()
-            predicates = {each.name: each for each in (*protocol.lemmas, *protocol.properties)}
+            predicates = {predicate.name: predicate for predicate in (*protocol.lemmas, *protocol.properties)}
     except (ModelError, SpecError, UsageError):  # too large for any search, or this mix of bounds makes no protocol
         return found
     claims = (*found.invariants, *found.lemmas)
-    unproved = [each.name for each in claims if each.status in (Status.NOT_INDUCTIVE, Status.UNKNOWN)]
-    wanted = [predicates[name] for name in unproved if name in predicates][:PREDICATE_LIMIT]
-    if not wanted:
+    unproved_names = [claim.name for claim in claims if claim.status in (Status.NOT_INDUCTIVE, Status.UNKNOWN)]
+    goals = [predicates[name] for name in unproved_names if name in predicates][:PREDICATE_LIMIT]
+    if not goals:
         return found
     limits = replace(options, max_states=options.max_states or SMALL_SEARCH, reductions=False, workers=1)
-    protocol = replace(protocol, invariants=tuple(wanted), witnesses=(), progress=())
+    protocol = replace(protocol, invariants=tuple(goals), witnesses=(), progress=())
     clock = limits.clock(observer)
     try:
         symmetry = symmetry_report(protocol, limits, clock)
         search = searched(protocol, symmetry.certificate if symmetry else None, limits, clock)
-    except LimitReached as reached:
-        return replace(found, stopped=reached.stopped)
+    except LimitReached as limit:
+        return replace(found, stopped=limit.stopped)
     traces = {}
-    for each in wanted:
-        if trace := search.trace_to(each):
-            traces[each.name] = trace
-    explored = search.exploration
-    if not traces and (fault := search.fault()):
-        return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(fault).what))
+    for predicate in goals:
+        if trace := search.trace_to(predicate):
+            traces[predicate.name] = trace
+    exploration = search.exploration
+    if not traces and (model_error := search.fault()):
+        return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(model_error).what))
 
-    def judged(claim: Claim) -> Claim:
+    def mark_if_refuted(claim: Claim) -> Claim:
         return replace(claim, status=Status.FALSE, trace=traces[claim.name]) if claim.name in traces else claim
 
-    hit_limit = explored.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
+    hit_limit = exploration.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
     return replace(
         found,
-        invariants=tuple(map(judged, found.invariants)),
-        lemmas=tuple(map(judged, found.lemmas)),
-        search=SmallSearch(spec, explored.distinct, explored.complete),
-        stopped=explored.stopped if hit_limit else None,
+        invariants=tuple(map(mark_if_refuted, found.invariants)),
+        lemmas=tuple(map(mark_if_refuted, found.lemmas)),
+        search=SmallSearch(spec, exploration.distinct, exploration.complete),
+        stopped=exploration.stopped if hit_limit else None,
     )
 
 
 def _small(spec: Spec) -> Spec:
-    """The spec with no size above the one in its file, which its author chose for a search.
+    """Return the spec with no size above the value in its file, which the author chose for a search.
 
     Any other number, such as a quorum, may decide whether a claim is true, and so stays as it was given.
     """
-    written = spec.written_source.used_bounds() if spec.written_source else {}
-    written = {name: value for name, value in written.items() if name in traits_of(spec.protocol_source).sizes()}
-    small = {name: min(value, written.get(name, value)) for name, value in spec.used_bounds().items()}
-    return spec.changed(spec._without_unstated(small))
+    file_bounds = spec.written_source.used_bounds() if spec.written_source else {}
+    file_bounds = {
+        name: value for name, value in file_bounds.items() if name in traits_of(spec.protocol_source).sizes()
+    }
+    small_bounds = {name: min(value, file_bounds.get(name, value)) for name, value in spec.used_bounds().items()}
+    return spec.changed(spec._without_unstated(small_bounds))

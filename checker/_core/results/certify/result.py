@@ -1,4 +1,8 @@
-"""What an attempt at an inductive proof found, as `tidegauge certify` reports it."""
+"""The result of an attempt to prove a spec's invariants by induction, as `tidegauge certify` reports it.
+
+A `Certification` has a status for each invariant and lemma. If the proof failed, it may also have a counterexample to
+induction, and the result of a small search that tested whether the unproved claims are false.
+"""
 
 from __future__ import annotations
 
@@ -46,10 +50,10 @@ class Claim:
 
 @dataclass(frozen=True, slots=True)
 class InductionCounterexample:
-    """A step from a state that satisfies the induction hypothesis to one in which `predicate` is false.
+    """A step from a state that satisfies the induction hypothesis to a state in which `predicate` is false.
 
-    The first state may be unreachable. If the step leaves a domain instead, there is a `fault`, but no `predicate` and
-    no state `after`.
+    The state `before` may be unreachable. If the step instead takes a variable out of its domain, `fault` describes
+    that error, and there is no `predicate` and no state `after`.
     """
 
     protocol: Protocol
@@ -79,34 +83,37 @@ class Certification:
     lemmas: tuple[Claim, ...] = ()
     in_domains: bool = False  # whether it is proved that no step leaves a variable's domain
     searchable: bool = True  # whether a state is small enough for a search to store
+    # the number of the protocol's steps, each an action with its arguments
     steps: int = 0
     steps_checked: int = 0  # the others follow by symmetry
-    group: str = "trivial"  # of that symmetry
+    group: str = "trivial"  # the name of the symmetry group
     cause: str = ""
     counterexample: InductionCounterexample | None = None
     search: SmallSearch | None = None
+    # the limit or interruption that ended the attempt
     stopped: Stopped | None = None
+    # seconds, by phase
     phases: Mapping[str, float] = field(default_factory=dict)
-    suggestion: Suggestion | None = None  # only for a spec with custom code
-    #: Of a proof for all sizes: the bounds that it leaves unknown. `spec` then has the small values at which it began.
+    suggestion: Suggestion | None = None  # learned lemmas as Python, only for a spec with custom code
+    #: In a proof for all sizes, the bounds that are symbolic. `spec` then has the small values at which it began.
     any_size: tuple[str, ...] = ()
     obstacle: str = ""  # why such a proof does not show that values stay in their domains
     #: The bounds, such as `crashes`, that stay fixed because they do in the proof of the spec that this one extends.
     inherited: tuple[str, ...] = field(default=(), kw_only=True)
     _learned: int = field(default=0, kw_only=True)  # the number of learned lemmas
     _is_deep: bool = field(default=False, kw_only=True)  # an invariant is false at `spec`'s bounds, beyond the `search`
-    #: Actions with custom code that never run, and those that were only not seen to.
+    #: Actions with custom code: `_idle` ones never run, and `_unseen` ones were only not seen to run.
     _idle: tuple[str, ...] = field(default=(), kw_only=True)
     _unseen: tuple[str, ...] = field(default=(), kw_only=True)
     #: A sentence for each number in a user's comparison that is beyond the bounds.
     _thresholds: tuple[str, ...] = field(default=(), kw_only=True)
-    _review: tuple[str, ...] = field(default=(), kw_only=True)  # of a machine: lines on what to write next
+    _review: tuple[str, ...] = field(default=(), kw_only=True)  # advice on which lemma to write next
 
     @property
     def _refutation(self) -> Trace | None:
         """A trace that violates an invariant, or else the lemma on which the proof failed."""
-        claims = (*self.invariants, *(each for each in self.lemmas if each.name == self.cause))
-        return next((each.trace for each in claims if each.trace), None)
+        claims = (*self.invariants, *(claim for claim in self.lemmas if claim.name == self.cause))
+        return next((claim.trace for claim in claims if claim.trace), None)
 
     @cached_property
     def _design(self) -> Findings:
@@ -115,16 +122,16 @@ class Certification:
 
     @property
     def _warnings(self) -> list[str]:
-        """Sentences on how the claim differs from what the user asked for."""
-        stay_bounded = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
-        left_out = []
+        """Sentences on how the statement that was proved differs from what the user asked for."""
+        bounded_template = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
+        omissions = []
         if RECOVERABILITY in self.spec.document.data.get(PROGRESS, ()):
-            left_out.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
-        return [*left_out, *self._thresholds, *map(stay_bounded.format, self.inherited), *self._design.warnings]
+            omissions.append(f"certify leaves out {RECOVERABILITY}; check and gate decide it.")
+        return [*omissions, *self._thresholds, *map(bounded_template.format, self.inherited), *self._design.warnings]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:
-        return tuple(each for each in self.invariants if not each.is_proved)
+        return tuple(claim for claim in self.invariants if not claim.is_proved)
 
     @property
     def is_proved(self) -> bool:

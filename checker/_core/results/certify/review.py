@@ -1,7 +1,8 @@
-"""What is left to do after a failed proof: the claims that the invariants need, each with the reason why it fails.
+"""Tells the user what is left to do after a failed inductive proof.
 
-A *claim* is an invariant or a lemma, and a `Setback` is one that is not proved. A `Review` collects those, and words
-them for the user. The *history* is the variables that only proofs have.
+`_decide/methods/review.py` works out which unproved claims (invariants or lemmas) the proof needs, and builds a
+`Review`. This module turns that into text. A false claim is shown with the run that refutes it, and must be corrected.
+A claim that is only not inductive is shown with its counterexample to induction, and needs a further lemma.
 """
 
 from __future__ import annotations
@@ -30,16 +31,16 @@ class Fate(enum.Enum):
     """Why a claim is not proved."""
 
     FALSE = "false"  # a run refutes it
-    BROKEN = "broken"  # by a step, although all claims that no run refutes hold before it
-    LOST = "lost"  # it depends on others that are false or broken
+    BROKEN = "broken"  # a step breaks it, even if all unrefuted claims hold before the step
+    LOST = "lost"  # its proof depends on claims that are false or broken
 
 
 @dataclass(frozen=True)
 class Setback:
     """A claim that is not proved, and why.
 
-    `is_own` says that the user wrote it. `run` refutes it, or else `actions` break it. `terms` are the notions in it
-    that a machine may restate, such as `electable`. `counterexample` is a function because minimising takes time.
+    Either `run` refutes the claim, or `actions` break it. `terms` are the definitions in the claim that the user may
+    override, such as `electable`. `counterexample` is a function because minimising takes time.
     """
 
     name: str
@@ -56,12 +57,12 @@ class Setback:
 class Review:
     """The claims that a failed proof still needs.
 
-    follows    whether the invariants would follow if those claims were proved
-    setbacks   the needed claims that are not proved, the user's own first
-    unneeded   the names of the other unproved lemmas
-    false      a trace for each lemma that is refuted
-    history    the name to show for each variable that only proofs have
-    edits      of a machine, to name the edited lines of a step
+    would_suffice     whether the invariants would follow if those claims were proved
+    unproved_claims   those claims, beginning with the user's
+    unneeded          the names of the other unproved lemmas
+    refutations       a trace for each lemma that is false
+    history           the name to show for each history variable, which only proofs have
+    edits             the user's changes to the shipped Kafka state machine, to name the edited lines of a step
     """
 
     follows: bool
@@ -72,106 +73,110 @@ class Review:
     edits: Edits | None = None
 
     def lines(self, most: int) -> Iterator[str]:
-        """Yield the details of at most `most` claims, and then the names of the others. Details are indented."""
-        shown: list[Setback] = []
-        for each in self.setbacks:
-            if each.fate is Fate.LOST:
+        """Yield the indented details of up to `max_claims` claims, and then the names of the other claims."""
+        shown_claims: list[Setback] = []
+        for claim in self.setbacks:
+            if claim.fate is Fate.LOST:
                 continue
             # Of Kafka's lemmas that the same actions break, one is enough.
-            is_repeated = not each.is_own and each.actions and any(each.actions == one.actions for one in shown)
-            if len(shown) < most and not is_repeated:
-                shown.append(each)
-                yield from self._details(each)
-        for fate, title in (
+            is_repeated = (
+                not claim.is_own and claim.actions and any(claim.actions == other.actions for other in shown_claims)
+            )
+            if len(shown_claims) < most and not is_repeated:
+                shown_claims.append(claim)
+                yield from self._details(claim)
+        for kind, title in (
             (Fate.FALSE, "Also false"),
             (Fate.BROKEN, "Also broken"),
             (Fate.LOST, "These depend on those"),
         ):
-            if names := [each.name for each in self.setbacks if each.fate is fate and each not in shown]:
+            if names := [claim.name for claim in self.setbacks if claim.fate is kind and claim not in shown_claims]:
                 yield f"{title}: {listed(names)}."
 
-    def _details(self, setback: Setback) -> Iterator[str]:
+    def _details(self, claim: Setback) -> Iterator[str]:
         """Yield a claim's title, and the run that refutes it or the step that breaks it."""
-        title = "False" if setback.fate is Fate.FALSE else "Needs a lemma"
-        name = f"{setback.name} (yours)" if setback.is_own else setback.name
-        yield " ".join((f"{title}: {name}.", *setback.summary.split()))
-        if run := setback.run:
-            steps = [step_text(run.protocol, each) for each in run.steps]
+        title = "False" if claim.fate is Fate.FALSE else "Needs a lemma"
+        name = f"{claim.name} (yours)" if claim.is_own else claim.name
+        yield " ".join((f"{title}: {name}.", *claim.summary.split()))
+        if run := claim.run:
+            steps = [step_text(run.protocol, step) for step in run.steps]
             if len(steps) > _LONGEST_RUN:
                 steps = [f"{len(steps) - _LONGEST_RUN} steps", *steps[-_LONGEST_RUN:]]
             yield f"  Refuted by {'; '.join(steps) or 'the initial state'}."
-            if setback.is_own:
+            if claim.is_own:
                 yield "  It ends in this state (other values are as initially):"
                 yield from self._values(run.protocol, run.protocol.initial[0], run.states[-1])
-        elif example := setback.counterexample():
-            yield f"  Broken by {listed(setback.actions)}, for example from this state (others are as initially):"
+        elif example := claim.counterexample():
+            yield f"  Broken by {listed(claim.actions)}, for example from this state (others are as initially):"
             yield from self._step(example)
         else:
-            yield f"  The solver could not decide whether {listed(setback.actions)} preserves it."
-        if setback.terms:
-            yield f"  Its terms: {listed(setback.terms)}."
+            yield f"  The solver could not decide whether {listed(claim.actions)} preserves it."
+        if claim.terms:
+            yield f"  Its terms: {listed(claim.terms)}."
 
     def _step(self, example: InductionCounterexample) -> Iterator[str]:
         """Yield the state before a step that breaks a claim, what the step sets, its edit, and what is then false.
 
-        Of the history, the state has only what makes the claim false.
+        History variables are shown only if they make the claim false.
         """
         protocol = example.protocol
         claim = example.predicate
         after = example.after
-        read: list[str] = []
+        paths_read: list[str] = []
         if claim and after and not isinstance(claim, StepInvariant):
-            read = deciding_paths(protocol, after, [claim.expr])
-        history = [each for each in read if each.partition("[")[0] in self.history(example.before)]
-        yield from self._values(protocol, protocol.initial[0], example.before, history)
+            paths_read = deciding_paths(protocol, after, [claim.expr])
+        history_paths = [path for path in paths_read if path.partition("[")[0] in self.history(example.before)]
+        yield from self._values(protocol, protocol.initial[0], example.before, history_paths)
         step = step_text(protocol, example.step)
-        lines, diff = self._edit(example)
-        if place := listed(lines) or custom_place(protocol, example.step.action):
-            step += f" at {place}"
+        edited_lines, diff = self._edit(example)
+        if location := listed(edited_lines) or custom_place(protocol, example.step.action):
+            step += f" at {location}"
         if after is None:
             yield f"  {step}: {example.fault}."
             return
         yield f"  {step} then sets:"
         yield from self._values(protocol, example.before, after)
         if diff:
-            yield from ("  The edit:", *(f"    {each}" for each in diff))
-        if claim and read:
+            yield from ("  The edit:", *(f"    {line}" for line in diff))
+        if claim and paths_read:
             reason = reason_for(protocol, claim, after)
-            case = reason.bindings_text and f" for {reason.bindings_text}"
-            is_own = claim.place and not claim.place.is_ours  # Kafka's source has names that the reader has not met
-            part = f"`{reason.condition}`" if is_own else "the lemma"
+            for_bindings = reason.bindings_text and f" for {reason.bindings_text}"
+            is_user_written = (
+                claim.place and not claim.place.is_ours
+            )  # Kafka's source has names that the reader has not met
+            false_part = f"`{reason.condition}`" if is_user_written else "the lemma"
             at_line = reason.where and f" at {reason.where}"
-            yield f"  Then {part} is false{case}{at_line}, where:"
-            yield from self._values(protocol, after, after, read)
+            yield f"  Then {false_part} is false{for_bindings}{at_line}, where:"
+            yield from self._values(protocol, after, after, paths_read)
 
     def _edit(self, example: InductionCounterexample) -> tuple[list[str], list[str]]:
-        """Return the lines by which the step departs from the original, and their diff."""
+        """Return the lines by which the step departs from the shipped state machine, and their diff."""
         if not (self.edits and example.after):
             return [], []
-        # One without a `usual` state only says that the first state is not initial.
-        causes = [each for each in self.edits.causes([example.step], [example.before, example.after]) if each.usual]
-        return edit_behind(self.edits, causes, [one for each in causes for one in each.details])
+        # A cause without a state of the shipped machine only says that the first state is not initial.
+        causes = [cause for cause in self.edits.causes([example.step], [example.before, example.after]) if cause.usual]
+        return edit_behind(self.edits, causes, [detail for cause in causes for detail in cause.details])
 
     def _values(self, protocol: Protocol, old: State, new: State, read: Collection[str] = ()) -> Iterator[str]:
-        return (f"  {each}" for each in by_owner(protocol, old, new, self.history(new), read))
+        return (f"  {line}" for line in by_owner(protocol, old, new, self.history(new), read))
 
 
 def by_owner(
     protocol: Protocol, old: State, new: State, names: Mapping[str, str] | None = None, read: Collection[str] = ()
 ) -> Iterator[str]:
-    """The values that differ between two states or are `read`, on one line for each record such as `replicas[A]`.
+    """Return the values that changed or are in `paths_read`, on one line for each record such as `replicas[A]`.
 
-    `names` renames variables. Those that only proofs have are shown only if they are read.
+    `names` renames variables. History variables are shown only if they are in `paths_read`.
     """
-    changed = {each.path: each.after for each in differences(protocol, old, new)}
-    values: dict[str, list[str]] = {}
+    changed_values = {change.path: change.after for change in differences(protocol, old, new)}
+    values_by_heading: dict[str, list[str]] = {}
     for path, value in show_state(protocol, new):
-        if path not in changed and path not in read:
+        if path not in changed_values and path not in read:
             continue
         variable, bracket, rest = path.partition("[")
-        renamed = f"{(names or {}).get(variable) or variable}{bracket}{rest}"
+        shown_path = f"{(names or {}).get(variable) or variable}{bracket}{rest}"
         # `replicas[A].log` goes under the heading `replicas[A]`, and a path without a dot under none.
-        *owner, name = renamed.split(".", 1)
+        *owner, name = shown_path.split(".", 1)
         heading = f"{owner[0]}: " if owner else ""
-        values.setdefault(heading, []).append(f"{name}={changed.get(path, value)}")
-    return (f"  {owner}{', '.join(some)}" for owner, some in values.items())
+        values_by_heading.setdefault(heading, []).append(f"{name}={changed_values.get(path, value)}")
+    return (f"  {owner}{', '.join(assignments)}" for owner, assignments in values_by_heading.items())

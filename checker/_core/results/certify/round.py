@@ -1,4 +1,7 @@
-"""The result of one round of writing a proof."""
+"""The result of one run of `tidegauge lemmas`, the command that a user repeats while writing the lemmas of a proof.
+
+`_decide/proofs/lemma_round.py` builds the result, and `_commands/report/lemmas.py` prints it.
+"""
 
 from __future__ import annotations
 
@@ -13,13 +16,18 @@ from tidegauge.model.errors import ExitCode
 
 @dataclass(frozen=True)
 class Round:
-    """One attempt at a proof, at the bounds of `spec`. If those are the larger bounds, it succeeded at `first`."""
+    """One attempt at an inductive proof, at the bounds of `spec`.
+
+    A proof that succeeds at small bounds is tried at larger bounds. `smaller_spec` then has the bounds at which it
+    succeeded.
+    """
 
     spec: Spec
     is_proved: bool = False
     first: Spec | None = None
+    # what a failed proof still needs
     review: Review | None = None
-    violation: Trace | None = None  # of an invariant
+    violation: Trace | None = None  # a counterexample to an invariant
     unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
     guesses: str = ""  # the source of the guessed lemmas that a proof needs
     stopped: Stopped | None = None

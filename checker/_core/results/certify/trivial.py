@@ -1,4 +1,8 @@
-"""States that are plainly unreachable. A counterexample to induction is worth a lemma only if it avoids them."""
+"""Recognises counterexamples to induction that are plainly unreachable.
+
+A SAT solver may return any state, such as one in which a broker has a message from itself. That tells the user nothing
+about the lemma that is missing, so `_decide/methods/review.py` prefers counterexamples that pass these tests.
+"""
 
 from __future__ import annotations
 
@@ -9,22 +13,27 @@ from tidegauge.model.language.protocol import Cell, Protocol, Step
 
 
 def not_trivial(protocol: Protocol) -> ex.Expr:
-    """Return the condition that no actor has a message from itself, and that what no step assigns is as initially."""
-    assigned = {each.cell for step in protocol.steps for each in step.updates}
-    start = protocol.initial[0]
-    parts = []
+    """Return the condition that no actor has a message from itself, and that unassigned cells are as initially.
+
+    A cell is one of the small integers that encode a state.
+    """
+    assigned_cells = {update.cell for step in protocol.steps for update in step.updates}
+    initial_state = protocol.initial[0]
+    conditions = []
     for cell in protocol.cells:
-        is_fixed = cell.number not in assigned or _counts_messages_to_self(protocol, cell)
-        if is_fixed and all(each[cell.number] == start[cell.number] for each in protocol.initial):
-            parts.append(ex.equal(cell.read(), ex.constant(start[cell.number], cell.domain.sort)))
-    return ex.conjunction(parts)
+        is_fixed = cell.number not in assigned_cells or _counts_messages_to_self(protocol, cell)
+        if is_fixed and all(state[cell.number] == initial_state[cell.number] for state in protocol.initial):
+            conditions.append(ex.equal(cell.read(), ex.constant(initial_state[cell.number], cell.domain.sort)))
+    return ex.conjunction(conditions)
 
 
 def names_twice(protocol: Protocol, step: Step) -> bool:
     """Whether two arguments of the step are the same individual, as when it receives a message from itself."""
     parameters = protocol.action_named[step.action].parameters
-    named = [each for each in zip(parameters, step.arguments, strict=True) if isinstance(each[0].domain, Scalarset)]
-    return len({(parameter.domain, code) for parameter, code in named}) < len(named)
+    individuals = [
+        binding for binding in zip(parameters, step.arguments, strict=True) if isinstance(binding[0].domain, Scalarset)
+    ]
+    return len({(parameter.domain, code) for parameter, code in individuals}) < len(individuals)
 
 
 def _counts_messages_to_self(protocol: Protocol, cell: Cell) -> bool:
