@@ -37,6 +37,8 @@ from tidegauge.model.language.protocol import Protocol
 _SAMPLED: Final = 512
 #: A unit is about one question to the solver, or a hundred states of a search.
 _MOST_WORK: Final = 150_000
+_WORK_BETWEEN_POLLS: Final = 50
+# These end the message for a state that has no plan, but is not confirmed as stuck.
 _UNKNOWN: Final = "but the reason may be a bound, a limit, or that no proof deposes a leader with uncommitted records"
 _UNCLEAR: Final = (
     "unless {} acts for a broker that is down, or appends an uncounted record. If the step is that broker's, add "
@@ -50,7 +52,11 @@ class Engine:
     `searches`, it only draws the samples of a search for a stuck state, which a proof needs."""
 
     def __init__(self, protocol: Protocol, options: Options, clock: Clock, searches: bool = True) -> None:
-        self._protocol, self._options, self._clock, self._work, self._look_at = protocol, options, clock, 0, 0
+        self._protocol = protocol
+        self._options = options
+        self._clock = clock
+        self._work = 0
+        self._look_at = 0
         self._most_work = _MOST_WORK
         self._stalls: dict[Benign, Stalls] = {}
         self._found = self._in_batches(searches)
@@ -62,7 +68,7 @@ class Engine:
     def _charge(self, work: int) -> None:
         self._work += work
         if self._work >= self._look_at:
-            self._look_at = self._work + 50
+            self._look_at = self._work + _WORK_BETWEEN_POLLS
             self._clock.observer.done(min(self._work, self._most_work), self._most_work, "units of work")
             want_time()
             if self._clock.observer.interrupted():
@@ -76,7 +82,8 @@ class Engine:
             benign = Benign(self._system, clause)
             self._stalls[benign] = Stalls(self._system, samples.walker, benign)
         for batch in chain([Batch.of(samples.initial)], samples.renew(_SAMPLED)):
-            yield next(filter(None, (each.among(batch, searches) for each in self._stalls.values())), None)
+            traces = (each.among(batch, searches) for each in self._stalls.values())
+            yield next(filter(None, traces), None)
 
     def stall(self, batches: int | None = None) -> Trace | None:
         """Continues to look for a trace to a stuck state, in so many batches of samples or in all that are left."""
@@ -102,11 +109,20 @@ class Engine:
                 raise Unproved("no stuck state was found, and the search for a proof gave up") from error
 
     def _climbed(self, given: InductionCertificate, earlier: Sketch) -> Sketch | Trace:
-        protocol, system, known, rungs = self._protocol, self._system, earlier.plans_in(self._protocol), {}
+        protocol = self._protocol
+        system = self._system
+        known = earlier.plans_in(self._protocol)
+        rungs = {}
         system.assume(given)
         milestones = [each for benign in self._stalls for each in benign.clause.milestones]
         ladder = Ladder(system, Atoms(system, [each.expr for each in (*protocol.lemmas, *milestones)]))
-        planners = {Benign(system, e.clause.for_proofs) if e.clause.unclear else e: e for e in self._stalls}
+        # A proof must not rely on `unclear` steps, which a real system may be unable to take. So a clause with such
+        # steps gets a second explorer that does without them.
+        planners: dict[Benign, Benign] = {}
+        for unrestricted in self._stalls:
+            clause = unrestricted.clause
+            benign = Benign(system, clause.for_proofs) if clause.unclear else unrestricted
+            planners[benign] = unrestricted
         for at, benign in enumerate(planners):
             effects = Effects(system.now, benign.clause)
             for number in range(len(benign.clause.milestones)):
@@ -114,7 +130,8 @@ class Engine:
         lost = [each for each in protocol.lemmas if each.name not in given.names]
         seeds = [(each.name, part) for each in lost for part in clauses_of(each.expr)]
         seeds += [("", each) for each in restored(protocol, earlier.lemmas).new]
-        goals = [] if given.in_domains else [("", each) for each in within_domains(protocol)]
+        domain_conditions = () if given.in_domains else within_domains(protocol)
+        goals = [("", condition) for condition in domain_conditions]
         try:
             deque(chain(ladder.begin(goals, seeds), ladder.climb(list(rungs.values()))), 0)
         except Violated as violated:

@@ -26,6 +26,7 @@ from tidegauge.model.language.protocol import Condition, Step
 #: The states of a search for a plan: from a state that may be unreachable, and from a sample.
 _FROM_MODEL: Final = 3_000
 _FROM_SAMPLE: Final = 100_000
+_SOLVER_STATES_PER_GUESS: Final = 3
 
 
 class NoPlan(Exception):
@@ -36,12 +37,16 @@ class Rung(Obligations):
     """To the ledger it is a step that must never be enabled. Its guard holds where no plan climbs."""
 
     def __init__(self, ledger: Ledger, benign: Benign, effects: Effects, number: int, known: Iterable[Plan]) -> None:
-        system, recovery = ledger.system, recovery_of(ledger.system.protocol)
+        system = ledger.system
+        recovery = recovery_of(ledger.system.protocol)
         start, self._target = rung(recovery, benign.clause, number)
         idle = replace(system.protocol.steps[0], guard=(Condition(start, None),), updates=())
         super().__init__(ledger, Transition(system.net, system.now, idle))
-        self.benign, self.plans, self.climbed = benign, list[Plan](), benign.cone(self._target)
-        self.missed, self._effects = benign.clause.milestones[number].summary, effects
+        self.benign = benign
+        self.plans = list[Plan]()
+        self.climbed = benign.cone(self._target)
+        self.missed = benign.clause.milestones[number].summary
+        self._effects = effects
         self._known = [plan for plan in known if benign.moves.keys() >= set(plan)]
         # The verdict names these, so a plan does without them if it can.
         self._named = {*recovery.custom, *dict(recovery.caveats)} & {step.action for step, _ in benign.clause.benign}
@@ -74,7 +79,10 @@ class Rung(Obligations):
 
     def unclear_step(self, state: Array, hopeful: Benign) -> Step | None:
         """The first step that only `hopeful` has, on its way up from a state without a plan."""
-        for number in hopeful.search(state, self.climbed, _FROM_SAMPLE).plan or () if hopeful.clause.unclear else ():
+        if not hopeful.clause.unclear:
+            return None
+        plan = hopeful.search(state, self.climbed, _FROM_SAMPLE).plan or ()
+        for number in plan:
             if not self.benign.moves[number].test.at(state)[0]:
                 return hopeful.moves[number].step
             state = hopeful.follow(state, [number])
@@ -87,16 +95,20 @@ class Rung(Obligations):
         plain = self._named and self.benign.search(state, self.climbed, _FROM_MODEL, self._named).plan
         plan = plain or self.benign.search(state, self.climbed, most).plan or ()
         for at in reversed(range(len(plan) - 1)):
-            if self._climbs(state, fewer := plan[:at] + plan[at + 1 :]):
-                plan = fewer
+            shorter_plan = plan[:at] + plan[at + 1 :]
+            if self._climbs(state, shorter_plan):
+                plan = shorter_plan
         return plan
 
 
 class Ladder(Proof):
     def climb(self, rungs: Sequence[Rung]) -> Iterator[None]:
         """Ends when every rung has its plans. Raises `NoPlan`, and what `complete` raises."""
-        self.ledger.add(goal := Lemma(self.system, [FALSE], name="every rung is climbed"))
-        self.ledger.goals[goal], self.ledger.live[goal] = None, dict.fromkeys(rungs, 0)
+        # This lemma forbids nothing. It only carries one open proof obligation for each rank.
+        goal = Lemma(self.system, [FALSE], name="every rung is climbed")
+        self.ledger.add(goal)
+        self.ledger.goals[goal] = None
+        self.ledger.live[goal] = dict.fromkeys(rungs, 0)
         yield from self.complete()
 
     def _guess(self, step: Obligations, lemma: Lemma, target: Literal, extra: set[Lemma]) -> int:
@@ -108,22 +120,24 @@ class Ladder(Proof):
 
     def _without_plan(self, step: Rung) -> Sample | None:
         unplanned = [step.transition.guard]
-        return next(iter(self.samples.in_core(Cone(self.system.net, unplanned))), None) or self.samples.in_pool(
-            unplanned
-        )
+        corpus_matches = self.samples.in_core(Cone(self.system.net, unplanned))
+        return next(iter(corpus_matches), None) or self.samples.in_pool(unplanned)
 
     def _cubes(self, step: Obligations, lemma: Lemma, target: Literal, extra: set[Lemma]) -> Cubes:
         """The clouds of a rung leave out the states that only lack a plan so far."""
         if not isinstance(step, Rung):
             return super()._cubes(step, lemma, target, extra)
-        system, ledger, clouds = self.system, self.ledger, []
-        found = (
-            step.counterexample(lemma, target, extra, {}, like.bits) for like in self.starts(step.transition.test)[:3]
-        )
+        system = self.system
+        ledger = self.ledger
+        clouds = []
+        references = self.starts(step.transition.test)[:_SOLVER_STATES_PER_GUESS]
+        found = (step.counterexample(lemma, target, extra, {}, sample.bits) for sample in references)
         models = [each for each in found if each is not None] or [step.dead_end]
         premises = [-bad for each in ledger.live if ledger.is_free(each) or each in extra for bad in each.bad]
         for kept in [*system.given, *premises], []:
             table = cloud(system, models, [step.transition.guard, *kept])
-            failing = {*range(MODELS), *lanes(step.benign.run(table, step.climbed)[0]).tolist()}
+            # Each variation has one bit position (lane) in the table. The first lanes are the solver's own states.
+            unfinished_lanes = step.benign.run(table, step.climbed)[0]
+            failing = {*range(MODELS), *lanes(unfinished_lanes).tolist()}
             clouds.append(packed([column(table, lane) for lane in sorted(failing)]))
         return Cubes(system, self._atoms, self.samples, clouds)

@@ -25,14 +25,20 @@ _MOST_AFTER: Final = 10_000
 _SHORTENED: Final = 4
 #: Searches that may show a suspect to be harmless. If random runs fail that often, they are of no use.
 _FALSE_ALARMS: Final = 100
+_ALARMS_PER_UNDECIDED_SEARCH: Final = 10
+_SEARCHES_PER_BLOCK: Final = 2
 
 
 class Stalls:
     """`qualifying` says whether the clause has applied to a sample."""
 
     def __init__(self, system: System, walker: Walker, benign: Benign) -> None:
-        self._system, self._walker, self._benign, clause = system, walker, benign, benign.clause
-        self._harmless, self._alarms = benign.cone(clause.goal, clause.at_bound, negate(clause.qualifies)), 0
+        self._system = system
+        self._walker = walker
+        self._benign = benign
+        clause = benign.clause
+        self._harmless = benign.cone(clause.goal, clause.at_bound, negate(clause.qualifies))
+        self._alarms = 0
         self._ended = benign.cone(clause.goal, clause.at_bound)
         self.qualifying = False
         self._alike: dict[object, list[Transition]] = {}
@@ -48,7 +54,8 @@ class Stalls:
         self.qualifying |= bool(self._benign.qualifies.on(batch.table).any())
         found = islice(self._runs(batch), _SHORTENED if searches else 0)
         runs = [(start, steps, self._shortened(start, steps)) for start, steps in found]
-        tried = sorted(((start, each) for start, *both in runs for each in both), key=lambda run: len(run[1]))
+        paths = [(start, steps) for start, full, short in runs for steps in (full, short)]
+        tried = sorted(paths, key=lambda run: len(run[1]))
         return next(filter(None, (self._confirmed(*run) for run in tried)), None)
 
     def at(self, start: State, steps: Sequence[Step]) -> Trace | None:
@@ -59,15 +66,20 @@ class Stalls:
     def _runs(self, batch: Batch) -> Iterator[tuple[State, list[int]]]:
         """Random benign steps tend to end where few states are left, so the search starts there."""
         benign = self._benign
-        for block in range(batch.table.shape[1] // WORDS if self._alarms < _FALSE_ALARMS else 0):
+        if self._alarms >= _FALSE_ALARMS:
+            return
+        for block in range(batch.table.shape[1] // WORDS):
             left, ends = benign.run(batch.table[:, WORDS * block :][:, :WORDS].copy(), self._harmless)
-            for lane, tail in [(lane, benign.taken_by(lane)) for lane in lanes(left)[:2].tolist()]:
+            suspect_lanes = lanes(left)[:_SEARCHES_PER_BLOCK].tolist()
+            # Read the steps now, because the caller starts other random runs between two yields.
+            suspect_runs = [(lane, benign.taken_by(lane)) for lane in suspect_lanes]
+            for lane, tail in suspect_runs:
                 found = benign.search(column(ends, lane), benign.goal, _MOST_AFTER)
                 if found.is_stuck:
                     start, steps = self._walker.run_to(batch.sample(LANES * block + lane))
                     yield start, [*(step.number for step in steps), *tail]
                 else:
-                    self._alarms += 1 if found.plan else 10
+                    self._alarms += 1 if found.plan else _ALARMS_PER_UNDECIDED_SEARCH
 
     def _followed(self, state: Array, steps: Sequence[int]) -> tuple[list[int], Array]:
         """The steps that change something, and the last state. Leaving out an election or a write shifts later epochs
@@ -76,7 +88,8 @@ class Stalls:
         for number in steps:
             for move in (self._system.transitions[number], *self._alike[self._kinds[number]]):
                 if move.test.at(state)[0]:
-                    before, state = state, move.applied(state)
+                    before = state
+                    state = move.applied(state)
                     if before.tobytes() != state.tobytes():
                         taken.append(move.step.number)
                     break
@@ -84,7 +97,9 @@ class Stalls:
 
     def _shortened(self, start: State, steps: list[int]) -> list[int]:
         """Leaves steps out while the end looks stuck. Bisection would not do, since a later fault can end a stall."""
-        benign, first, named = self._benign, self._system.encoded(start), self._system.protocol.steps
+        benign = self._benign
+        first = self._system.encoded(start)
+        named = self._system.protocol.steps
         best = self._followed(first, steps)[0]
 
         def attempt(fewer: list[int]) -> list[int]:
@@ -97,14 +112,17 @@ class Stalls:
             before = len(best)
             for at in range(before, 0, -size):
                 best = attempt(best[: max(0, at - size)] + best[at:])
-            for action in sorted({named[each].action for each in best}) if size == 1 else ():
-                best = attempt([each for each in best if named[each].action != action])
+            if size == 1:
+                for action in sorted({named[each].action for each in best}):
+                    best = attempt([each for each in best if named[each].action != action])
+            # Single steps are tried again until a pass removes nothing.
             size = size // 2 or int(len(best) < before)
         return best
 
     def _confirmed(self, start: State, steps: list[int]) -> Trace | None:
         """With as many further benign steps as it takes to exhaust what follows."""
-        benign, protocol = self._benign, self._system.protocol
+        benign = self._benign
+        protocol = self._system.protocol
         steps, end = self._followed(self._system.encoded(start), steps)
         benign.run(packed([end]), self._ended)
         tail = self._followed(end, benign.taken_by(0))[0]

@@ -46,7 +46,8 @@ def simulate(
     """Run the given number of walks, each of at most `options.depth` states; the same for the same seed on every
     machine. Raises `ModelFault` if a step leaves a domain and no invariant was violated before, `LimitReached` if time
     is up before the first walk."""
-    clock, depth = options.clock(observer), options.depth or DEPTH
+    clock = options.clock(observer)
+    depth = options.depth or DEPTH
     try:
         with clock.phase("staging"):
             whole = spec.protocol()
@@ -83,9 +84,11 @@ class _Reading:
 
     def outcome(self, sought: tuple[str, ...], clock: Clock) -> Outcome:
         """Raises the model error that a walk hit, unless an invariant was violated as well."""
-        protocol, found = self.protocol, self.found
+        protocol = self.protocol
+        found = self.found
         ways = list(zip((*protocol.invariants, *protocol.witnesses), found.met, strict=True))
-        violated, witnessed = ways[: len(protocol.invariants)], ways[len(protocol.invariants) :]
+        violated = ways[: len(protocol.invariants)]
+        witnessed = ways[len(protocol.invariants) :]
         reached = {each.name: self._shortest(each, way) for each, way in witnessed if each.name in sought}
         witnesses = {each.name: None if way is None else way.steps for each, way in witnessed}
         witnesses |= {name: None if trace is None else len(trace.steps) for name, trace in reached.items()}

@@ -20,7 +20,8 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
     """Leave out runs of steps, shorter and shorter ones, as long as the rest can still be taken and leads there."""
     size = max(1, len(steps) // 2)
     while True:
-        first, before = 0, len(steps)
+        first = 0
+        before = len(steps)
         while first < len(steps):
             kept = _up_to_the_end(trace, [*steps[:first], *steps[first + size :]])
             if kept is None:
@@ -34,7 +35,9 @@ def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
 
 def _up_to_the_end(trace: Trace, steps: Sequence[Step]) -> Sequence[Step] | None:
     """The steps up to where the predicate is met; none if one of them cannot be taken, or it is met nowhere."""
-    state, expr, wanted = trace.states[0], trace.predicate.expr, trace.is_of_witness
+    state = trace.states[0]
+    expr = trace.predicate.expr
+    wanted = trace.is_of_witness
     for number, step in enumerate(steps):
         if bool(evaluate(expr, state)) is wanted:
             return steps[:number]

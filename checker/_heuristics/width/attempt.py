@@ -41,7 +41,10 @@ _STATE_BYTES: Final = 64
 _MOST_PARTITIONS: Final = 1_000
 _PARENTS: Final = 96
 _MOST_VALUES: Final = 1024
-#: An entry of the frontier is a depth, 16 random bits, and the index of a state in these bits.
+_MAX_SUCCESSORS_PER_BATCH: Final = 2**16
+_CACHE_LINE_BYTES: Final = 64
+#: An entry of the frontier packs a depth, random bits that break ties, and the index of a state, in this order.
+_TIE_BREAK_BITS: Final = 16
 _INDEX_BITS: Final = 24
 
 
@@ -71,14 +74,19 @@ class Attempt:
     """`met` has the first path to each predicate, by its number. `taken` is nonzero for each step that was enabled."""
 
     def __init__(self, prepared: Prepared, loaded: LoadedObject, plan: Plan) -> None:
-        self._prepared, self._plan, self._frontier = prepared, plan, Frontier()
+        self._prepared = prepared
+        self._plan = plan
+        self._frontier = Frontier()
         self._kernels = {name: _FUNCTION(address) for name, address in loaded.addresses.items()}
         self._random = np.random.RandomState(plan.seed)  # the one generator that is the same in every numpy
         self._arrays = arrays = _arrays(prepared, plan)
-        self._counts, self._states, self._links = arrays["counts"], arrays["states"], arrays["links"]
+        self._counts = arrays["counts"]
+        self._states = arrays["states"]
+        self._links = arrays["links"]
         self._depths = np.zeros(len(self._links), np.int64)
         self._depths[-1] = -1  # the parent of initial states
-        native, addresses = prepared.native, {name: each.ctypes.data for name, each in arrays.items()}
+        native = prepared.native
+        addresses = {name: each.ctypes.data for name, each in arrays.items()}
         sizes = native.words, len(arrays["atoms"]), len(plan.program.code), len(plan.program.results)
         tables = Tables(native.expand, native.violated_by_any, *sizes, **addresses)
         self._arguments = (ctypes.c_int64 * (len(tables) + 1))(*tables)
@@ -98,7 +106,8 @@ class Attempt:
 
     def batches(self) -> Iterator[int]:
         """Does the work, and yields the number of states that each batch evaluated."""
-        count, parents = len(self._plan.initial), self._arrays["parents"]
+        count = len(self._plan.initial)
+        parents = self._arrays["parents"]
         self._states[:count] = np.array([*map(self._prepared.packing.pack, self._plan.initial)], np.uint64)
         self._links[:count] = -1
         while True:
@@ -110,7 +119,9 @@ class Attempt:
             yield count
             if self._is_full():
                 return
-            if not (entries := self._frontier.take(len(parents))):
+            entries = self._frontier.take(len(parents))
+            if not entries:
+                # If all bits are split, the only states that were dropped are duplicates.
                 self.saw_everything = not self._counts[DROPPED] or len(self._plan.split) == self._prepared.packing.bits
                 return
             parents[: len(entries)] = entries
@@ -123,14 +134,16 @@ class Attempt:
         return int(self._kernels[kernel](self._arguments))
 
     def _is_full(self) -> bool:
-        kept, rows = int(self._counts[KEPT]), int(self._counts[ROWS])
+        kept = int(self._counts[KEPT])
+        rows = int(self._counts[ROWS])
         size = kept * (self._states.strides[0] + _STATE_BYTES) + rows * self._arrays["atoms"].nbytes
         return bool(size > MOST_BYTES or rows > INDEX // 2 or self.is_scattered)
 
     def _queue(self, count: int) -> None:
         new = np.arange(self._counts[KEPT] - count, self._counts[KEPT])
         depths = self._depths[new] = self._depths[self._links[new] >> STEP_BITS] + 1
-        entries = (depths << 16 | self._random.randint(2**16, size=count)) << _INDEX_BITS | new
+        tie_breakers = self._random.randint(2**_TIE_BREAK_BITS, size=count)
+        entries = (depths << _TIE_BREAK_BITS | tie_breakers) << _INDEX_BITS | new
         shallow = depths < self._plan.depth
         self._frontier.add(self._arrays["partitions"][:count][shallow].tolist(), entries[shallow].tolist())
 
@@ -151,16 +164,18 @@ class Attempt:
 
 def _arrays(prepared: Prepared, plan: Plan) -> dict[str, Any]:
     """Those of `Tables`. The system provides their pages only when they are used."""
-    words, steps = prepared.packing.words, len(prepared.protocol.steps) + 1
+    words = prepared.packing.words
+    steps = len(prepared.protocol.steps) + 1
     cells, atoms = _atoms(prepared.packing)
-    parents = min(_PARENTS, 2**16 // steps)
+    parents = min(_PARENTS, _MAX_SUCCESSORS_PER_BATCH // steps)
     batch = max(parents * steps, len(plan.initial)) + LANES
     states = MOST_BYTES // (8 * words + _STATE_BYTES) + batch
     sizes = {"counts": 5, "parents": parents, "successors": steps * words, "links": states, "partitions": batch}
     sizes |= {"steps": steps, "allowed": steps, "taken": steps, "seen": SEEN, "slots": INDEX, "last": words}
     sizes |= {"rows": MOST_BYTES // 8 + batch * len(atoms), "registers": plan.program.size // 8 + 8}
     arrays: dict[str, Any] = {name: np.zeros(size, np.int64) for name, size in sizes.items()}
-    arrays["registers"] = arrays["registers"][-arrays["registers"].ctypes.data % 64 // 8 :]  # on a cache line
+    padding_words = -arrays["registers"].ctypes.data % _CACHE_LINE_BYTES // 8
+    arrays["registers"] = arrays["registers"][padding_words:]
     arrays["allowed"][[step.number for step in plan.steps]] = 1
     arrays["counts"].view(np.uint64)[UNMET] = plan.wanted
     arrays |= {"states": np.zeros((states, words), np.uint64), "split": _mask(plan.split, words)}
@@ -169,7 +184,8 @@ def _arrays(prepared: Prepared, plan: Plan) -> dict[str, Any]:
 
 def _atoms(packing: Packing) -> tuple[Any, Any]:
     """`Tables.cells`, and the atoms of the state whose bits are all zero. One more atom is always true."""
-    cells, firsts = np.zeros((packing.words, 64, 4), np.uint64), [0]
+    cells = np.zeros((packing.words, 64, 4), np.uint64)
+    firsts = [0]
     for cell, at in zip(packing.protocol.cells, packing.positions, strict=True):
         cell_row = at.shift, at.mask, firsts[-1], min(2**at.bits, _MOST_VALUES) - 1
         cells[at.word, at.shift : at.shift + at.bits] = np.array(cell_row, np.uint64)

@@ -24,8 +24,10 @@ class Frontier:
 
     def add(self, partitions: Iterable[int], entries: Iterable[int]) -> None:
         for partition, entry in zip(partitions, entries, strict=True):
-            if not (waiting := self._entries[partition]):
-                if not (level := self._levels[partition & FALSE_LEMMAS]):
+            waiting = self._entries[partition]
+            if not waiting:
+                level = self._levels[partition & FALSE_LEMMAS]
+                if not level:
                     self._turns.append(level)
                 heappush(level, (self._expanded.get(partition, 0), partition))
             heappush(waiting, entry)
@@ -35,7 +37,8 @@ class Frontier:
         while self._turns and len(taken) < most:
             level = self._turns.popleft()
             expanded, partition = level[0]
-            taken.append(heappop(waiting := self._entries[partition]))
+            waiting = self._entries[partition]
+            taken.append(heappop(waiting))
             if waiting:
                 heapreplace(level, (expanded + 1, partition))
             else:

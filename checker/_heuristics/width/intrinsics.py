@@ -10,7 +10,9 @@ from tidegauge.checker._core.compile.translator.functions import as_intrinsic
 from tidegauge.checker._core.explore.kernels.intrinsics import memory
 from tidegauge.checker._heuristics.width.program import LANES, NUMBERS, Code
 
-_WORD, _HALF, _NUMBER = ir.IntType(64), ir.IntType(32), ir.IntType(16)
+_WORD = ir.IntType(64)
+_HALF = ir.IntType(32)
+_NUMBER = ir.IntType(16)
 _NUMBERS: Final = ir.VectorType(_NUMBER, LANES)
 _TRUTHS: Final = ir.VectorType(_WORD, LANES // 64)
 _PLACES: Final = ir.VectorType(_HALF, LANES)
@@ -26,7 +28,8 @@ def execute(builder: Any, instruction: Any, registers: Any) -> None:
     after = builder.append_basic_block()
     switch = builder.switch(code, after)
     for each in Code:
-        switch.add_case(each.value, block := builder.append_basic_block())
+        block = builder.append_basic_block()
+        switch.add_case(each.value, block)
         builder.position_at_end(block)
         result = _result(builder, each, registers, operands)
         builder.store(result, builder.inttoptr(builder.add(registers, to), result.type.as_pointer()), align=8)
@@ -47,7 +50,9 @@ def _result(builder: Any, code: Code, registers: Any, operands: list[Any]) -> An
         case Code.IF_TRUTH:
             condition, then, otherwise = (load(each, _TRUTHS) for each in operands)
             return builder.xor(otherwise, builder.and_(condition, builder.xor(then, otherwise)))
-        case Code.IF_NUMBER:  # LLVM would take a vector of bits apart one by one
+        case Code.IF_NUMBER:
+            # LLVM would take a vector of bits apart one by one. So each lane gets a copy of the 16-bit piece that holds
+            # its condition, and tests its own bit there.
             pieces = load(first, ir.VectorType(_NUMBER, LANES // 16))
             own = builder.shuffle_vector(pieces, pieces, _PLACES([lane // 16 for lane in range(LANES)]))
             bits = _NUMBERS([1 << lane % 16 for lane in range(LANES)])
@@ -62,7 +67,11 @@ def _result(builder: Any, code: Code, registers: Any, operands: list[Any]) -> An
         case Code.CONSTANT:
             return spread(first)
         case Code.FIELD:
-            high = builder.mul(load(builder.add(first, _WORD(NUMBERS))), spread(builder.lshr(_WORD(2**16), second)))
-            return builder.and_(builder.or_(builder.lshr(load(first), spread(second)), high), spread(third))
+            # Extract a bit field, given a register, a shift and a mask. The field may continue in the next register,
+            # which the multiplication moves left by 16 minus the shift.
+            next_register = load(builder.add(first, _WORD(NUMBERS)))
+            high = builder.mul(next_register, spread(builder.lshr(_WORD(2**16), second)))
+            low_bits = builder.lshr(load(first), spread(second))
+            return builder.and_(builder.or_(low_bits, high), spread(third))
         case _:
             assert_never(code)

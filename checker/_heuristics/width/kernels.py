@@ -23,11 +23,19 @@ from tidegauge.checker._heuristics.width.tables import (
     Tables,
 )
 
+_HASH_MULTIPLIER = 0x3C6EF372FE94F82B
+_HASH_SEED = 0x510E527FADE682D1
+_LOW_HALF = 0xFFFFFFFF
+_INSTRUCTION_BYTES = 20
+# An entry of `tables.cells` has these four words.
+_CELL_BYTES = 32
+_SHIFT, _CELL_MASK, _FIRST_ATOM, _VALUE_MASK = range(4)
+
 
 @part
 def _mixed(word: Any) -> Any:
-    word = (word ^ word >> 32 & 0xFFFFFFFF) * 0x3C6EF372FE94F82B
-    return word ^ word >> 32 & 0xFFFFFFFF
+    word = (word ^ word >> 32 & _LOW_HALF) * _HASH_MULTIPLIER
+    return word ^ word >> 32 & _LOW_HALF
 
 
 @kernel
@@ -44,7 +52,7 @@ def generate(at: Any, parents: Any) -> Any:
             step = np.int64(read_16(at.steps, each))
             if get(at.allowed, step):
                 put(at.taken, step, 1)
-                hashed = 0x510E527FADE682D1
+                hashed = _HASH_SEED
                 for word in range(at.words):
                     bits = get(at.successors, each * at.words + word)
                     put(at.states, end * at.words + word, bits)
@@ -68,7 +76,7 @@ def classify(at: Any, count: Any) -> Any:
             if lane & 7 == 0:
                 met |= np.int64(call_violated(at.violated_by_any, states, lane * at.words))
         for instruction in range(at.instructions):
-            execute(at.code + 20 * instruction, at.registers)
+            execute(at.code + _INSTRUCTION_BYTES * instruction, at.registers)
         for lemma in range(at.lemmas):
             weight = _mixed(_mixed(lemma + 1)) << 16 | 1
             for word in range(LANES // 64):
@@ -83,23 +91,26 @@ def classify(at: Any, count: Any) -> Any:
 @kernel
 def sift(at: Any, count: Any) -> Any:
     """Keep the candidates with an atom that is new to their row, and return their number."""
-    first, kept = get(at.counts, KEPT), 0
+    first = get(at.counts, KEPT)
+    kept = 0
     for each in range(count):
-        link, partition = get(at.links, first + each), get(at.partitions, each)
+        link = get(at.links, first + each)
+        partition = get(at.partitions, each)
         put(at.links, first + kept, link)
         put(at.partitions, kept, partition)
         key = _mixed(_mixed(partition + 1) + (link & STEP))
         for word in range(at.words):
-            old, bits = get(at.last, word), get(at.states, (first + each) * at.words + word)
+            old = get(at.last, word)
+            bits = get(at.states, (first + each) * at.words + word)
             put(at.last, word, bits)
             put(at.states, (first + kept) * at.words + word, bits)
             key = _mixed(key ^ bits & get(at.split, word))
             changed = old ^ bits  # neighbours differ in few cells
             while changed:
-                cell = at.cells + 32 * (64 * word + np.int64(lowest(changed)))
-                changed &= ~get(cell, 1)
+                cell = at.cells + _CELL_BYTES * (64 * word + np.int64(lowest(changed)))
+                changed &= ~get(cell, _CELL_MASK)
                 for value in (old, bits):
-                    atom = get(cell, 2) + (value >> get(cell, 0) & get(cell, 3))
+                    atom = get(cell, _FIRST_ATOM) + (value >> get(cell, _SHIFT) & get(cell, _VALUE_MASK))
                     put(at.atoms, atom >> 6, get(at.atoms, atom >> 6) ^ 1 << (atom & 63))
         slot = key & INDEX - 1
         while get(at.slots, slot) and (get(at.slots, slot) ^ key) >> 32:
@@ -107,7 +118,8 @@ def sift(at: Any, count: Any) -> Any:
         if not get(at.slots, slot):
             put(at.counts, ROWS, get(at.counts, ROWS) + 1)
             put(at.slots, slot, key >> 32 << 32 | get(at.counts, ROWS))
-        row, new = at.rows + 8 * at.row_words * (get(at.slots, slot) & 0xFFFFFFFF), 0
+        row = at.rows + 8 * at.row_words * (get(at.slots, slot) & _LOW_HALF)
+        new = 0
         for word in range(at.row_words):
             new |= get(at.atoms, word) & ~get(row, word)
             put(row, word, get(at.atoms, word) | get(row, word))

@@ -45,7 +45,8 @@ class Program:
         self._packing = packing
         self._registers: dict[tuple[int, ...], int] = {}
         self._depths: dict[int, int] = {}
-        self._false, self._true = self._constant(0), self._constant(-1)
+        self._false = self._constant(0)
+        self._true = self._constant(-1)
         known: dict[Expr, int] = {}
         for node in walk(conditions):
             known[node] = self._lowered(node, [known[each] for each in node.args])
@@ -89,7 +90,8 @@ class Program:
                 assert_never(node.op)
 
     def _read(self, node: Expr) -> int:
-        at, low = self._packing.positions[node.value], self._packing.protocol.cells[node.value].domain.low
+        at = self._packing.positions[node.value]
+        low = self._packing.protocol.cells[node.value].domain.low
         register, shift = divmod(64 * at.word + at.shift, 16)
         code = self._emit(Code.FIELD, register * NUMBERS, shift, at.mask >> at.shift & 0xFFFF)
         if node.sort == BOOL:

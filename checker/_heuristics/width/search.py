@@ -44,6 +44,7 @@ _SMALL_ATTEMPT: Final = 2_000
 _RETRY: Final = 25_000
 _ALL_RETRIES: Final = 100_000
 _STRIDE: Final = 4  # steps between the states from which another ending is sought
+_DEFAULT_MAX_DEPTH: Final = 2**22
 
 
 class Width:
@@ -54,7 +55,10 @@ class Width:
         self.states = self._recorded = 0
         self.taken: set[str] = set()
         self.fault: ModelFault | None = None
-        self._prepared, self._options, self._clock, self._seed = prepared, options, clock, seed
+        self._prepared = prepared
+        self._options = options
+        self._clock = clock
+        self._seed = seed
         self._protocol = protocol = prepared.protocol
         self._predicates = (*protocol.invariants, *protocol.witnesses)
         self._numbers = {each.name: number for number, each in enumerate(self._predicates)}
@@ -69,7 +73,8 @@ class Width:
         """Continue until `states` reaches `until` or nothing is left. Returns a trace as soon as one of the `targets`
         is violated or reached, even if that was in an earlier call. Without targets, it ends once the `actions` are
         taken. Raises `LimitReached`."""
-        wanted, report_at = {self._numbers[name] for name in targets}, 0
+        wanted = {self._numbers[name] for name in targets}
+        report_at = 0
         with self._clock.phase(SEARCHING):
             while not (met := wanted & self._met.keys()):
                 is_done = not wanted and self.taken.issuperset(actions)
@@ -99,11 +104,13 @@ class Width:
 
     @cached_property
     def _plan(self) -> Plan:
-        protocol, lemmas = self._protocol, []
+        protocol = self._protocol
+        lemmas = []
         with suppress(ModelError):  # a faulty lemma must not hide a counterexample, and the proof reports it
             lemmas = [each.expr for each in protocol.lemmas]
-        program, every = Program(self._prepared.packing, lemmas), 2 ** len(self._predicates) - 1
-        depth = (self._options.depth or 2**22) - 1
+        program = Program(self._prepared.packing, lemmas)
+        every = 2 ** len(self._predicates) - 1
+        depth = (self._options.depth or _DEFAULT_MAX_DEPTH) - 1
         return Plan(program, protocol.initial, protocol.steps, depth, every, (), self._seed % 2**32)
 
     def _check_limits(self) -> None:
@@ -116,39 +123,52 @@ class Width:
         return islice(_restarting(self._prepared, self._options.kept(), self._plan), self._recorded, None)
 
     def _record(self, attempt: Attempt, count: int) -> None:
-        self.states, self._recorded = self.states + count, self._recorded + 1
+        self.states = self.states + count
+        self._recorded = self._recorded + 1
         if self.fault is None and (path := attempt.path_to_fault()):
             self.fault = _fault_after(self._protocol, *path)
             _warn_of_sending(self._protocol, self.fault)
         self._met = attempt.met | self._met
-        self.taken.update(self._protocol.steps[number].action for number in (attempt.taken > self._steps).nonzero()[0])
+        new_steps = (attempt.taken > self._steps).nonzero()[0]
+        self.taken.update(self._protocol.steps[number].action for number in new_steps)
         self._steps |= attempt.taken
 
     def _simpler(self, trace: Trace) -> Iterator[Trace]:
         """Searches again with only the trace's actions, and then without each of them, the rarest first."""
-        yield (trace := self._tightened(trace))
-        left, tried = _ALL_RETRIES, set[str]()
+        trace = self._tightened(trace)
+        yield trace
+        left = _ALL_RETRIES
+        tried = set[str]()
         while left > 0:
             uses = Counter(step.action for step in trace.steps)
-            if not (untried := [name for name in ("", *uses) if name not in tried]):
+            untried = [name for name in ("", *uses) if name not in tried]  # The name "" omits no action.
+            if not untried:
                 return
-            tried.add(without := min(untried, key=uses.__getitem__))
+            without = min(untried, key=uses.__getitem__)
+            tried.add(without)
             steps = [step for step in self._protocol.steps if step.action in uses and step.action != without]
             expanded, found = self._again(trace, replace(self._plan, steps=steps))
             left -= expanded
-            if found and _size(found := self._tightened(found)) < _size(trace):
-                yield (trace := found)
+            if found:
+                found = self._tightened(found)
+                if _size(found) < _size(trace):
+                    trace = found
+                    yield trace
 
     def _other_endings(self, trace: Trace) -> Iterator[Trace]:
         """Searches again from ever earlier states of the trace, with every action, until that gains nothing."""
-        left, length = _ALL_RETRIES, None
+        left = _ALL_RETRIES
+        length = None
         while length != len(trace.steps):
             kept = length = len(trace.steps)
-            yield (trace := _without_detours(trace))
+            trace = _without_detours(trace)
+            yield trace
             while (kept := min(kept, len(trace.steps)) - _STRIDE) > 0 and left > 0:
                 expanded, found = self._again(trace, self._plan, kept)
                 left -= expanded
-                yield (trace := min(trace, _without_detours(found) if found else trace, key=_size))
+                if found:
+                    trace = min(trace, _without_detours(found), key=_size)
+                yield trace
 
     def _tightened(self, trace: Trace) -> Trace:
         """Without idle steps, and then by a breadth-first search among the others."""
@@ -166,8 +186,11 @@ class Width:
             self._check_limits()
             if attempt.met or attempt.expanded >= _RETRY:
                 break
-        path = (trace.states[0], [*trace.steps[:kept], *met[1]]) if (met := attempt.met.get(number)) else None
-        return attempt.expanded, confirmed(replay(trace.protocol, trace.predicate, *path)) if path else None
+        path = attempt.met.get(number)
+        if not path:
+            return attempt.expanded, None
+        steps = [*trace.steps[:kept], *path[1]]
+        return attempt.expanded, confirmed(replay(trace.protocol, trace.predicate, trace.states[0], steps))
 
 
 def _fault_after(protocol: Protocol, start: State, steps: Sequence[Step]) -> ModelFault:
@@ -187,9 +210,11 @@ def _warn_of_sending(protocol: Protocol, fault: ModelFault) -> None:
 
 def _without_detours(trace: Trace) -> Trace:
     """Leaves out each step together with the later ones that it enables, such as a fencing and its end."""
-    protocol, steps = trace.protocol, list(trace.steps)
+    protocol = trace.protocol
+    steps = list(trace.steps)
     for at in reversed(range(len(steps))):
-        state, rest = trace.states[at], []
+        state = trace.states[at]
+        rest = []
         with suppress(ModelFault):
             for step in steps[at + 1 :]:
                 if enabled(step, state):
@@ -198,14 +223,15 @@ def _without_detours(trace: Trace) -> Trace:
                     if bool(evaluate(trace.predicate.expr, state)) is trace.is_of_witness:
                         steps[at:] = rest
                         break
-    return min(
-        trace, confirmed(replay(protocol, trace.predicate, trace.states[0], without_idle(trace, steps))), key=_size
-    )
+    needed_steps = without_idle(trace, steps)
+    direct_trace = confirmed(replay(protocol, trace.predicate, trace.states[0], needed_steps))
+    return min(trace, direct_trace, key=_size)
 
 
 def _restarting(prepared: Prepared, kept: Cache, plan: Plan) -> Iterator[tuple[Attempt, int]]:
     """The batches of attempts, each split by more random bits than the one before, until one has seen everything."""
-    random, every = np.random.RandomState(plan.seed), plan.initial
+    random = np.random.RandomState(plan.seed)
+    every = plan.initial
     plan = replace(plan, initial=_dissimilar(prepared.protocol, every))
     while True:
         attempt = Attempt(prepared, kernels(kept), plan)

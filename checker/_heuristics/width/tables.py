@@ -20,28 +20,30 @@ STEP: Final = 2**STEP_BITS - 1
 class Tables(NamedTuple):
     """Two functions, four sizes, and the addresses of arrays. An atom says that a cell has a certain value."""
 
-    expand: int
-    violated_by_any: int
-    words: int
-    row_words: int
-    instructions: int
-    lemmas: int
-    code: int
-    results: int
-    registers: int
-    counts: int
+    expand: int  # computes the successors of a state
+    violated_by_any: int  # tests the sought predicates in eight states
+
+    words: int  # the number of 64-bit words in a state
+    row_words: int  # the number of words in a row of atoms
+    instructions: int  # the length of `code`
+    lemmas: int  # the length of `results`
+
+    code: int  # the program that evaluates the lemmas
+    results: int  # for each lemma, the register that gets its value
+    registers: int  # the working memory of that program
+    counts: int  # the five counters that are listed above
     parents: int  # the indices of the states to expand
-    successors: int  # of one state
-    steps: int  # that lead to them
-    allowed: int  # by step
-    taken: int  # by step
-    seen: int  # hashes of recent states
-    states: int  # those that are kept, followed by the candidates
-    links: int  # by state
-    partitions: int  # by candidate
-    cells: int  # by bit of a state: its cell's shift, mask, first atom, and mask of the values that atoms tell apart
-    last: int  # the last candidate
-    atoms: int  # a bit for each, set if it is true of the last candidate
-    split: int  # a mask of a state: states that differ in it use different rows
-    slots: int  # a tag in the upper half, and the number of a row in the lower
-    rows: int  # the atoms that have been true after a step in a partition
+    successors: int  # the successors of one state
+    steps: int  # the step that leads to each of those successors
+    allowed: int  # for each step, whether the search may take it
+    taken: int  # for each step, whether the search has taken it
+    seen: int  # the hashes of recent states, to skip duplicates
+    states: int  # the stored states, followed by the candidates
+    links: int  # for each state, its parent and step
+    partitions: int  # for each candidate, its partition
+    cells: int  # for each bit of a state: its cell's shift, mask, first atom, and mask of the values that have atoms
+    last: int  # the previous candidate
+    atoms: int  # a bit for each atom, set if the atom is true of the previous candidate
+    split: int  # a mask over a state: states that differ in these bits use different rows
+    slots: int  # the hash index of the rows, with a tag in a slot's upper half and a row's number in the lower
+    rows: int  # the rows of atoms
