@@ -1,1 +1,4 @@
-"""Finds a stuck state, or plans a proof that there is none. `_core/prove/recovery.py` checks it."""
+"""Searches for a state from which a protocol cannot recover, or for a proof that there is no such state.
+
+Start with `engine.py`. The proof is only a candidate until `_core/prove/recovery.py` has checked it.
+"""

@@ -1,4 +1,11 @@
-"""The untrusted searches, as their caller sees them. They count work and never look at the time."""
+"""The entry point of the searches for `Recoverability`, the property that a protocol can recover once faults stop.
+
+The property consists of clauses, each of which lists subgoals (`milestones`) that fault-free steps must be able to
+reach. `_decide` first calls `find_stuck_state`, which tests random reachable states. If none is stuck, `find_proof`
+looks for lemmas, and for sequences of steps (plans) that reach each subgoal. The caller must still check that proof.
+
+Budgets count work and not time, so that every run gives the same result.
+"""
 
 from __future__ import annotations
 
@@ -33,9 +40,9 @@ from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
 
-#: Blocks of 256 samples.
+#: A block has 256 sampled states.
 _SAMPLED: Final = 512
-#: A unit is about one question to the solver, or a hundred states of a search.
+#: A unit is about one query to the SAT solver, or a hundred states of a search.
 _MOST_WORK: Final = 150_000
 _WORK_BETWEEN_POLLS: Final = 50
 # These end the message for a state that has no plan, but is not confirmed as stuck.
@@ -48,8 +55,10 @@ _UNCLEAR: Final = (
 
 
 class Engine:
-    """For a protocol that has `Recoverability`. Its methods raise `LimitReached`, `TooWide` and `Unproved`. Without
-    `searches`, it only draws the samples of a search for a stuck state, which a proof needs."""
+    """Runs both searches on one protocol. Its methods raise `LimitReached`, `TooWide` and `Unproved`.
+
+    If the constructor's last argument is false, `find_stuck_state` only draws the samples, which a proof needs too.
+    """
 
     def __init__(self, protocol: Protocol, options: Options, clock: Clock, searches: bool = True) -> None:
         self._protocol = protocol
@@ -66,6 +75,7 @@ class Engine:
         return System(self._protocol, None, Net(self._options.kept()), self._charge)
 
     def _charge(self, work: int) -> None:
+        """Count work, and now and then report progress and check the deadline, Ctrl-C and the budget."""
         self._work += work
         if self._work >= self._look_at:
             self._look_at = self._work + _WORK_BETWEEN_POLLS
@@ -76,17 +86,18 @@ class Engine:
             if self._work > self._most_work:
                 raise GaveUp
 
-    def _in_batches(self, searches: bool) -> Iterator[Trace | None]:
+    def _in_batches(self, should_search: bool) -> Iterator[Trace | None]:
+        """Yield for each batch of samples a trace to a stuck state, or None."""
         samples = Pool(self._system)
         for clause in recovery_of(self._protocol).clauses:
-            benign = Benign(self._system, clause)
-            self._stalls[benign] = Stalls(self._system, samples.walker, benign)
+            explorer = Benign(self._system, clause)
+            self._stalls[explorer] = Stalls(self._system, samples.walker, explorer)
         for batch in chain([Batch.of(samples.initial)], samples.renew(_SAMPLED)):
-            traces = (each.among(batch, searches) for each in self._stalls.values())
+            traces = (finder.among(batch, should_search) for finder in self._stalls.values())
             yield next(filter(None, traces), None)
 
     def stall(self, batches: int | None = None) -> Trace | None:
-        """Continues to look for a trace to a stuck state, in so many batches of samples or in all that are left."""
+        """Continue to look for a trace to a stuck state, in so many batches of samples or in all that are left."""
         try:
             with self._clock.phase("looking for a stuck state"):
                 return next(filter(None, islice(self._found, batches)), None)
@@ -95,55 +106,67 @@ class Engine:
 
     @property
     def has_qualifying(self) -> bool:
-        """Whether each clause applies to some sample."""
-        return all(each.qualifying for each in self._stalls.values())
+        """Whether each clause applies to some sample, so that the property is not vacuously true."""
+        return all(finder.qualifying for finder in self._stalls.values())
 
-    def sketch(self, given: InductionCertificate, earlier: Sketch, work: int | None = None) -> Sketch | Trace:
-        """After `stall`: a proof to check, or a stuck state that the samples missed. `work` lowers the budget."""
+    def sketch(self, given: InductionCertificate, earlier_proof: Sketch, work: int | None = None) -> Sketch | Trace:
+        """Return a candidate proof, or a trace to a stuck state that the samples missed.
+
+        Call `find_stuck_state` first. The earlier proof's plans and lemmas are tried first, and `work` lowers the
+        budget.
+        """
         self._most_work = work or _MOST_WORK
-        self._work = self._look_at = 0  # the work so far depends on the cache
+        # Restart the count, since the work so far depends on what was cached.
+        self._work = self._look_at = 0
         with self._clock.phase("planning recovery"):
             try:
-                return self._climbed(given, earlier)
+                return self._climbed(given, earlier_proof)
             except (GaveUp, RecursionError) as error:
                 raise Unproved("no stuck state was found, and the search for a proof gave up") from error
 
-    def _climbed(self, given: InductionCertificate, earlier: Sketch) -> Sketch | Trace:
+    def _climbed(self, given: InductionCertificate, earlier_proof: Sketch) -> Sketch | Trace:
+        """Find plans for each clause and each rank, which is the number of subgoals that a state meets in order."""
         protocol = self._protocol
         system = self._system
-        known = earlier.plans_in(self._protocol)
-        rungs = {}
+        earlier_plans = earlier_proof.plans_in(self._protocol)
+        rank_provers = {}
         system.assume(given)
-        milestones = [each for benign in self._stalls for each in benign.clause.milestones]
-        ladder = Ladder(system, Atoms(system, [each.expr for each in (*protocol.lemmas, *milestones)]))
+        subgoals = [subgoal for explorer in self._stalls for subgoal in explorer.clause.milestones]
+        search = Ladder(system, Atoms(system, [predicate.expr for predicate in (*protocol.lemmas, *subgoals)]))
         # A proof must not rely on `unclear` steps, which a real system may be unable to take. So a clause with such
         # steps gets a second explorer that does without them.
-        planners: dict[Benign, Benign] = {}
+        unrestricted_by_explorer: dict[Benign, Benign] = {}
         for unrestricted in self._stalls:
             clause = unrestricted.clause
-            benign = Benign(system, clause.for_proofs) if clause.unclear else unrestricted
-            planners[benign] = unrestricted
-        for at, benign in enumerate(planners):
-            effects = Effects(system.now, benign.clause)
-            for number in range(len(benign.clause.milestones)):
-                rungs[at, number] = Rung(ladder.ledger, benign, effects, number, known.get((at, number), ()))
-        lost = [each for each in protocol.lemmas if each.name not in given.names]
-        seeds = [(each.name, part) for each in lost for part in clauses_of(each.expr)]
-        seeds += [("", each) for each in restored(protocol, earlier.lemmas).new]
+            explorer = Benign(system, clause.for_proofs) if clause.unclear else unrestricted
+            unrestricted_by_explorer[explorer] = unrestricted
+        for clause_number, explorer in enumerate(unrestricted_by_explorer):
+            effects = Effects(system.now, explorer.clause)
+            for rank in range(len(explorer.clause.milestones)):
+                rank_provers[clause_number, rank] = Rung(
+                    search.ledger, explorer, effects, rank, earlier_plans.get((clause_number, rank), ())
+                )
+        unproved_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in given.names]
+        candidates = [(lemma.name, formula) for lemma in unproved_lemmas for formula in clauses_of(lemma.expr)]
+        candidates += [("", formula) for formula in restored(protocol, earlier_proof.lemmas).new]
         domain_conditions = () if given.in_domains else within_domains(protocol)
         goals = [("", condition) for condition in domain_conditions]
         try:
-            deque(chain(ladder.begin(goals, seeds), ladder.climb(list(rungs.values()))), 0)
-        except Violated as violated:
-            raise fault_after(replay(protocol, WALK, *ladder.samples.walker.run_to(*violated.args))) from None
+            # Run both generators to their ends.
+            deque(chain(search.begin(goals, candidates), search.climb(list(rank_provers.values()))), 0)
+        except Violated as violation:
+            # The only goals that a sample can violate say that values stay in their domains, so this is a model error.
+            raise fault_after(replay(protocol, WALK, *search.samples.walker.run_to(*violation.args))) from None
         except NoPlan as failure:
-            rung, sample = failure.args
-            if trace := self._stalls[planners[rung.benign]].at(*ladder.samples.walker.run_to(sample)):
+            failed_prover, sample = failure.args
+            if trace := self._stalls[unrestricted_by_explorer[failed_prover.benign]].at(
+                *search.samples.walker.run_to(sample)
+            ):
                 return trace
-            step = rung.unclear_step(sample.bits, planners[rung.benign])
-            why = _UNCLEAR.format(step_text(protocol, step)) if step else _UNKNOWN
-            raise Unproved(f"from some state {rung.missed}, {why}") from None
-        needed = ladder.ledger.needed
-        written = [each.clauses() for each in needed if each.name and each not in ladder.ledger.goals]
-        lemmas = learned(protocol, [each.clauses() for each in needed if not each.name], written)
-        return Sketch.of(protocol, {key: each.plans for key, each in rungs.items()}, lemmas.stored)
+            step = failed_prover.unclear_step(sample.bits, unrestricted_by_explorer[failed_prover.benign])
+            reason = _UNCLEAR.format(step_text(protocol, step)) if step else _UNKNOWN
+            raise Unproved(f"from some state {failed_prover.missed}, {reason}") from None
+        needed = search.ledger.needed
+        handwritten = [lemma.clauses() for lemma in needed if lemma.name and lemma not in search.ledger.goals]
+        lemmas = learned(protocol, [lemma.clauses() for lemma in needed if not lemma.name], handwritten)
+        return Sketch.of(protocol, {key: prover.plans for key, prover in rank_provers.items()}, lemmas.stored)

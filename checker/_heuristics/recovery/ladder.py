@@ -1,7 +1,12 @@
-"""Looks for the plans and lemmas of a proof.
+"""Searches for a ranking argument that a protocol can always recover once faults stop.
 
-The solver offers a state of a rung that no plan takes higher. If a search from it finds a plan, that is added. If not,
-the learner guesses a lemma against the state, as it does against a counterexample to induction.
+Recovery has a list of subgoals (`milestones`), and a state's rank is the number of them that it meets in order. A plan
+is a sequence of fault-free steps. If every reachable state below the top rank has a plan that raises its rank, then
+every state can recover. `engine.py` runs this search, and the trusted core checks its plans and lemmas afterwards.
+
+For each rank, SAT proposes a state that no plan so far helps. If a search from that state finds a plan, the plan is
+added. Otherwise the state is presumably unreachable, and the lemma learner (`ProofSearch`) guesses a lemma that
+excludes it, just as for a counterexample to induction (CTI).
 """
 
 from __future__ import annotations
@@ -23,32 +28,36 @@ from tidegauge.model.language._internal.recovery import recovery_of
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Condition, Step
 
-#: The states of a search for a plan: from a state that may be unreachable, and from a sample.
+#: A state from the solver may be unreachable, so it gets a shorter search for a plan than a sampled state does.
 _FROM_MODEL: Final = 3_000
 _FROM_SAMPLE: Final = 100_000
 _SOLVER_STATES_PER_GUESS: Final = 3
 
 
 class NoPlan(Exception):
-    """Its arguments are a rung, and a sample on it."""
+    """No plan was found from a reachable state. The arguments are the `RankProver` and the sample."""
 
 
 class Rung(Obligations):
-    """To the ledger it is a step that must never be enabled. Its guard holds where no plan climbs."""
+    """Collects the plans for one rank.
 
-    def __init__(self, ledger: Ledger, benign: Benign, effects: Effects, number: int, known: Iterable[Plan]) -> None:
-        system = ledger.system
-        recovery = recovery_of(ledger.system.protocol)
-        start, self._target = rung(recovery, benign.clause, number)
-        idle = replace(system.protocol.steps[0], guard=(Condition(start, None),), updates=())
-        super().__init__(ledger, Transition(system.net, system.now, idle))
+    To reuse the lemma learner, it poses as a step that must never be enabled. That step's guard holds in the states of
+    this rank that no plan takes higher.
+    """
+
+    def __init__(self, graph: Ledger, benign: Benign, effects: Effects, number: int, known: Iterable[Plan]) -> None:
+        system = graph.system
+        recovery = recovery_of(graph.system.protocol)
+        has_this_rank, self._target = rung(recovery, benign.clause, number)
+        pseudo_step = replace(system.protocol.steps[0], guard=(Condition(has_this_rank, None),), updates=())
+        super().__init__(graph, Transition(system.net, system.now, pseudo_step))
         self.benign = benign
         self.plans = list[Plan]()
         self.climbed = benign.cone(self._target)
         self.missed = benign.clause.milestones[number].summary
         self._effects = effects
         self._known = [plan for plan in known if benign.moves.keys() >= set(plan)]
-        # The verdict names these, so a plan does without them if it can.
+        # The verdict must mention each user's action or action with a caveat that a plan uses, so plans avoid them.
         self._named = {*recovery.custom, *dict(recovery.caveats)} & {step.action for step, _ in benign.clause.benign}
 
     def targets(self, lemma: Lemma) -> Iterator[Literal]:  # noqa: ARG002  # there is one goal
@@ -57,6 +66,7 @@ class Rung(Obligations):
     def counterexample(
         self, lemma: Lemma, target: Literal, extra: set[Lemma], support: Lemmas | None, like: Array | None = None
     ) -> Array | None:
+        """Add plans for the solver's states until none is left, or return a state for which no plan is found."""
         while (state := super().counterexample(lemma, target, extra, support, like)) is not None:
             if not self.plan_from(state, _FROM_MODEL):
                 self.dead_end = state
@@ -64,80 +74,103 @@ class Rung(Obligations):
         return state
 
     def plan_from(self, state: Array, most: int) -> bool:
-        """Adds a plan that climbs from this state, if one is found."""
-        plan = next((each for each in self._known if self._climbs(state, each)), None) or self._new(state, most)
+        """Look for a plan that raises the state's rank. If there is one, exclude all states that it helps from the
+        guard.
+        """
+        plan = next(
+            (earlier_plan for earlier_plan in self._known if self._climbs(state, earlier_plan)), None
+        ) or self._new(state, most)
         if plan:
-            fails = -self._effects.after(plan).holds(self._target)
+            plan_fails = -self._effects.after(plan).holds(self._target)
             self.plans.append(plan)
-            self._facts.append(fails)
-            self.transition.guard = self._ledger.system.net.both(self.transition.guard, fails)
+            self._facts.append(plan_fails)
+            self.transition.guard = self._ledger.system.net.both(self.transition.guard, plan_fails)
             if self.solver:
-                size = len(self.solver.gates)
-                self.solver.require([fails])
-                self._limit += len(self.solver.gates) - size
+                size_before = len(self.solver.gates)
+                self.solver.require([plan_fails])
+                # The new gates are needed, so they must not trigger a rebuild of the solver.
+                self._limit += len(self.solver.gates) - size_before
         return bool(plan)
 
-    def unclear_step(self, state: Array, hopeful: Benign) -> Step | None:
-        """The first step that only `hopeful` has, on its way up from a state without a plan."""
-        if not hopeful.clause.unclear:
+    def unclear_step(self, state: Array, unrestricted: Benign) -> Step | None:
+        """Explain a missing plan by a step that would help, but that no proof may use.
+
+        Such a step is `unclear`: a real system may be unable to take it. The `unrestricted` explorer allows these
+        steps.
+        """
+        if not unrestricted.clause.unclear:
             return None
-        plan = hopeful.search(state, self.climbed, _FROM_SAMPLE).plan or ()
+        plan = unrestricted.search(state, self.climbed, _FROM_SAMPLE).plan or ()
         for number in plan:
             if not self.benign.moves[number].test.at(state)[0]:
-                return hopeful.moves[number].step
-            state = hopeful.follow(state, [number])
+                return unrestricted.moves[number].step
+            state = unrestricted.follow(state, [number])
         return None
 
     def _climbs(self, state: Array, plan: Plan) -> bool:
         return bool(self.climbed.at(self.benign.follow(state, plan))[0])
 
     def _new(self, state: Array, most: int) -> Plan:
-        plain = self._named and self.benign.search(state, self.climbed, _FROM_MODEL, self._named).plan
-        plan = plain or self.benign.search(state, self.climbed, most).plan or ()
-        for at in reversed(range(len(plan) - 1)):
-            shorter_plan = plan[:at] + plan[at + 1 :]
+        """Search for a plan and drop its needless steps. Return an empty plan if the search fails."""
+        preferred_plan = self._named and self.benign.search(state, self.climbed, _FROM_MODEL, self._named).plan
+        plan = preferred_plan or self.benign.search(state, self.climbed, most).plan or ()
+        for position in reversed(range(len(plan) - 1)):
+            shorter_plan = plan[:position] + plan[position + 1 :]
             if self._climbs(state, shorter_plan):
                 plan = shorter_plan
         return plan
 
 
 class Ladder(Proof):
-    def climb(self, rungs: Sequence[Rung]) -> Iterator[None]:
-        """Ends when every rung has its plans. Raises `NoPlan`, and what `complete` raises."""
+    """The lemma learner, with the additional goal that every state has a plan."""
+
+    def climb(self, rank_provers: Sequence[Rung]) -> Iterator[None]:
+        """Work until every rank has enough plans. Raise `NoPlan`, or whatever `prove_goals` raises."""
         # This lemma forbids nothing. It only carries one open proof obligation for each rank.
         goal = Lemma(self.system, [FALSE], name="every rung is climbed")
         self.ledger.add(goal)
         self.ledger.goals[goal] = None
-        self.ledger.live[goal] = dict.fromkeys(rungs, 0)
+        self.ledger.live[goal] = dict.fromkeys(rank_provers, 0)
         yield from self.complete()
 
     def _guess(self, step: Obligations, lemma: Lemma, target: Literal, extra: set[Lemma]) -> int:
+        """Before guessing a lemma, give a plan to any reachable sample that lacks one, since no lemma can exclude
+        it.
+        """
         if isinstance(step, Rung) and (sample := self._without_plan(step)):
             if not step.plan_from(sample.bits, _FROM_SAMPLE):
                 raise NoPlan(step, sample)
             return 0
         return super()._guess(step, lemma, target, extra)
 
-    def _without_plan(self, step: Rung) -> Sample | None:
-        unplanned = [step.transition.guard]
+    def _without_plan(self, prover: Rung) -> Sample | None:
+        unplanned = [prover.transition.guard]
         corpus_matches = self.samples.in_core(Cone(self.system.net, unplanned))
         return next(iter(corpus_matches), None) or self.samples.in_pool(unplanned)
 
     def _cubes(self, step: Obligations, lemma: Lemma, target: Literal, extra: set[Lemma]) -> Cubes:
-        """The clouds of a rung leave out the states that only lack a plan so far."""
+        """Vary the states without a plan at random, with and without the other lemmas, for the learner to generalise.
+
+        A variation from which a random run reaches a higher rank is left out, since it needs a plan and not a lemma.
+        """
         if not isinstance(step, Rung):
             return super()._cubes(step, lemma, target, extra)
         system = self.system
-        ledger = self.ledger
-        clouds = []
+        graph = self.ledger
+        cti_sets = []
         references = self.starts(step.transition.test)[:_SOLVER_STATES_PER_GUESS]
-        found = (step.counterexample(lemma, target, extra, {}, sample.bits) for sample in references)
-        models = [each for each in found if each is not None] or [step.dead_end]
-        premises = [-bad for each in ledger.live if ledger.is_free(each) or each in extra for bad in each.bad]
-        for kept in [*system.given, *premises], []:
-            table = cloud(system, models, [step.transition.guard, *kept])
+        answers = (step.counterexample(lemma, target, extra, {}, sample.bits) for sample in references)
+        ctis = [cti for cti in answers if cti is not None] or [step.dead_end]
+        premises = [
+            -violation
+            for candidate in graph.live
+            if graph.is_free(candidate) or candidate in extra
+            for violation in candidate.bad
+        ]
+        for constraints in [*system.given, *premises], []:
+            variations = cloud(system, ctis, [step.transition.guard, *constraints])
             # Each variation has one bit position (lane) in the table. The first lanes are the solver's own states.
-            unfinished_lanes = step.benign.run(table, step.climbed)[0]
-            failing = {*range(MODELS), *lanes(unfinished_lanes).tolist()}
-            clouds.append(packed([column(table, lane) for lane in sorted(failing)]))
-        return Cubes(system, self._atoms, self.samples, clouds)
+            unfinished_lanes = step.benign.run(variations, step.climbed)[0]
+            stuck_lanes = {*range(MODELS), *lanes(unfinished_lanes).tolist()}
+            cti_sets.append(packed([column(variations, lane) for lane in sorted(stuck_lanes)]))
+        return Cubes(system, self._atoms, self.samples, cti_sets)

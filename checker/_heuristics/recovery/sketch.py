@@ -1,4 +1,9 @@
-"""An unchecked proof of recovery. It names its steps and cells, so that it can be stored and survives edits."""
+"""An unchecked proof that a protocol can recover once faults stop, in a form that can be stored.
+
+`engine.py` finds such a proof, and `_decide/methods/` caches it and has it checked. It consists of lemmas and of plans,
+which are sequences of fault-free steps that bring a state nearer to recovery. Steps and variables are stored by name,
+so that the proof can be tried again after an edit to the protocol.
+"""
 
 from __future__ import annotations
 
@@ -14,27 +19,34 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class Sketch:
+    # The key is the number of a clause of the recovery property, and a rank: how many of its subgoals are met.
     plans: Mapping[tuple[int, int], Sequence[Sequence[str]]] = field(default_factory=dict)
-    lemmas: object = None  # as `Learned.stored`
-    has_qualifying: bool = field(default=False, compare=False)  # as `Engine.has_qualifying`
+    lemmas: object = None  # The lemmas as JSON, in the format of `learn/lemmas.py`.
+    # Whether each clause applied to some reachable state, so that the proof is not vacuous.
+    has_qualifying: bool = field(default=False, compare=False)
 
     @classmethod
     def of(cls, protocol: Protocol, plans: Plans, lemmas: object) -> Sketch:
+        """Build the storable form from plans that refer to the protocol's steps by number."""
         names = [step_text(protocol, step) for step in protocol.steps]
-        return cls({key: [[names[step] for step in plan] for plan in own] for key, own in plans.items()}, lemmas)
+        return cls(
+            {key: [[names[step] for step in plan] for plan in rank_plans] for key, rank_plans in plans.items()}, lemmas
+        )
 
     @classmethod
     def read(cls, path: Path) -> Sketch:
-        """Gives an empty sketch for a file that is missing or damaged. Any value will do for its lemmas."""
+        """Read a JSON file. A missing or damaged file gives an empty proof, and the lemmas are validated only when
+        used.
+        """
         stored = read_object(path)
         if not has_shape(stored.get("plans"), list[tuple[int, int, list[list[str]]]]):
             return cls()
-        return cls({(clause, rung): plans for clause, rung, plans in stored["plans"]}, stored.get("lemmas"))
+        return cls({(clause, rank): plans for clause, rank, plans in stored["plans"]}, stored.get("lemmas"))
 
     def plans_in(self, protocol: Protocol) -> Plans:
-        """Without the steps that it lacks."""
+        """Return the plans as step numbers of this protocol, leaving out any step that it lacks."""
         numbers = {step_text(protocol, step): step.number for step in protocol.steps}
         return {
-            key: [tuple(numbers[name] for name in plan if name in numbers) for plan in own]
-            for key, own in self.plans.items()
+            key: [tuple(numbers[name] for name in plan if name in numbers) for plan in rank_plans]
+            for key, rank_plans in self.plans.items()
         }

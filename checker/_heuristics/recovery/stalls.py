@@ -1,4 +1,13 @@
-"""Looks for a stuck state among samples, and for a short run to it. The evaluator confirms what is found."""
+"""Looks among sampled reachable states for a stuck state, and for a short trace to it.
+
+A recovery clause says that from each state that `qualifies`, fault-free steps can reach a goal. A state is stuck if
+they cannot, and no bound of the model (`at_bound`) is to blame. `engine.py` passes in batches of samples, which go
+through three stages:
+
+1. Random fault-free runs, 256 at once, dismiss the samples that recover. Each run has one bit position, or lane.
+2. An exhaustive search tests the end of a run that did not recover.
+3. The path to a stuck state is shortened, and replayed by the reference evaluator.
+"""
 
 from __future__ import annotations
 
@@ -21,16 +30,16 @@ from tidegauge.model.language.protocol import State, Step
 
 #: The most states to search from the end of a run. If more are reachable, that end does not count as stuck.
 _MOST_AFTER: Final = 10_000
-#: Runs that are shortened, of which the shortest is reported.
+#: Several paths are shortened, and the shortest is reported.
 _SHORTENED: Final = 4
-#: Searches that may show a suspect to be harmless. If random runs fail that often, they are of no use.
+#: If the search fails to confirm the random runs this often, they are useless as a filter, and the testing stops.
 _FALSE_ALARMS: Final = 100
 _ALARMS_PER_UNDECIDED_SEARCH: Final = 10
 _SEARCHES_PER_BLOCK: Final = 2
 
 
 class Stalls:
-    """`qualifying` says whether the clause has applied to a sample."""
+    """Tests samples against one clause. `has_qualifying` says whether the clause has applied to any sample."""
 
     def __init__(self, system: System, walker: Walker, benign: Benign) -> None:
         self._system = system
@@ -43,96 +52,118 @@ class Stalls:
         self.qualifying = False
         self._alike: dict[object, list[Transition]] = {}
         self._kinds = [self._kind(step) for step in system.protocol.steps]
-        for kind, move in zip(self._kinds, system.transitions, strict=True):
-            self._alike.setdefault(kind, []).insert(0, move)
+        for family, transition in zip(self._kinds, system.transitions, strict=True):
+            self._alike.setdefault(family, []).insert(0, transition)
 
     def _kind(self, step: Step) -> object:
+        """Return a key that is equal for steps that differ only in integer arguments, such as epochs and offsets."""
         pairs = zip(self._system.protocol.action_named[step.action].parameters, step.arguments, strict=True)
-        return step.action, *(code for each, code in pairs if each.domain.sort != INT)
+        return step.action, *(argument for parameter, argument in pairs if parameter.domain.sort != INT)
 
-    def among(self, batch: Batch, searches: bool = True) -> Trace | None:
+    def among(self, batch: Batch, should_search: bool = True) -> Trace | None:
+        """Return a confirmed trace to a stuck state, or None. If a shortened path is not stuck, its full version
+        serves.
+        """
         self.qualifying |= bool(self._benign.qualifies.on(batch.table).any())
-        found = islice(self._runs(batch), _SHORTENED if searches else 0)
-        runs = [(start, steps, self._shortened(start, steps)) for start, steps in found]
-        paths = [(start, steps) for start, full, short in runs for steps in (full, short)]
-        tried = sorted(paths, key=lambda run: len(run[1]))
-        return next(filter(None, (self._confirmed(*run) for run in tried)), None)
+        stuck_paths = islice(self._runs(batch), _SHORTENED if should_search else 0)
+        versions = [(start, steps, self._shortened(start, steps)) for start, steps in stuck_paths]
+        paths = [(start, steps) for start, full, short in versions for steps in (full, short)]
+        shortest_first = sorted(paths, key=lambda path: len(path[1]))
+        return next(filter(None, (self._confirmed(*path) for path in shortest_first)), None)
 
     def at(self, start: State, steps: Sequence[Step]) -> Trace | None:
-        """For a run to a state that a search has found no way out of."""
+        """Return a trace for a path from whose end another search found no way out, or None if that end is not
+        stuck.
+        """
         numbers = [step.number for step in steps]
         return self._confirmed(start, self._shortened(start, numbers)) or self._confirmed(start, numbers)
 
     def _runs(self, batch: Batch) -> Iterator[tuple[State, list[int]]]:
-        """Random benign steps tend to end where few states are left, so the search starts there."""
-        benign = self._benign
+        """Yield paths to stuck states. Random runs tend to end where few states are left, so the search starts
+        there.
+        """
+        explorer = self._benign
         if self._alarms >= _FALSE_ALARMS:
             return
         for block in range(batch.table.shape[1] // WORDS):
-            left, ends = benign.run(batch.table[:, WORDS * block :][:, :WORDS].copy(), self._harmless)
-            suspect_lanes = lanes(left)[:_SEARCHES_PER_BLOCK].tolist()
+            unrecovered_lanes, end_states = explorer.run(
+                batch.table[:, WORDS * block :][:, :WORDS].copy(), self._harmless
+            )
+            suspect_lanes = lanes(unrecovered_lanes)[:_SEARCHES_PER_BLOCK].tolist()
             # Read the steps now, because the caller starts other random runs between two yields.
-            suspect_runs = [(lane, benign.taken_by(lane)) for lane in suspect_lanes]
-            for lane, tail in suspect_runs:
-                found = benign.search(column(ends, lane), benign.goal, _MOST_AFTER)
-                if found.is_stuck:
+            suspect_runs = [(lane, explorer.taken_by(lane)) for lane in suspect_lanes]
+            for lane, fault_free_steps in suspect_runs:
+                search_result = explorer.search(column(end_states, lane), explorer.goal, _MOST_AFTER)
+                if search_result.is_stuck:
                     start, steps = self._walker.run_to(batch.sample(LANES * block + lane))
-                    yield start, [*(step.number for step in steps), *tail]
+                    yield start, [*(step.number for step in steps), *fault_free_steps]
                 else:
-                    self._alarms += 1 if found.plan else _ALARMS_PER_UNDECIDED_SEARCH
+                    self._alarms += 1 if search_result.plan else _ALARMS_PER_UNDECIDED_SEARCH
 
     def _followed(self, state: Array, steps: Sequence[int]) -> tuple[list[int], Array]:
-        """The steps that change something, and the last state. Leaving out an election or a write shifts later epochs
-        and offsets, so a disabled step is tried with other numbers."""
-        taken = []
+        """Take the steps where possible. Return the steps that changed something, and the last state.
+
+        Leaving out an election or a write shifts later epochs and offsets, so a disabled step is tried with other
+        numbers.
+        """
+        effective_steps = []
         for number in steps:
-            for move in (self._system.transitions[number], *self._alike[self._kinds[number]]):
-                if move.test.at(state)[0]:
-                    before = state
-                    state = move.applied(state)
-                    if before.tobytes() != state.tobytes():
-                        taken.append(move.step.number)
+            for transition in (self._system.transitions[number], *self._alike[self._kinds[number]]):
+                if transition.test.at(state)[0]:
+                    previous_state = state
+                    state = transition.applied(state)
+                    if previous_state.tobytes() != state.tobytes():
+                        effective_steps.append(transition.step.number)
                     break
-        return taken, state
+        return effective_steps, state
 
     def _shortened(self, start: State, steps: list[int]) -> list[int]:
-        """Leaves steps out while the end looks stuck. Bisection would not do, since a later fault can end a stall."""
-        benign = self._benign
-        first = self._system.encoded(start)
-        named = self._system.protocol.steps
-        best = self._followed(first, steps)[0]
+        """Remove ever smaller chunks of steps, and then whole actions, as long as the end still looks stuck.
 
-        def attempt(fewer: list[int]) -> list[int]:
-            taken, end = self._followed(first, fewer)
-            looks_stuck = benign.qualifies.at(end)[0] and (benign.run(packed([end]), self._ended)[0] == -1).all()
-            return taken if looks_stuck else best
+        Bisecting for the first stuck state would not do, since a later fault can free a stuck system.
+        """
+        explorer = self._benign
+        start_bits = self._system.encoded(start)
+        protocol_steps = self._system.protocol.steps
+        shortest = self._followed(start_bits, steps)[0]
 
-        size = max(1, len(best) // 2)
-        while size:
-            before = len(best)
-            for at in range(before, 0, -size):
-                best = attempt(best[: max(0, at - size)] + best[at:])
-            if size == 1:
-                for action in sorted({named[each].action for each in best}):
-                    best = attempt([each for each in best if named[each].action != action])
+        def keep_if_stuck(candidate: list[int]) -> list[int]:
+            effective_steps, end = self._followed(start_bits, candidate)
+            # A word of -1 has all bits set, so none of the random runs has recovered.
+            looks_stuck = explorer.qualifies.at(end)[0] and (explorer.run(packed([end]), self._ended)[0] == -1).all()
+            return effective_steps if looks_stuck else shortest
+
+        chunk_size = max(1, len(shortest) // 2)
+        while chunk_size:
+            length_before = len(shortest)
+            for chunk_end in range(length_before, 0, -chunk_size):
+                shortest = keep_if_stuck(shortest[: max(0, chunk_end - chunk_size)] + shortest[chunk_end:])
+            if chunk_size == 1:
+                for action in sorted({protocol_steps[number].action for number in shortest}):
+                    shortest = keep_if_stuck([number for number in shortest if protocol_steps[number].action != action])
             # Single steps are tried again until a pass removes nothing.
-            size = size // 2 or int(len(best) < before)
-        return best
+            chunk_size = chunk_size // 2 or int(len(shortest) < length_before)
+        return shortest
 
     def _confirmed(self, start: State, steps: list[int]) -> Trace | None:
-        """With as many further benign steps as it takes to exhaust what follows."""
-        benign = self._benign
+        """Replay the path, extended by enough fault-free steps that the states after it can be searched
+        exhaustively.
+        """
+        explorer = self._benign
         protocol = self._system.protocol
         steps, end = self._followed(self._system.encoded(start), steps)
-        benign.run(packed([end]), self._ended)
-        tail = self._followed(end, benign.taken_by(0))[0]
+        explorer.run(packed([end]), self._ended)
+        fault_free_steps = self._followed(end, explorer.taken_by(0))[0]
 
         def is_stuck(length: int) -> bool:
-            last = benign.follow(end, tail[:length])
-            return benign.qualifies.at(last)[0] and benign.search(last, benign.goal, _MOST_AFTER).is_stuck
+            last_state = explorer.follow(end, fault_free_steps[:length])
+            return (
+                explorer.qualifies.at(last_state)[0]
+                and explorer.search(last_state, explorer.goal, _MOST_AFTER).is_stuck
+            )
 
-        length = 0 if is_stuck(0) else bisect_left(range(len(tail) + 1), True, lo=1, key=is_stuck)
-        run = [protocol.steps[each] for each in (*steps, *tail[:length])]
+        length = 0 if is_stuck(0) else bisect_left(range(len(fault_free_steps) + 1), True, lo=1, key=is_stuck)
+        run = [protocol.steps[number] for number in (*steps, *fault_free_steps[:length])]
         with suppress(UndecidedTraceError):
-            return replay(protocol, recovery_of(protocol), start, run) if length <= len(tail) else None
+            return replay(protocol, recovery_of(protocol), start, run) if length <= len(fault_free_steps) else None
         return None

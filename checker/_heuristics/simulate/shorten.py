@@ -1,7 +1,10 @@
-"""Shortens a trace: removes unneeded steps, then finds the shortest trace that uses only the remaining ones.
+"""Shortens the trace of a random walk for `simulation.py`, so that a user can read it.
 
-A random walk does a lot that has nothing to do with the violation it comes to. What is left is not always a shortest
-counterexample: that takes a search among all steps, which is what a walk was to spare.
+A walk takes many steps that have nothing to do with the violation that it reaches. These are removed first. A
+breadth-first search then finds the shortest trace that uses only the remaining steps. The result is not always a
+shortest counterexample, since that would take a search among all steps, which the walks were meant to avoid.
+
+A trace ends where an invariant is violated, or where a witness (a condition that some run should reach) is true.
 """
 
 from __future__ import annotations
@@ -22,30 +25,38 @@ MOST_STATES: Final = 2**20
 
 
 def shortened(trace: Trace, options: Options) -> Trace:
-    """A trace from the same initial state to where the same predicate is met, with as many steps or fewer."""
-    needed = without_idle(trace, trace.steps)
-    return _shortest_with(completed(replay(trace.protocol, trace.predicate, trace.states[0], needed)), options)
+    """Return a trace that is no longer, from the same initial state to the same invariant's violation or witness."""
+    needed_steps = without_idle(trace, trace.steps)
+    # If the invariant is about a step, the trace is completed with the step that violates it.
+    return _shortest_with(completed(replay(trace.protocol, trace.predicate, trace.states[0], needed_steps)), options)
 
 
 def _shortest_with(trace: Trace, options: Options) -> Trace:
-    """The shortest trace to the same target that takes no other steps, in any order and any number of times; the trace
-    itself if such traces have too many states."""
-    own = _restricted(trace)
-    search = prepare(own, replace(options, symmetry="off")).search(
+    """Return the shortest trace that uses only this trace's steps, in any order and any number of times.
+
+    Return the trace itself if that search has too many states.
+    """
+    restricted = _restricted(trace)
+    # The mask stops the search at the first predicate, which is the only one.
+    search = prepare(restricted, replace(options, symmetry="off")).search(
         replace(options, max_states=MOST_STATES, depth=len(trace.steps)), stop_mask=1
     )
-    found = search.trace_to((*own.invariants, *own.witnesses)[0])
-    if found is None:
+    shortest = search.trace_to((*restricted.invariants, *restricted.witnesses)[0])
+    if shortest is None:
         return trace
     protocol = trace.protocol
-    steps = [protocol.steps[protocol.step_numbers[step.action, step.arguments]] for step in found.steps]
+    steps = [protocol.steps[protocol.step_numbers[step.action, step.arguments]] for step in shortest.steps]
     return replay(protocol, trace.predicate, trace.states[0], steps)
 
 
 def _restricted(trace: Trace) -> Protocol:
-    """The protocol with nothing but the steps of a trace, its first state and its predicate."""
-    used = sorted({step.number for step in trace.steps})
-    steps = tuple(replace(trace.protocol.steps[number], number=place) for place, number in enumerate(used))
-    names = ([], [trace.predicate.name]) if trace.is_of_witness else ([trace.predicate.name], [])
-    own = trace.protocol.selecting(*names)
-    return replace(own, steps=steps, invariants=over_steps(own.invariants, steps), initial=(trace.states[0],))
+    """Return the protocol with only the trace's steps, its first state and its predicate."""
+    used_numbers = sorted({step.number for step in trace.steps})
+    steps = tuple(
+        replace(trace.protocol.steps[number], number=new_number) for new_number, number in enumerate(used_numbers)
+    )
+    invariants_and_witnesses = ([], [trace.predicate.name]) if trace.is_of_witness else ([trace.predicate.name], [])
+    restricted = trace.protocol.selecting(*invariants_and_witnesses)
+    return replace(
+        restricted, steps=steps, invariants=over_steps(restricted.invariants, steps), initial=(trace.states[0],)
+    )

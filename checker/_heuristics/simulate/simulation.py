@@ -1,5 +1,9 @@
-"""Random walks through a spec: staged and compiled as for a check, walked, and what was found replayed and
-shortened."""
+"""Runs random walks through a spec that is too large to search, for the command `tidegauge simulate`.
+
+The protocol is built and compiled to machine code as for a check. Native code then runs the walks, and notes where an
+invariant is violated or a witness (a condition that some run should reach) is true. Those walks are replayed by the
+reference evaluator and shortened. An invariant that no walk violates is inconclusive, since sampling proves nothing.
+"""
 
 from __future__ import annotations
 
@@ -29,8 +33,11 @@ SEED: Final = 1
 
 @dataclass(frozen=True, slots=True)
 class Simulation:
-    """What random walks found. `outcome` never says `holds` of an invariant, whatever its verdict rests on. Of the
-    `walks` that were run, `ended` reached a state in which nothing is enabled; the others have `depth` states."""
+    """The result of the walks. Its `outcome` never says that an invariant holds.
+
+    Of the `walks` that were run, `ended` reached a state in which no step is enabled, and the others have `depth`
+    states. `stopped` is the reason if the simulation ended early.
+    """
 
     outcome: Outcome
     walks: int
@@ -43,37 +50,43 @@ class Simulation:
 def simulate(
     spec: Spec, walks: int = WALKS, seed: int = SEED, options: Options = DEFAULTS, observer: Observer = SILENT
 ) -> Simulation:
-    """Run the given number of walks, each of at most `options.depth` states; the same for the same seed on every
-    machine. Raises `ModelFault` if a step leaves a domain and no invariant was violated before, `LimitReached` if time
-    is up before the first walk."""
+    """Run walks of at most `options.depth` states each. A seed gives the same walks on every computer.
+
+    Raise `ModelFault` if a step takes a value out of its domain and no invariant was violated, and `LimitReached` if
+    time is up before the first walk.
+    """
     clock = options.clock(observer)
     depth = options.depth or DEPTH
     try:
         with clock.phase("staging"):
-            whole = spec.protocol()
-            protocol = with_stops(whole)
-        prepared = compiled(protocol, None, options, clock)
-        ground = ground_of(prepared, depth, seed, options)
+            full_protocol = spec.protocol()
+            # A finite walk can test a liveness property only where the system may stop, which is an invariant.
+            protocol = with_stops(full_protocol)
+        compiled_protocol = compiled(protocol, None, options, clock)
+        walker = ground_of(compiled_protocol, depth, seed, options)
         with clock.phase("walking", to_the_end=True):
-            found = ground.walk(
+            walk_results = walker.walk(
                 walks,
                 options.workers,
                 stop_mask=(1 << len(protocol.invariants)) - 1 if options.fail_fast else 0,
                 deadline=options.deadline,
-                progress=lambda done: observer.done(done, walks, "walks"),
+                progress=lambda walks_done: observer.done(walks_done, walks, "walks"),
                 interrupted=observer.interrupted,
             )
         with clock.phase("replaying", to_the_end=True):
-            outcome = _Reading(protocol, ground, found, options, whole).outcome(spec.sought, clock)
+            outcome = _Reading(protocol, walker, walk_results, options, full_protocol).outcome(spec.sought, clock)
     except ModelFault as fault:
         raise spec.rephrase(fault) from fault
-    return Simulation(outcome, found.walks, depth, seed, found.ended, found.stopped)
+    return Simulation(outcome, walk_results.walks, depth, seed, walk_results.ended, walk_results.stopped)
 
 
 @dataclass(slots=True)
 class _Reading:
-    """The results of the walks, replayed by the evaluator. The `whole` protocol has progress properties; `protocol` has
-    invariants in their place."""
+    """Turns the raw results of the walks into an outcome with traces.
+
+    `full_protocol` has the liveness properties (`progress`), for which `protocol` has invariants. A hit identifies the
+    walk that met a predicate, and the number of steps that it took.
+    """
 
     protocol: Protocol
     ground: Ground
@@ -83,58 +96,66 @@ class _Reading:
     is_patient: bool = True
 
     def outcome(self, sought: tuple[str, ...], clock: Clock) -> Outcome:
-        """Raises the model error that a walk hit, unless an invariant was violated as well."""
+        """Build the outcome, with traces for the witnesses that are named in `sought`.
+
+        Raise the model error that a walk met, unless an invariant was violated as well.
+        """
         protocol = self.protocol
-        found = self.found
-        ways = list(zip((*protocol.invariants, *protocol.witnesses), found.met, strict=True))
-        violated = ways[: len(protocol.invariants)]
-        witnessed = ways[len(protocol.invariants) :]
-        reached = {each.name: self._shortest(each, way) for each, way in witnessed if each.name in sought}
-        witnesses = {each.name: None if way is None else way.steps for each, way in witnessed}
-        witnesses |= {name: None if trace is None else len(trace.steps) for name, trace in reached.items()}
+        walk_results = self.found
+        hits = list(zip((*protocol.invariants, *protocol.witnesses), walk_results.met, strict=True))
+        invariant_hits = hits[: len(protocol.invariants)]
+        witness_hits = hits[len(protocol.invariants) :]
+        witness_traces = {
+            predicate.name: self._shortest(predicate, hit)
+            for predicate, hit in witness_hits
+            if predicate.name in sought
+        }
+        witness_depths = {predicate.name: None if hit is None else hit.steps for predicate, hit in witness_hits}
+        witness_depths |= {name: None if trace is None else len(trace.steps) for name, trace in witness_traces.items()}
         return Outcome(
             explored=Explored(
                 distinct=0,
-                generated=sum(found.steps_taken),
+                generated=sum(walk_results.steps_taken),
                 depth=self.ground.depth + 1,
-                stopped=found.stopped or Stopped.SAMPLED,
-                seconds=found.seconds,
-                steps_taken=by_action(protocol, found.steps_taken),
+                stopped=walk_results.stopped or Stopped.SAMPLED,
+                seconds=walk_results.seconds,
+                steps_taken=by_action(protocol, walk_results.steps_taken),
             ),
             symmetry=SymmetryUsed("trivial", 1, proved=False),
             invariants=(
-                *(self._invariant(each, way) for each, way in violated),
-                *(self._invariant(each, None) for each in protocol.progress),
+                *(self._invariant(predicate, hit) for predicate, hit in invariant_hits),
+                *(self._invariant(predicate, None) for predicate in protocol.progress),
             ),
-            witnesses=witnesses,
+            witnesses=witness_depths,
             never_enabled=(),
             phases=clock.seconds,
-            fault=None if found.fault is None else fault_after(self._trace(ANYWHERE, found.fault)),
-            reached=tuple(trace for trace in reached.values() if trace is not None),
+            fault=None if walk_results.fault is None else fault_after(self._trace(ANYWHERE, walk_results.fault)),
+            reached=tuple(trace for trace in witness_traces.values() if trace is not None),
             sought=sought,
         ).or_fault()
 
-    def _invariant(self, predicate: Predicate, way: Way | None) -> InvariantOutcome:
-        trace = self._shortest(predicate, way)
-        liveness = next((each for each in self.whole.progress if each.name == predicate.name), None)
+    def _invariant(self, predicate: Predicate, hit: Way | None) -> InvariantOutcome:
+        """Return the verdict on an invariant, or on the liveness property for which it stands."""
+        trace = self._shortest(predicate, hit)
+        liveness = next((candidate for candidate in self.whole.progress if candidate.name == predicate.name), None)
         if trace and liveness:
             trace = as_run(trace, self.whole, liveness)
         trace = trace and replace(trace, _may_be_long=True)
         verdict = Verdict.VIOLATED if trace else Verdict.INCONCLUSIVE
         return InvariantOutcome(predicate.name, verdict, trace, is_about_runs=liveness is not None)
 
-    def _shortest(self, predicate: Predicate, way: Way | None) -> Trace | None:
-        """The trace to the predicate, without unneeded steps; not shortened once the user has pressed Ctrl-C."""
-        if way is None:
+    def _shortest(self, predicate: Predicate, hit: Way | None) -> Trace | None:
+        """Return the trace of a hit, shortened unless the user has pressed Ctrl-C."""
+        if hit is None:
             return None
-        trace = confirmed(self._trace(predicate, way))
+        trace = confirmed(self._trace(predicate, hit))
         try:
             return shortened(trace, self.options) if self.is_patient else trace
         except KeyboardInterrupt:
             self.is_patient = False
             return trace
 
-    def _trace(self, predicate: Predicate, way: Way) -> Trace:
-        start, numbers = self.ground.path(way)
+    def _trace(self, predicate: Predicate, hit: Way) -> Trace:
+        start, numbers = self.ground.path(hit)
         steps = [self.protocol.steps[number] for number in numbers]
         return replay(self.protocol, predicate, self.protocol.initial[start], steps)

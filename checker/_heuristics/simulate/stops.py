@@ -1,7 +1,8 @@
-"""Progress properties in random walks: a walk can reach a state where the system may stop with a property unsatisfied.
+"""Lets random walks find violations of liveness properties (`protocol.progress`), by turning them into invariants.
 
-No walk is long enough to observe infinite behaviour. But where no fair step is enabled, a run may end, and a goal that
-is pending there stays pending. That is a condition on the state, and so an invariant like any other.
+No walk is long enough to observe infinite behaviour. But a run may end where no fair step is enabled, and a goal that
+is pending there stays pending. For example, "a leader is eventually elected" fails in a state that has no leader and no
+enabled fair step. That is a condition on one state, so `simulation.py` can test it like any invariant.
 """
 
 from __future__ import annotations
@@ -17,31 +18,43 @@ from tidegauge.model.language.protocol import PREDICATE_LIMIT, LivenessProperty,
 
 
 def with_stops(protocol: Protocol) -> Protocol:
-    """The protocol with an invariant of the same name for each progress property: wherever the system may stop, the
-    property is satisfied. Properties beyond the limit on predicates are left as they are."""
-    room = PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses)
-    stops = (_kept_at_stops(protocol, liveness) for liveness in protocol.progress[:room])
-    return replace(protocol, invariants=(*protocol.invariants, *stops), progress=protocol.progress[room:])
+    """Replace each liveness property with an invariant of the same name: no goal is pending where the system may stop.
+
+    Properties beyond the limit on the number of predicates are left as they are.
+    """
+    free_slots = PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses)
+    stop_invariants = (_kept_at_stops(protocol, liveness) for liveness in protocol.progress[:free_slots])
+    return replace(
+        protocol, invariants=(*protocol.invariants, *stop_invariants), progress=protocol.progress[free_slots:]
+    )
 
 
 def as_run(trace: Trace, protocol: Protocol, liveness: LivenessProperty) -> Trace:
-    """A counterexample to such an invariant, as one to the property itself: the run may stutter at its end for ever."""
-    loop = len(trace.steps) if liveness.wants_fairness else None
-    return replay(protocol, liveness, trace.states[0], trace.steps, loop)
+    """Turn a violation of such an invariant into a violation of the property: a run that stays in its last state."""
+    loop_start = len(trace.steps) if liveness.wants_fairness else None
+    return replay(protocol, liveness, trace.states[0], trace.steps, loop_start)
 
 
 def _kept_at_stops(protocol: Protocol, liveness: LivenessProperty) -> Predicate:
-    """The pending goal is derived from the last state alone, so some violations are missed."""
-    is_owed = disjunction(_owed_at_stop(protocol, each) for each in liveness.conjuncts)
-    return Predicate(liveness.name, Formula(Shape.ATOM, negate(is_owed)), liveness.place, liveness.summary)
+    """Build the invariant for one property. It sees only the last state, so it misses goals that an earlier state
+    raised.
+    """
+    stops_too_early = disjunction(_owed_at_stop(protocol, conjunct) for conjunct in liveness.conjuncts)
+    return Predicate(liveness.name, Formula(Shape.ATOM, negate(stops_too_early)), liveness.place, liveness.summary)
 
 
 def _owed_at_stop(protocol: Protocol, liveness: LivenessProperty) -> Expr:
-    if isinstance(liveness, Recovery):  # a walk may have stopped at a bound
+    """Return the condition that the system may stop in a state where the property's premise holds and its goal does
+    not.
+    """
+    # A walk may have stopped at a bound of the model, which says nothing about the ability to recover.
+    if isinstance(liveness, Recovery):
         return FALSE
-    waits = liveness.wants_fairness and (liveness.undisturbed or not protocol.goes_on)
-    fair = [step for some in protocol.awaited for step in some]
-    steps = fair if waits else [replace(step, fair_where=TRUE) for step in protocol.steps]
-    goes_on = disjunction(moves(step, protocol.cells) for step in steps)
+    # `goes_on` is the assumption that the system never stops while any step is possible. Under it, or for a property
+    # that ignores fairness, every step counts as fair. An `undisturbed` property does without that assumption.
+    only_fair_steps_count = liveness.wants_fairness and (liveness.undisturbed or not protocol.goes_on)
+    fair_steps = [step for fairness_group in protocol.awaited for step in fairness_group]
+    steps = fair_steps if only_fair_steps_count else [replace(step, fair_where=TRUE) for step in protocol.steps]
+    must_continue = disjunction(moves(step, protocol.cells) for step in steps)
     premise = TRUE if liveness.premise is None else liveness.premise.expr
-    return conjunction((negate(goes_on), premise, negate(liveness.expr)))
+    return conjunction((negate(must_continue), premise, negate(liveness.expr)))

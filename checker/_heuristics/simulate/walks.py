@@ -1,4 +1,8 @@
-"""Where random walks run, and how one is shortened."""
+"""Two helpers for random walks: removing the needless steps of a trace, and setting up the native walker.
+
+`simulation.py` runs the walker. Other searches that find long traces also shorten them here. A trace's target is a
+state that violates its invariant, or that satisfies its witness (a condition that some run should reach).
+"""
 
 from __future__ import annotations
 
@@ -17,48 +21,51 @@ if TYPE_CHECKING:
 
 
 def without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
-    """Leave out runs of steps, shorter and shorter ones, as long as the rest can still be taken and leads there."""
-    size = max(1, len(steps) // 2)
+    """Remove ever smaller chunks of steps, as in delta debugging, as long as the rest still reaches the trace's
+    target.
+    """
+    chunk_size = max(1, len(steps) // 2)
     while True:
-        first = 0
-        before = len(steps)
-        while first < len(steps):
-            kept = _up_to_the_end(trace, [*steps[:first], *steps[first + size :]])
-            if kept is None:
-                first += size
+        chunk_start = 0
+        length_before = len(steps)
+        while chunk_start < len(steps):
+            remaining_steps = _up_to_the_end(trace, [*steps[:chunk_start], *steps[chunk_start + chunk_size :]])
+            if remaining_steps is None:
+                chunk_start += chunk_size
             else:
-                steps = kept
-        if size == 1 and len(steps) == before:
+                steps = remaining_steps
+        if chunk_size == 1 and len(steps) == length_before:
             return steps
-        size = max(1, size // 2)
+        chunk_size = max(1, chunk_size // 2)
 
 
 def _up_to_the_end(trace: Trace, steps: Sequence[Step]) -> Sequence[Step] | None:
-    """The steps up to where the predicate is met; none if one of them cannot be taken, or it is met nowhere."""
+    """Return the steps up to the trace's target, or None if a step cannot be taken or the target is never reached."""
     state = trace.states[0]
     expr = trace.predicate.expr
-    wanted = trace.is_of_witness
-    for number, step in enumerate(steps):
-        if bool(evaluate(expr, state)) is wanted:
-            return steps[:number]
+    target_value = trace.is_of_witness
+    for position, step in enumerate(steps):
+        if bool(evaluate(expr, state)) is target_value:
+            return steps[:position]
         if not enabled(step, state):
             return None
         try:
             state = apply(trace.protocol, step, state)
         except ModelFault:
             return None
-    return steps if bool(evaluate(expr, state)) is wanted else None
+    return steps if bool(evaluate(expr, state)) is target_value else None
 
 
 def ground_of(prepared: Prepared, depth: int, seed: int, options: Options) -> Ground:
+    """Return the object that runs walks of at most `depth` states on a compiled protocol."""
     from tidegauge.checker._core.explore.core.random_walks import Ground
 
     protocol = prepared.protocol
-    numbers = {action.name: number for number, action in enumerate(protocol.actions)}
+    action_numbers = {action.name: number for number, action in enumerate(protocol.actions)}
     return Ground(
         prepared.functions,
         initial=[prepared.packing.pack(state) for state in protocol.initial],
-        actions=[numbers[step.action] for step in protocol.steps],
+        actions=[action_numbers[step.action] for step in protocol.steps],
         predicates=len(protocol.invariants) + len(protocol.witnesses),
         depth=depth - 1,
         seed=seed,

@@ -1,4 +1,9 @@
-"""The order in which states are expanded."""
+"""The queue of states that wait to be expanded in width search, the heuristic search for deep counterexamples.
+
+`search_pass.py` groups states into partitions by the set of lemmas that are false in them, since more lemmas fail on
+the way to a violation. Partitions with the same number of false lemmas form a level. The queue shares the work evenly
+among levels and then among their partitions, so that a few promising states are not swamped by many ordinary states.
+"""
 
 from __future__ import annotations
 
@@ -10,11 +15,17 @@ from tidegauge.checker._heuristics.width.tables import FALSE_LEMMAS
 
 
 class Frontier:
-    """The numbers of false lemmas take turns. Each gives the lowest entry of its least expanded partition."""
+    """A priority queue of integer entries, in which a lower entry stands for a shallower state.
+
+    A partition is an integer too, whose low bits hold its number of false lemmas.
+    """
 
     def __init__(self) -> None:
+        # A heap of entries for each partition.
         self._entries: defaultdict[int, list[int]] = defaultdict(list)
+        # How many states a partition had expanded when it last ran empty.
         self._expanded: dict[int, int] = {}
+        # For each level, a heap of its nonempty partitions as (states expanded, partition).
         self._levels: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
         self._turns: deque[list[tuple[int, int]]] = deque()
 
@@ -24,25 +35,26 @@ class Frontier:
 
     def add(self, partitions: Iterable[int], entries: Iterable[int]) -> None:
         for partition, entry in zip(partitions, entries, strict=True):
-            waiting = self._entries[partition]
-            if not waiting:
+            partition_entries = self._entries[partition]
+            if not partition_entries:
                 level = self._levels[partition & FALSE_LEMMAS]
                 if not level:
                     self._turns.append(level)
                 heappush(level, (self._expanded.get(partition, 0), partition))
-            heappush(waiting, entry)
+            heappush(partition_entries, entry)
 
     def take(self, most: int) -> list[int]:
-        taken: list[int] = []
-        while self._turns and len(taken) < most:
+        """Remove up to `limit` entries. Each level in turn gives the lowest entry of its least expanded partition."""
+        entries: list[int] = []
+        while self._turns and len(entries) < most:
             level = self._turns.popleft()
-            expanded, partition = level[0]
-            waiting = self._entries[partition]
-            taken.append(heappop(waiting))
-            if waiting:
-                heapreplace(level, (expanded + 1, partition))
+            expansion_count, partition = level[0]
+            partition_entries = self._entries[partition]
+            entries.append(heappop(partition_entries))
+            if partition_entries:
+                heapreplace(level, (expansion_count + 1, partition))
             else:
                 self._expanded[partition] = heappop(level)[0] + 1
             if level:
                 self._turns.append(level)
-        return taken
+        return entries

@@ -1,7 +1,10 @@
-"""Lemmas as a program for an interpreter that evaluates them on 256 states at once.
+"""Translates lemmas into a straight-line program for an interpreter that evaluates them in 256 states at once.
 
-Compiling them would take longer than most searches. A truth takes one bit for each state, and a number 16. Larger
-numbers wrap around, which does no harm: lemmas only steer the search.
+The heuristic search in `search.py` is steered by which lemmas are false in a state. Compiling the lemmas to machine
+code would take longer than most searches, so `intrinsics.py` interprets this program instead.
+
+A register holds a value for each of the states (lanes): one bit for a Boolean, and 16 bits for a number. Larger numbers
+wrap around, which does no harm, because the lemmas only steer the search.
 """
 
 from __future__ import annotations
@@ -18,14 +21,14 @@ from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.expr import Expr, Op, walk
 
 LANES: Final = 256
-#: The bytes of a register.
 TRUTHS: Final = LANES // 8
 NUMBERS: Final = LANES * 2
 
 
 class Code(enum.IntEnum):
-    """An instruction is a code, the register of its result, and three operands."""
+    """An instruction is an opcode, a destination register and three operands. The first three opcodes give Booleans."""
 
+    # If-then-else on Booleans, which also expresses not, and, or.
     IF_TRUTH = enum.auto()
     EQUAL = enum.auto()
     LESS = enum.auto()
@@ -33,12 +36,15 @@ class Code(enum.IntEnum):
     ADD = enum.auto()
     SUBTRACT = enum.auto()
     MULTIPLY = enum.auto()
-    CONSTANT = enum.auto()  # the operand itself
-    FIELD = enum.auto()  # of a register and the next, with a shift and a mask
+    CONSTANT = enum.auto()  # The operand is the value itself, and not a register.
+    FIELD = enum.auto()  # Extracts bits from a register and the next, given a shift and a mask.
 
 
 class Program:
-    """A register is an offset into `size` bytes. The first ones hold the packed states, 16 bits in each."""
+    """The instructions (`code`) that compute some conditions, and the register of each condition (`results`).
+
+    A register is an offset into a buffer of `size` bytes. The first registers hold the packed states, 16 bits in each.
+    """
 
     def __init__(self, packing: Packing, conditions: Sequence[Expr]) -> None:
         self.size = 4 * packing.words * NUMBERS
@@ -47,39 +53,45 @@ class Program:
         self._depths: dict[int, int] = {}
         self._false = self._constant(0)
         self._true = self._constant(-1)
-        known: dict[Expr, int] = {}
+        register_of: dict[Expr, int] = {}
         for node in walk(conditions):
-            known[node] = self._lowered(node, [known[each] for each in node.args])
-        self.results = np.array([known[each] for each in conditions], np.int64)
-        # The processor predicts the next code best if equal ones follow each other.
-        ordered = sorted(self._registers.items(), key=lambda each: (self._depths[each[1]], each[0][0]))
-        self.code = np.array([(code, to, *rest) for (code, *rest), to in ordered], np.int32)
+            register_of[node] = self._lowered(node, [register_of[arg] for arg in node.args])
+        self.results = np.array([register_of[condition] for condition in conditions], np.int64)
+        # Sort by depth in the expression graph, so that operands come first, and then by opcode, since the processor
+        # predicts the interpreter's branch best if equal opcodes follow each other.
+        ordered = sorted(self._registers.items(), key=lambda entry: (self._depths[entry[1]], entry[0][0]))
+        self.code = np.array(
+            [(opcode, destination, *operands) for (opcode, *operands), destination in ordered], np.int32
+        )
 
-    def _emit(self, code: Code, first: int, second: int = 0, third: int = 0) -> int:
-        if (key := (code, first, second, third)) not in self._registers:
-            self._registers[key] = self.size
-            self._depths[self.size] = 1 + max(self._depths.get(each, 0) for each in key[1:])
-            self.size += TRUTHS if code <= Code.LESS else NUMBERS
-        return self._registers[key]
+    def _emit(self, opcode: Code, operand_a: int, operand_b: int = 0, operand_c: int = 0) -> int:
+        """Return the register with an instruction's result. Equal instructions are emitted only once."""
+        if (instruction := (opcode, operand_a, operand_b, operand_c)) not in self._registers:
+            self._registers[instruction] = self.size
+            self._depths[self.size] = 1 + max(self._depths.get(operand, 0) for operand in instruction[1:])
+            self.size += TRUTHS if opcode <= Code.LESS else NUMBERS
+        return self._registers[instruction]
 
     def _constant(self, value: int) -> int:
         return self._emit(Code.CONSTANT, value & 0xFFFF)
 
-    def _not(self, truth: int) -> int:
-        return self._emit(Code.IF_TRUTH, truth, self._false, self._true)
+    def _not(self, register: int) -> int:
+        return self._emit(Code.IF_TRUTH, register, self._false, self._true)
 
     def _lowered(self, node: Expr, args: list[int]) -> int:
+        """Emit one node of an expression, given the registers of its arguments, and return its register."""
         match node.op:
             case Op.CONSTANT:
+                # True becomes -1, which sets the bit of every lane.
                 return self._constant(-node.value if node.sort == BOOL else node.value)
             case Op.READ:
                 return self._read(node)
             case Op.NOT:
                 return self._not(*args)
             case Op.AND:
-                return reduce(lambda one, other: self._emit(Code.IF_TRUTH, one, other, self._false), args)
+                return reduce(lambda lhs, rhs: self._emit(Code.IF_TRUTH, lhs, rhs, self._false), args)
             case Op.OR:
-                return reduce(lambda one, other: self._emit(Code.IF_TRUTH, one, self._true, other), args)
+                return reduce(lambda lhs, rhs: self._emit(Code.IF_TRUTH, lhs, self._true, rhs), args)
             case Op.IF:
                 return self._emit(Code.IF_TRUTH if node.sort == BOOL else Code.IF_NUMBER, *args)
             case Op.EQUAL if node.args[0].sort == BOOL:
@@ -90,10 +102,11 @@ class Program:
                 assert_never(node.op)
 
     def _read(self, node: Expr) -> int:
-        at = self._packing.positions[node.value]
+        """Emit the read of a state variable, which is packed as its distance from the lowest value of its domain."""
+        position = self._packing.positions[node.value]
         low = self._packing.protocol.cells[node.value].domain.low
-        register, shift = divmod(64 * at.word + at.shift, 16)
-        code = self._emit(Code.FIELD, register * NUMBERS, shift, at.mask >> at.shift & 0xFFFF)
+        register, shift = divmod(64 * position.word + position.shift, 16)
+        stored_value = self._emit(Code.FIELD, register * NUMBERS, shift, position.mask >> position.shift & 0xFFFF)
         if node.sort == BOOL:
-            return self._emit(Code.EQUAL, code, self._constant(1))
-        return self._emit(Code.ADD, code, self._constant(low)) if low else code
+            return self._emit(Code.EQUAL, stored_value, self._constant(1))
+        return self._emit(Code.ADD, stored_value, self._constant(low)) if low else stored_value

@@ -1,14 +1,20 @@
-"""The memory that an attempt shares with the kernels."""
+"""The layout of the memory that `search_pass.py` shares with the native loops in `kernels.py`.
+
+Together they run a width search, which keeps a successor (a candidate) only if it is novel. A state's partition is the
+set of lemmas that are false in it. An atom says that a cell, one scalar of the state, has a certain value. A row of
+bits for each partition and step records the atoms seen so far, and a candidate is novel if it adds an atom to its row.
+"""
 
 from __future__ import annotations
 
 from typing import Final, NamedTuple
 
-#: The slots of the two hash tables.
+#: The sizes of the hash tables `seen` and `slots`.
 SEEN: Final = 2**20
 INDEX: Final = 2**22
-#: The places in `counts`. `UNMET` is a mask of predicates, and `DROPPED` counts the states that were not novel.
-#: `FAULTY` is one more than the index of the first state in which a step has failed, or 0.
+#: The indices into `counts`. `UNMET_TARGETS` is a mask of the predicates that are still sought, and `DROPPED_COUNT`
+#: counts the states that were not novel. `FIRST_ERROR_STATE` is one more than the index of the first state in which a
+#: step had a model error, or 0.
 KEPT, ROWS, UNMET, DROPPED, FAULTY = range(5)
 #: The low bits of a partition are its number of false lemmas, and the others a hash of which they are.
 FALSE_LEMMAS: Final = 2**16 - 1
@@ -18,7 +24,7 @@ STEP: Final = 2**STEP_BITS - 1
 
 
 class Tables(NamedTuple):
-    """Two functions, four sizes, and the addresses of arrays. An atom says that a cell has a certain value."""
+    """The first argument of each native loop: two function pointers, four sizes, and the addresses of arrays."""
 
     expand: int  # computes the successors of a state
     violated_by_any: int  # tests the sought predicates in eight states
