@@ -1,4 +1,9 @@
-"""The runs that a question or a piece of evidence is about, whichever properties are selected."""
+"""Identifies the set of runs that a question or a piece of evidence is about, whichever properties are selected.
+
+`verdict.py` compares scopes before it uses evidence. For example, a search with three epochs cannot show that an
+invariant holds for any number of epochs, but a proof for any number also covers three. `a <= b` says that `b` includes
+all runs of `a`.
+"""
 
 from __future__ import annotations
 
@@ -13,12 +18,13 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class Scope:
-    """A set of runs: those of one staged protocol, or those of some rules at all sizes.
+    """A set of runs: those of one protocol that was built for concrete bounds, or those of some rules at all sizes.
 
-    For all sizes, `staged` is None. The `rules` then identify the scope, and they also determine its assumption.
+    For all sizes, `staged` is None. The `rules` then identify the scope, and they also determine what the model
+    assumes.
     """
 
-    #: The parts of the staged protocol that determine its runs.
+    #: The parts of the concrete protocol that determine its runs.
     staged: tuple[object, ...] | None = field(repr=False)
     #: The name of each bound, with its value or `UNBOUNDED`.
     bounds: tuple[tuple[str, int | str], ...]
@@ -29,20 +35,26 @@ class Scope:
 
     @classmethod
     def of(cls, protocol: Protocol, spec: Spec | None = None) -> Scope:
-        """The runs of one staged protocol. If the spec is unbounded, `protocol` is its finite window."""
-        staged = protocol.variables, protocol.initial, protocol.steps, protocol.rewrites, protocol._assumes
+        """Return the scope of one concrete protocol.
+
+        If the spec has unlimited bounds, `protocol` is the finite version whose search covers all their values.
+        """
+        protocol_parts = protocol.variables, protocol.initial, protocol.steps, protocol.rewrites, protocol._assumes
         if spec:
-            return replace(cls.of_any(spec.unbounded, spec), staged=staged)
-        return cls(staged, (), None)
+            return replace(cls.of_any(spec.unbounded, spec), staged=protocol_parts)
+        return cls(protocol_parts, (), None)
 
     @classmethod
     def of_any(cls, bounds: Collection[str], spec: Spec) -> Scope:
-        """The runs of the spec's rules, for any values of these bounds."""
-        stated = tuple((name, UNBOUNDED if name in bounds else value) for name, value in spec.used_bounds().items())
+        """Return the scope of the spec's rules, for any values of these bounds."""
+        bound_values = tuple(
+            (name, UNBOUNDED if name in bounds else value) for name, value in spec.used_bounds().items()
+        )
         return cls(
             staged=None,
-            bounds=stated,
+            bounds=bound_values,
             rules=(spec.model_document(), spec.code),
+            # This method asks for a proof for all sizes.
             is_chosen=spec.document.data.get("method") == SIZELESS,
         )
 
@@ -51,8 +63,10 @@ class Scope:
 
         Each bound must be equal or unbounded there. A larger number is not enough, since a rule may read a bound.
         """
-        # A scope for all sizes has no staged protocol, so then the rules are compared.
-        is_alike = self.rules == other.rules if other.staged is None else self.staged == other.staged
-        own = dict(self.bounds)
-        wider = dict(other.bounds)
-        return is_alike and all(wider.get(name) in (own.get(name), UNBOUNDED) for name in own | wider)
+        # A scope for all sizes has no concrete protocol, so then the rules are compared.
+        is_same_model = self.rules == other.rules if other.staged is None else self.staged == other.staged
+        these_bounds = dict(self.bounds)
+        other_bounds = dict(other.bounds)
+        return is_same_model and all(
+            other_bounds.get(name) in (these_bounds.get(name), UNBOUNDED) for name in these_bounds | other_bounds
+        )

@@ -1,7 +1,10 @@
-"""The kinds of evidence that a method can yield, and `judged`, the one function that turns them into a verdict.
+"""The kinds of evidence that searches and proofs yield, and `judged`, the one function that turns them into a verdict.
 
-A *goal* is a property or a witness. A *scope* is a set of runs: those at fixed bounds, or those at all sizes. `a <= b`
-says that `b` includes all runs of `a`. A *model error* is a step that fails, such as one that leaves a domain.
+`_decide` collects the evidence and asks for the verdicts, so this is the only place that can say that a property holds.
+Each piece of evidence names its goals, which are properties or witnesses (conditions that some run must reach). It also
+names its scope, the set of runs that it is about: those at fixed bounds, or those at all sizes. `a <= b` says that
+scope `b` includes all runs of `a`. So a counterexample with three epochs refutes a property for all sizes, but a
+complete search with three epochs leaves that question inconclusive.
 """
 
 from __future__ import annotations
@@ -38,7 +41,7 @@ class Evidence:
 
     def covers(self, goal: Predicate) -> bool:
         """Whether this is about the goal. The formula must match too, since two goals may share a name."""
-        return any(each.name == goal.name and each.expr is goal.expr for each in self.goals)
+        return any(covered.name == goal.name and covered.expr is goal.expr for covered in self.goals)
 
     def carries_to(self, scope: Scope) -> bool:
         """Whether this is also evidence in another scope.
@@ -54,18 +57,21 @@ class Evidence:
 
 @dataclass(frozen=True)
 class Reached(Evidence):
-    """A replayed trace that violates the goal, or reaches it if it is a witness.
+    """A replayed trace that violates the goal, or reaches the goal if that is a witness.
 
-    Only the method `search` gives a shortest one."""
+    Only breadth-first search (`SEARCH`) guarantees a shortest trace.
+    """
 
     trace: Trace
     method: str = SEARCH
     trap: int | None = None  # for a liveness property, the number of states to which every run is then confined
 
     def placed(self) -> Trace:
-        """The trace, labelled with the scope's bounds. A trace of an unbounded search already has its own."""
-        numbers = tuple((name, value) for name, value in self.scope.bounds if isinstance(value, int))
-        return replace(self.trace, bounds=numbers) if numbers == self.scope.bounds else self.trace
+        """Return the trace, labelled with the scope's bounds. A trace of an unbounded search already has its own
+        bounds.
+        """
+        finite_bounds = tuple((name, value) for name, value in self.scope.bounds if isinstance(value, int))
+        return replace(self.trace, bounds=finite_bounds) if finite_bounds == self.scope.bounds else self.trace
 
 
 @dataclass(frozen=True)
@@ -79,7 +85,8 @@ class Exhausted(Evidence):
 class Inductive(Evidence):
     """A proof that the goals are true in every state that is reached without a model error.
 
-    `in_domains` says that no such error can happen. Only this module makes one, and only from a prover's certificate.
+    A model error is a step that fails, as by assigning a value outside its domain. `in_domains` says that no such error
+    can happen. Only this module makes this evidence, and only from a prover's certificate.
     """
 
     in_domains: bool
@@ -88,6 +95,7 @@ class Inductive(Evidence):
     def of(cls, certificate: InductionCertificate, protocol: Protocol, spec: Spec | None) -> Inductive:
         """The evidence of a proof at fixed bounds. Raises `InternalError` if it was made for another protocol."""
         certificate.require_for(protocol)
+        # `window` gives any unlimited bounds of the spec finite values, since this proof covers only those.
         return cls(Scope.of(protocol, spec and spec.window()), certificate.proved, certificate.in_domains)
 
     @classmethod
@@ -104,7 +112,9 @@ class Inductive(Evidence):
 
 @dataclass(frozen=True)
 class Recovers(Evidence):
-    """A proof that every reachable state can recover. `provisos` are sentences on the limits of that claim."""
+    """A proof that every reachable state can recover from faults. `provisos` are sentences on the limits of that
+    claim.
+    """
 
     provisos: tuple[str, ...]
 
@@ -115,13 +125,13 @@ class Recovers(Evidence):
         `has_qualifying` says that a state was seen in which the brokers must recover although one of them stays down.
         """
         goal = certificate.goal
-        used = certificate.actions
+        used_actions = certificate.actions
         # The proof has more epochs than the bounds give, since recovery may need elections.
-        spare = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
-        provisos = [f"Recovery is possible, not guaranteed. {spare}"]
-        if custom := [name for name in goal.custom if name in used]:
-            provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
-        provisos += [text for name, text in goal.caveats if name in used]
+        bounds_proviso = f"It may take {dict(goal.spare)['epochs']} more elections, and need not write to a full log."
+        provisos = [f"Recovery is possible, not guaranteed. {bounds_proviso}"]
+        if user_actions := [name for name in goal.custom if name in used_actions]:
+            provisos.append(f"It assumes that {listed(user_actions)} eventually {agreeing(len(user_actions), 'run')}.")
+        provisos += [text for name, text in goal.caveats if name in used_actions]
         if not has_qualifying:
             provisos.append("No state was found that qualifies for recovery while a broker stays down.")
         return cls(Scope.of(certificate.protocol, spec), (goal,), tuple(provisos))
@@ -133,13 +143,12 @@ class Receipt:
     That is only the names of the proved goals, so the cache key must include their formulas."""
 
     def __init__(self, certificate: InductionCertificate, goals: Sequence[Predicate]) -> None:
-        proved = {(each.name, each.expr) for each in certificate.proved}
-        self._names = {each.name for each in goals if (each.name, each.expr) in proved}
+        proved = {(claim.name, claim.expr) for claim in certificate.proved}
+        self._names = {goal.name for goal in goals if (goal.name, goal.expr) in proved}
         self._in_domains = certificate.in_domains
 
     def proof(self, scope: Scope, goals: Sequence[Predicate]) -> Inductive:
-        """The stored proof as evidence again."""
-        return Inductive(scope, [each for each in goals if each.name in self._names], self._in_domains)
+        return Inductive(scope, [goal for goal in goals if goal.name in self._names], self._in_domains)
 
 
 @dataclass(frozen=True)
@@ -157,42 +166,47 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
     that is out of scope or contradictory.
     """
     is_liveness = isinstance(goal, LivenessProperty)
-    relevant = [each for each in evidence if _is_about(each, goal, scope)]
+    relevant = [fact for fact in evidence if _is_about(fact, goal, scope)]
     # Induction is about single states, so it says nothing about liveness.
-    proofs = [each for each in relevant if isinstance(each, Inductive) and not is_liveness]
-    # A search cannot show recovery: its steps include faults, and it has no spare epochs.
+    proofs = [fact for fact in relevant if isinstance(fact, Inductive) and not is_liveness]
+    # A search cannot show recovery: its steps include faults, and it may run out of epochs for elections.
     exhaustive_kind = Recovers if isinstance(goal, Recovery) else Exhausted
-    exhaustive: list[Evidence] = [each for each in relevant if isinstance(each, exhaustive_kind)]
-    traces = [each for each in relevant if isinstance(each, Reached)]
-    if any(trace.carries_to(each.scope) for trace in traces for each in (*proofs, *exhaustive)):
+    exhaustive: list[Evidence] = [fact for fact in relevant if isinstance(fact, exhaustive_kind)]
+    traces = [fact for fact in relevant if isinstance(fact, Reached)]
+    if any(trace.carries_to(proof.scope) for trace in traces for proof in (*proofs, *exhaustive)):
         raise InternalError(f"{goal.name} has both a proof and a counterexample")
 
-    complete = [*(each for each in proofs if each.in_domains or up_to_errors), *exhaustive]
-    deciding = _best(traces) or next((each for each in complete if each.carries_to(scope)), None)
+    complete_proofs = [*(proof for proof in proofs if proof.in_domains or up_to_errors), *exhaustive]
+    deciding_evidence = _best(traces) or next((proof for proof in complete_proofs if proof.carries_to(scope)), None)
     # If the checker chose the bounds, the verdict states them. An inconclusive one states where the property holds.
-    known = deciding or next(iter(complete), None)
+    best_evidence = deciding_evidence or next(iter(complete_proofs), None)
     bounds: tuple[tuple[str, int | str], ...] = ()
-    if known and scope.is_chosen:
-        bounds = known.scope.bounds
+    if best_evidence and scope.is_chosen:
+        bounds = best_evidence.scope.bounds
 
-    outcome = partial(InvariantOutcome, goal.name, is_about_runs=is_liveness, _bounds=bounds)
-    if isinstance(deciding, Reached):
-        shown = deciding.placed() if bounds else deciding.trace
-        return outcome(Verdict.VIOLATED, shown, trap=deciding.trap, method=deciding.method)
-    if isinstance(deciding, Recovers):
-        return outcome(Verdict.HOLDS, method=PROOF, _provisos=deciding.provisos)
-    if isinstance(deciding, Exhausted):
-        return outcome(Verdict.HOLDS, remark=deciding.remark)
-    if deciding:
-        return outcome(Verdict.HOLDS, method=PROOF)
-    return outcome(Verdict.INCONCLUSIVE)
+    make_outcome = partial(InvariantOutcome, goal.name, is_about_runs=is_liveness, _bounds=bounds)
+    if isinstance(deciding_evidence, Reached):
+        reported_trace = deciding_evidence.placed() if bounds else deciding_evidence.trace
+        return make_outcome(
+            Verdict.VIOLATED, reported_trace, trap=deciding_evidence.trap, method=deciding_evidence.method
+        )
+    if isinstance(deciding_evidence, Recovers):
+        return make_outcome(Verdict.HOLDS, method=PROOF, _provisos=deciding_evidence.provisos)
+    if isinstance(deciding_evidence, Exhausted):
+        return make_outcome(Verdict.HOLDS, remark=deciding_evidence.remark)
+    if deciding_evidence:
+        return make_outcome(Verdict.HOLDS, method=PROOF)
+    return make_outcome(Verdict.INCONCLUSIVE)
 
 
 def _is_about(evidence: Evidence, goal: Predicate, scope: Scope) -> bool:
     """Whether the evidence is about the goal. Raises `InternalError` if it is, but in an unrelated scope."""
-    # A property has another formula at each size, so across sizes only its name identifies it.
-    is_across = scope.staged is None or evidence.scope.staged is None
-    is_about = any(each.name == goal.name for each in evidence.goals) if is_across else evidence.covers(goal)
+    # `staged` is None in a scope for all sizes. A property has another formula at each size, so across sizes only its
+    # name identifies it.
+    is_across_sizes = scope.staged is None or evidence.scope.staged is None
+    is_about = (
+        any(covered.name == goal.name for covered in evidence.goals) if is_across_sizes else evidence.covers(goal)
+    )
     # A proof at fixed bounds does not decide a question about all sizes, but it is no error there.
     is_partial = scope.staged is None and evidence.scope <= scope
     if is_about and not is_partial:
@@ -202,9 +216,9 @@ def _is_about(evidence: Evidence, goal: Predicate, scope: Scope) -> bool:
 
 def best_trace(goal: Predicate, evidence: Iterable[Evidence]) -> Reached | None:
     """The best of the traces that the evidence has for this goal, if there is any."""
-    return _best([each for each in evidence if isinstance(each, Reached) and each.covers(goal)])
+    return _best([fact for fact in evidence if isinstance(fact, Reached) and fact.covers(goal)])
 
 
 def _best(traces: Sequence[Reached]) -> Reached | None:
-    """The shortest trace, and the latest of equals. One from the method `search` beats all others."""
-    return min(reversed(traces), key=lambda each: (each.method != SEARCH, len(each.trace.steps)), default=None)
+    """Return the shortest trace, and the latest of equals. A trace from breadth-first search beats all others."""
+    return min(reversed(traces), key=lambda reached: (reached.method != SEARCH, len(reached.trace.steps)), default=None)

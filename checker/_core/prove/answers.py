@@ -1,4 +1,8 @@
-"""A solver's results for a claim."""
+"""The three answers that a solver can give when it is asked to prove a claim about all states.
+
+The SAT solver (`sat.py`) and z3 (`smt.py`) both return these, so that a proof can be written once for either. A caller
+may rely on a claim only after `Proved`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ class Proved:
 
 @dataclass(frozen=True, slots=True)
 class Refuted:
-    """The solver finds the claim false in `state`; trust that only once the evaluator confirms it."""
+    """The solver finds the claim false in `state`. Trust that only after evaluating the claim there in plain Python."""
 
     state: State
 
@@ -28,7 +32,9 @@ class Unknown:
 
 
 class Unproved(Exception):
-    """Recovery is not proved. The argument says why, as part of a sentence."""
+    """There is no proof that the protocol can always recover from faults. The argument says why, as part of a
+    sentence.
+    """
 
 
 #: The `reason` of an `Unknown` whose budget has run out.

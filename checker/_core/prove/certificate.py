@@ -1,12 +1,11 @@
-"""What has been proved about permutations, and the group that follows from it.
+"""Records which permutations of the replicas are proved to be symmetries of a protocol, and the group they generate.
 
-A `SymmetryCertificate` can be made by the prover only (`prover.py`); code that prunes takes one as an
-argument. It holds the permutations tried and the result for each part of the protocol; the group is *computed* from
-that, so a certificate cannot claim more than was proved.
+A search may store only one of several symmetric states, but a wrong symmetry could hide a violation. So code that
+prunes demands a `SymmetryCertificate`, and only `prover.py` has the token (`seal`) to make one. The certificate holds
+an `Attempt` for each permutation tried, with an `Obligation` for each part of the protocol. The group is computed from
+those results, so a certificate cannot claim more than was proved.
 
-An `Obligation` is the result for one part of the protocol, such as an action. An `Attempt` has those of one
-permutation. A *scalarset* is a set of interchangeable members, such as the replicas, and the `seal` is a token that
-only the prover passes.
+The same applies to any other scalarset, which is a set of interchangeable members.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ from tidegauge.model.language.protocol import Permutation, Protocol, State
 
 
 class Finding(enum.Enum):
-    """The result of a query. Only `PROVED` justifies a reduction."""
+    """The result of a proof obligation. Only `PROVED` justifies a reduction."""
 
     PROVED = "proved"
     REFUTED = "refuted"
@@ -33,7 +32,7 @@ class Finding(enum.Enum):
 
 
 class Kind(enum.Enum):
-    """The parts of a protocol that a permutation must preserve."""
+    """The parts of a protocol that a permutation must preserve. A witness is a condition that some run must reach."""
 
     INITIAL = "initial states"
     ACTION = "action"
@@ -43,10 +42,10 @@ class Kind(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Obligation:
-    """One part of the protocol under one permutation.
+    """The result for one part of the protocol under one permutation.
 
-    `count` is how many initial states or steps it stands for. A refutation that the evaluator has confirmed has the
-    `state` in which it shows and, for an action, the number of the `step`; an unknown has a `reason`.
+    `count` is how many initial states or steps the part has. A refuted obligation has the `state` that refutes it and,
+    for an action, the number of the `step`. An undecided obligation has a `reason`.
     """
 
     kind: Kind
@@ -77,15 +76,19 @@ class Attempt:
 
     def count(self, kind: Kind, finding: Finding = Finding.PROVED) -> int:
         """Count the initial states, steps, invariants or witnesses that have this result."""
-        return sum(each.count for each in self.obligations if each.kind is kind and each.finding is finding)
+        return sum(
+            obligation.count
+            for obligation in self.obligations
+            if obligation.kind is kind and obligation.finding is finding
+        )
 
 
 @dataclass(frozen=True)
 class SymmetryCertificate:
     """The permutations that were tried for the protocol with this content hash.
 
-    `normal_form` says that sequences were shown to keep the lowest value in their unused places, and that the proofs
-    assume it.
+    `normal_form` says that sequences were shown to keep the lowest value in their unused slots, and that the proofs
+    assume this.
     """
 
     model_hash: str
@@ -116,7 +119,7 @@ class SymmetryCertificate:
             raise InternalError(f"the symmetry certificate was made for another protocol than {protocol.name}")
 
 
-# The stored form. Reading raises KeyError, TypeError or ValueError for anything that is not one.
+# The form in which attempts are cached. Reading raises KeyError, TypeError or ValueError for malformed data.
 
 
 def attempts_to_json(attempts: Iterable[Attempt]) -> list[dict[str, Any]]:
@@ -134,23 +137,23 @@ def attempts_to_json(attempts: Iterable[Attempt]) -> list[dict[str, Any]]:
 def attempts_from_json(data: Any) -> tuple[Attempt, ...]:
     return tuple(
         Attempt(
-            Permutation(str(each["scalarset"]), tuple(map(int, each["image"]))),
-            tuple(map(_obligation_from_json, each["obligations"])),
-            float(each["seconds"]),
+            Permutation(str(attempt["scalarset"]), tuple(map(int, attempt["image"]))),
+            tuple(map(_obligation_from_json, attempt["obligations"])),
+            float(attempt["seconds"]),
         )
-        for each in data
+        for attempt in data
     )
 
 
 def _obligation_to_json(obligation: Obligation) -> dict[str, Any]:
-    stored = {
+    required_fields = {
         "kind": obligation.kind.value,
         "name": obligation.name,
         "count": obligation.count,
         "finding": obligation.finding.value,
     }
-    optional = {"state": obligation.state, "step": obligation.step, "reason": obligation.reason or None}
-    return stored | {key: value for key, value in optional.items() if value is not None}
+    optional_fields = {"state": obligation.state, "step": obligation.step, "reason": obligation.reason or None}
+    return required_fields | {key: value for key, value in optional_fields.items() if value is not None}
 
 
 def _obligation_from_json(data: Mapping[str, Any]) -> Obligation:

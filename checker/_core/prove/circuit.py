@@ -1,10 +1,12 @@
 """Boolean circuits with structural hashing, and bounded integers over them in the order encoding.
 
-A literal is a signed gate number, as in DIMACS: `-x` is the negation of `x`. Equal gates get the same number, so many
-claims are `TRUE` before any solver sees them.
+Every SAT proof builds its question here, and `clauses.py` then turns the gates into clauses. A literal is a signed gate
+number, as in DIMACS: `-x` is the negation of `x`. Equal gates get the same number, so many claims are `TRUE` before any
+solver sees them.
 
-In the *order encoding*, a number x in 0..3 is three literals, its *thresholds*: x >= 1, x >= 2 and x >= 3. To compare x
-with a constant then needs no gate, and to add a constant only relabels the values.
+In the order encoding (Tamura et al., "Compiling finite linear CSP into SAT"), a number x in 0..3 is three threshold
+literals: x >= 1, x >= 2 and x >= 3. To compare x with a constant then needs no gate, and to add a constant only
+relabels the values.
 
     >>> circuit = Circuit()
     >>> x = circuit.integer(0, 3)
@@ -78,10 +80,10 @@ def zero_or_one(literal: Literal) -> Integer:
 
 
 def _integer(values: list[int], thresholds: list[Literal]) -> Integer:
-    """Make a number without its impossible values: those whose threshold is also that of the next value."""
-    following = [*thresholds[1:], FALSE]
-    kept = [*map(ne, thresholds, following)]
-    return Integer(tuple(compress(values, kept)), tuple(compress(thresholds, kept)))
+    """Make a number without its impossible values. A value is impossible if the next value has the same threshold."""
+    next_thresholds = [*thresholds[1:], FALSE]
+    is_possible = [*map(ne, thresholds, next_thresholds)]
+    return Integer(tuple(compress(values, is_possible)), tuple(compress(thresholds, is_possible)))
 
 
 class Circuit:
@@ -95,14 +97,14 @@ class Circuit:
 
     @contextmanager
     def scratch(self) -> Iterator[None]:
-        """Forget afterwards every gate that is made inside."""
-        count = len(self.gates)
-        tables = dict(self._numbers), dict(self._comparisons), dict(self._equalities)
+        """Discard, at the end of the `with` block, every gate that is made inside it."""
+        gate_count = len(self.gates)
+        saved_tables = dict(self._numbers), dict(self._comparisons), dict(self._equalities)
         try:
             yield
         finally:
-            del self.gates[count:]
-            self._numbers, self._comparisons, self._equalities = tables
+            del self.gates[gate_count:]
+            self._numbers, self._comparisons, self._equalities = saved_tables
 
     def variable(self, implying: Literal = TRUE) -> Literal:
         """Return a new free literal, which can be true only where `implying` is."""
@@ -118,6 +120,7 @@ class Circuit:
         return number
 
     def both(self, left: Literal, right: Literal) -> Literal:
+        """Return the literal of `left AND right`."""
         if left in (TRUE, right):
             return right
         if right == TRUE:
@@ -187,8 +190,8 @@ class Circuit:
     def integer(self, low: int, high: int, name: str = "a number") -> Integer:
         """Return a new free number in `low..high`. Raises `TooWide`."""
         if high - low >= MOST_VALUES:
-            what = f"{name} has {high - low + 1:,} values, and a proof can encode at most {MOST_VALUES:,}"
-            raise TooWide(what, instead="Use a smaller range")
+            message = f"{name} has {high - low + 1:,} values, and a proof can encode at most {MOST_VALUES:,}"
+            raise TooWide(message, instead="Use a smaller range")
         thresholds = [TRUE]
         for _ in range(low, high):
             thresholds.append(self.variable(thresholds[-1]))
@@ -200,14 +203,16 @@ class Circuit:
             return right.at_least(left.values[0])
         if len(right.values) == 1:
             return -left.at_least(right.values[0] + 1)
-        known = self._comparisons.get((left, right))
-        if known is None:
-            known = self.all_of([-self.both(reached, -right.at_least(value)) for value, reached in left.rungs()])
-            self._comparisons[left, right] = known
-        return known
+        comparison = self._comparisons.get((left, right))
+        if comparison is None:
+            comparison = self.all_of(
+                [-self.both(threshold, -right.at_least(value)) for value, threshold in left.rungs()]
+            )
+            self._comparisons[left, right] = comparison
+        return comparison
 
     def equal(self, left: Integer, right: Integer) -> Literal:
-        """Return the literal of `left == right`: the one that `renamed` has noted, if any."""
+        """Return the literal of `left == right`. If `renamed` has recorded a literal for this pair, reuse that."""
         return self._equalities.get((left, right)) or self.both(self.at_most(left, right), self.at_most(right, left))
 
     def within(self, number: Integer, low: int, high: int) -> Literal:
@@ -229,10 +234,12 @@ class Circuit:
         This needs no comparison. The conjunctions are flattened, so the maximum of several numbers has the same gates
         in whatever order they are taken.
         """
-        least = max(left.values[0], right.values[0])
-        values = sorted(value for value in {*left.values, *right.values} if value >= least)
-        below = (self.conjuncts(-left.at_least(value)) + self.conjuncts(-right.at_least(value)) for value in values)
-        return _integer(values, [-self.all_of(each) for each in below])
+        lowest = max(left.values[0], right.values[0])
+        values = sorted(value for value in {*left.values, *right.values} if value >= lowest)
+        below_conditions = (
+            self.conjuncts(-left.at_least(value)) + self.conjuncts(-right.at_least(value)) for value in values
+        )
+        return _integer(values, [-self.all_of(conditions) for conditions in below_conditions])
 
     def add(self, left: Integer, right: Integer) -> Integer:
         """Return the sum. Raises `TooWide`.
@@ -246,38 +253,42 @@ class Circuit:
         _want_few(len(left.values) * len(right.values))
         sums = sorted({a + b for a in left.values for b in right.values})
         _want_few(len(left.values) * len(sums))
-        ways = ([self.both(reached, right.at_least(total - a)) for a, reached in left.rungs()] for total in sums)
-        return _integer(sums, [self.any_of(each) for each in ways])
+        cases_by_total = (
+            [self.both(threshold, right.at_least(total - a)) for a, threshold in left.rungs()] for total in sums
+        )
+        return _integer(sums, [self.any_of(cases) for cases in cases_by_total])
 
     def multiply(self, left: Integer, right: Integer) -> Integer:
         """Return the product, with a case for each pair of values. Raises `TooWide`."""
         _want_few(len(left.values) * len(right.values))
-        ways: dict[int, list[Literal]] = {}
+        cases_by_product: dict[int, list[Literal]] = {}
         for a in left.values:
             for b in right.values:
-                ways.setdefault(a * b, []).append(self.both(self.within(left, a, a), self.within(right, b, b)))
-        return self._by_cases({product: self.any_of(each) for product, each in ways.items()})
+                cases_by_product.setdefault(a * b, []).append(
+                    self.both(self.within(left, a, a), self.within(right, b, b))
+                )
+        return self._by_cases({product: self.any_of(cases) for product, cases in cases_by_product.items()})
 
     def renamed(self, number: Integer, image: Mapping[int, int]) -> Integer:
         """Return the number after a one-to-one change of its values."""
         cases = {image[value]: self.equal(number, constant(value)) for value in number.values}
-        result = self._by_cases(cases)
+        renamed_number = self._by_cases(cases)
         for value, case in cases.items():  # so that symmetric conditions become the same gates
-            self._equalities.setdefault((result, constant(value)), case)
-        return result
+            self._equalities.setdefault((renamed_number, constant(value)), case)
+        return renamed_number
 
     def _by_cases(self, cases: Mapping[int, Literal]) -> Integer:
         """Return the number that has each value where its case holds. Exactly one case must hold."""
         values = sorted(cases)
         # From the top down: the number reaches a value if it reaches the next, or has this one.
-        falling = [FALSE]
+        descending_thresholds = [FALSE]
         for value in reversed(values[1:]):
-            falling.append(self.any_of((falling[-1], cases[value])))
-        return _integer(values, [TRUE, *reversed(falling[1:])])
+            descending_thresholds.append(self.any_of((descending_thresholds[-1], cases[value])))
+        return _integer(values, [TRUE, *reversed(descending_thresholds[1:])])
 
 
 def _want_few(pairs: int) -> None:
     """Raise `TooWide` if an operation would need a gate for too many pairs of values."""
     if pairs > MOST_PAIRS:
-        what = f"a sum or product has {pairs:,} cases, and a proof can encode at most {MOST_PAIRS:,}"
-        raise TooWide(what, instead="Use smaller ranges")
+        message = f"a sum or product has {pairs:,} cases, and a proof can encode at most {MOST_PAIRS:,}"
+        raise TooWide(message, instead="Use smaller ranges")

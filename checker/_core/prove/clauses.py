@@ -1,8 +1,11 @@
-"""Translates the gates of a circuit to clauses, for either SAT solver.
+"""Translates the gates of a circuit to the clauses that the SAT solvers in `sat.py` and `in_order.py` take.
 
 A clause is a tuple of literals, one of which must be true. For the gate `g = a AND b`, `Clauses` gives all of (-g, a),
 (-g, b) and (g, -a, -b), so that a model has the right value for every gate. `implied` gives only the first two where g
-must be true, and the third where it must be false. That is enough to show that there is no model.
+must be true, and the third where g must be false. That is enough to show that there is no model.
+
+A gate is a tuple of its kind and its arguments. Beside AND and IF there is INPUT, a free variable that implies its one
+argument. Inputs encode integers by thresholds, where "x >= 2" implies "x >= 1".
 """
 
 from __future__ import annotations
@@ -28,40 +31,42 @@ class Clauses:
         """Return the clauses that define a literal, except those returned earlier."""
         names = self.names
         gates = self._circuit.gates
-        new = set()
+        new_gates = set()
         stack = [root]
         while stack:
             number = abs(stack.pop())
-            if number not in names and number not in new:
-                new.add(number)
+            if number not in names and number not in new_gates:
+                new_gates.add(number)
                 stack += gates[number][1:]
 
         clauses: list[tuple[int, ...]] = []
-        for number in sorted(new):  # a gate's arguments have lower numbers, so they are named before it
-            out = len(names) // 2 + 1  # each variable has two entries, one for each sign
-            names[number] = out
-            names[-number] = -out
+        for number in sorted(new_gates):  # a gate's arguments have lower numbers, so they are named before it
+            output = len(names) // 2 + 1  # each variable has two entries, one for each sign
+            names[number] = output
+            names[-number] = -output
             gate = gates[number]
             args = [names[arg] for arg in gate[1:]]
             if gate[0] == IF:
                 condition, then, otherwise = args
                 # The third clause of each line is redundant, but it helps unit propagation.
-                clauses += (-condition, -then, out), (condition, -otherwise, out), (-then, -otherwise, out)
-                clauses += (-condition, then, -out), (condition, otherwise, -out), (then, otherwise, -out)
+                clauses += (-condition, -then, output), (condition, -otherwise, output), (-then, -otherwise, output)
+                clauses += (-condition, then, -output), (condition, otherwise, -output), (then, otherwise, -output)
                 continue
             # Both an AND and an INPUT imply their arguments. Only an AND also follows from them.
-            clauses += [(-out, arg) for arg in args]
+            clauses += [(-output, arg) for arg in args]
             if gate[0] == AND:
-                clauses.append((out, *[-arg for arg in args]))
+                clauses.append((output, *[-arg for arg in args]))
         return clauses
 
     def state(self, cells: Sequence[Integer], true: Container[int | None]) -> State:
-        """Read the cells' values from a solver's model, given as the literals that are `true`.
+        """Read the value of each state variable (`cells`) from a model, which is given as the literals that are `true`.
 
-        The number of a cell's true thresholds is the index of its value. An input that the solver never saw counts as
-        false, which breaks no implication between thresholds.
+        The number of a variable's true thresholds is the index of its value. An input that the solver never saw counts
+        as false, which breaks no implication between thresholds.
         """
-        return tuple(cell.values[sum(self.names.get(each) in true for each in cell.thresholds[1:])] for cell in cells)
+        return tuple(
+            cell.values[sum(self.names.get(threshold) in true for threshold in cell.thresholds[1:])] for cell in cells
+        )
 
 
 def implied(circuit: Circuit, roots: Iterable[Literal], done: set[Literal]) -> list[tuple[int, ...]]:

@@ -1,10 +1,11 @@
-"""Equivariance by z3: which parts of a protocol a permutation leaves unchanged, in every type-correct state.
+"""Checks with z3 whether a permutation of the replicas is a symmetry of a protocol, in every type-correct state.
 
-This only chooses the encoding and the solver. `symmetry_obligations.Trial` states what must be proved. The *order
-encoding* writes a number as the Booleans x >= 1, x >= 2 and so on, in a circuit that makes each gate only once.
+`prover.py` calls this for each permutation that it tries, and gets a result for each action and property. `Trial`
+states what must be proved, and this module only chooses the encoding and the solver.
 
-Small numbers go to z3's SAT core in the order encoding, where most claims compare a gate with itself. A protocol with
-wide numbers is encoded in bit-vectors. So is one that the SAT core leaves undecided: it cannot reorder a long sum.
+Small numbers go to z3's SAT core in the order encoding, which writes a number as the Booleans x >= 1, x >= 2 and so on.
+Equal gates are shared there, so most claims compare a gate with itself. A protocol with wide numbers is encoded in
+bit-vectors. So is a protocol that the SAT core leaves undecided, since that core cannot reorder a long sum.
 """
 
 from __future__ import annotations
@@ -36,6 +37,7 @@ class Equivariance:
 
     def __init__(self, protocol: Protocol, budget: int) -> None:
         self.protocol = protocol
+        # Both classes stand for all type-correct states. `TypeCorrect` uses bit-vectors.
         encoding = InOrderEncoding if _is_narrow(protocol) else TypeCorrect
         self.states = encoding(protocol, budget)
         self._budget = budget
@@ -47,10 +49,10 @@ class Equivariance:
         """
         start = time.perf_counter()
         if isinstance(self.states, InOrderEncoding):
-            with suppress(TooWide):  # the circuit can give a number more values than staging does
-                result = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
-                if result.finding is not Finding.UNKNOWN:
-                    return result
+            with suppress(TooWide):  # a number may have more values than `_is_narrow` saw
+                attempt = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
+                if attempt.finding is not Finding.UNKNOWN:
+                    return attempt
             self.states = TypeCorrect(self.protocol, self._budget)
         return Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
 
@@ -64,13 +66,15 @@ class Equivariance:
         trial = Trial(Renaming(self.protocol, permutation), self.states.state, prove, self._plainest)
         return tuple(trial.obligations())
 
-    def _plainest(self, harms: Test, state: State) -> State:
-        """Simplify a state that refutes the symmetry, for the report. `harms` tests whether a state does."""
-        return plainest(harms, self.states.admits, state, self.protocol.initial[0])
+    def _plainest(self, refutes_symmetry: Test, state: State) -> State:
+        """Bring a state that refutes the symmetry as close as possible to the initial state, so that it is easy to
+        read.
+        """
+        return plainest(refutes_symmetry, self.states.admits, state, self.protocol.initial[0])
 
 
 def _is_narrow(protocol: Protocol) -> bool:
-    """Whether all cells and all results of arithmetic have few enough values for the order encoding.
+    """Return whether all state variables and all results of arithmetic have few enough values for the order encoding.
 
     A choice between distant values, such as a sentinel, has a wide range but few values, so it does not count.
     """

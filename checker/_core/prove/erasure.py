@@ -1,13 +1,13 @@
-"""Carries a proof from a protocol with history to the *plain* protocol without it. This code is trusted.
+"""Checks that a proof about a protocol with added history variables also holds for the base protocol without them.
 
-The *history* is further variables that record the past, so that lemmas can speak of it. Here it is whatever the *rich*
-protocol has and the plain one lacks.
+History variables record the past, such as who led each epoch, so that lemmas can speak of it (Abadi and Lamport, "The
+Existence of Refinement Mappings"). They must not restrict the protocol. So each base step needs a step of the extended
+protocol with the same guard and the same effect on the base variables, and each base initial state needs an extension
+too. Then every base run is an extended run with the history erased. That also needs the history to stay in its domain,
+which the proof itself must have shown.
 
-If each plain step has a *twin* in the rich protocol, with the same guard and the same effect on the plain variables,
-and each plain initial state has one too, then each plain run is a run with history. That also needs the history to stay
-in its domain, which the proof itself must have shown.
-
-`want_erasable` compares two protocols at given bounds, and `align` two with unknown bounds. Neither needs a solver.
+`induction.py` calls `require_erasable` at fixed bounds, and `all_sizes/attempt.py` calls `align_history_steps` with
+unknown bounds. Neither needs a solver. The soundness of those proofs depends on these checks.
 """
 
 from __future__ import annotations
@@ -24,52 +24,54 @@ if TYPE_CHECKING:
     from tidegauge.checker._core.prove.all_sizes.system import Step, System
 
 
-def _want(is_so: bool, harm: str) -> None:
-    """Raise `ModelError` unless the condition is true. `harm` says what the history does otherwise."""
-    if not is_so:
-        raise ModelError(f"the history that the proof adds {harm}")
+def _want(condition: bool, problem: str) -> None:
+    """Raise `ModelError` unless the condition is true. `problem` says what the history does otherwise."""
+    if not condition:
+        raise ModelError(f"the history that the proof adds {problem}")
 
 
-def want_erasable(plain: Protocol, rich: Protocol) -> None:
-    """Raise `ModelError` unless `rich` is `plain` with further cells, which no guard and no other cell reads."""
-    count = len(plain.cells)
-    _want(rich.cells[:count] == plain.cells, "changes a variable")
-    _want({*plain.initial} <= {state[:count] for state in rich.initial}, "removes an initial state")
-    _want(len(rich.steps) == len(plain.steps), "changes the number of steps")
+def want_erasable(plain: Protocol, extended: Protocol) -> None:
+    """Raise `ModelError` unless `extended` only adds cells (scalar variables), which no guard and no base cell
+    reads.
+    """
+    base_cell_count = len(plain.cells)
+    _want(extended.cells[:base_cell_count] == plain.cells, "changes a variable")
+    _want({*plain.initial} <= {state[:base_cell_count] for state in extended.initial}, "removes an initial state")
+    _want(len(extended.steps) == len(plain.steps), "changes the number of steps")
 
-    def effect(step: StagedStep) -> list[object]:
-        return [(each.cell, each.value, each.proved) for each in step.updates if each.cell < count]
+    def base_updates(step: StagedStep) -> list[object]:
+        return [(update.cell, update.value, update.proved) for update in step.updates if update.cell < base_cell_count]
 
-    for own, twin in zip(plain.steps, rich.steps, strict=False):
-        _want(twin.enabled is own.enabled, f"changes the guard of {own.action}")
-        _want(effect(twin) == effect(own), f"changes the effect of {own.action}")
+    for base_step, extended_step in zip(plain.steps, extended.steps, strict=False):
+        _want(extended_step.enabled is base_step.enabled, f"changes the guard of {base_step.action}")
+        _want(base_updates(extended_step) == base_updates(base_step), f"changes the effect of {base_step.action}")
 
 
-def align(plain: System, rich: System) -> None:
-    """Check the same of two symbolic forms, and give each step of `rich` its twin's conditions for model errors.
+def align(plain: System, extended: System) -> None:
+    """Check erasability with unknown bounds, and give each extended step its base step's conditions for model errors.
 
     The history itself needs no such conditions. Its formulas have a value in every state, and any value will do.
     """
     from tidegauge.checker._core.prove.all_sizes.outline import Outline
 
-    _want({*Outline.of(plain).types} <= {*Outline.of(rich).types}, "changes the type of a variable")
-    rich.starts = _twins(plain, plain.starts, rich.starts)
-    rich.steps = _twins(plain, plain.steps, rich.steps)
+    _want({*Outline.of(plain).types} <= {*Outline.of(extended).types}, "changes the type of a variable")
+    extended.starts = _twins(plain, plain.starts, extended.starts)
+    extended.steps = _twins(plain, plain.steps, extended.steps)
 
 
 def _twins(plain: System, steps: Sequence[Step], others: Sequence[Step]) -> list[Step]:
-    """Return the twin of each plain step, from among the others."""
+    """Return the extended step that matches each base step."""
     digest = plain.stored.of
-    named = {str(each): each for each in others}
-    twins = []
+    steps_by_name = {str(step): step for step in others}
+    matched_steps = []
     for step in steps:
-        _want(str(step) in named, f"removes {step}")
-        twin = named[str(step)]
-        # Each system has its own variables for arguments. Put the twin's into the plain step, so that they compare.
-        pairs = zip(step.arguments, twin.arguments, strict=True)
-        own = step.given({one: other for one, other in pairs if not isinstance(one, int)})  # type: ignore[misc]  # both are variables
-        kept = {name: twin.after[name] for name in plain.before}
-        _want(digest(twin.guard) == digest(own.guard), f"changes when {step} is enabled")
-        _want(digest(kept) == digest(own.after), f"changes what {step} does")
-        twins.append(replace(twin, is_safe=own.is_safe, has_no_error=own.has_no_error))
-    return twins
+        _want(str(step) in steps_by_name, f"removes {step}")
+        extended_step = steps_by_name[str(step)]
+        # Each system has its own variables for arguments. Use the same variables in both steps, so that they compare.
+        pairs = zip(step.arguments, extended_step.arguments, strict=True)
+        base_step = step.given({old: new for old, new in pairs if not isinstance(old, int)})  # type: ignore[misc]  # both are variables
+        base_variables_after = {name: extended_step.after[name] for name in plain.before}
+        _want(digest(extended_step.guard) == digest(base_step.guard), f"changes when {step} is enabled")
+        _want(digest(base_variables_after) == digest(base_step.after), f"changes what {step} does")
+        matched_steps.append(replace(extended_step, is_safe=base_step.is_safe, has_no_error=base_step.has_no_error))
+    return matched_steps

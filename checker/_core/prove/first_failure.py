@@ -1,4 +1,9 @@
-"""Finds a counterexample to induction without a whole proof. It guides searches and reports, and proves nothing."""
+"""Finds counterexamples to induction (CTIs) without running a whole proof.
+
+A CTI is a state in which all claims (lemmas and invariants) hold, with a step that makes one of them false. The state
+may be unreachable, so a CTI only suggests a bug. `rounds.py` uses a CTI to give up early, and `_decide/methods/` to
+choose bounds for a search and to explain a failed proof. Nothing here proves a claim.
+"""
 
 from __future__ import annotations
 
@@ -15,23 +20,26 @@ from tidegauge.model.language.protocol import Predicate, Protocol, Step
 def first_failure(
     protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
 ) -> Dropped | None:
-    """Return the first of the `failures`, if there is one."""
+    """Return the first counterexample to induction, if there is any."""
     return next(failures(protocol, claims, steps, assumed), None)
 
 
 def failures(
     protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
 ) -> Iterator[Dropped]:
-    """Yield each claim that one of the steps may break, from a state in which the claims and the `assumed` hold.
+    """Yield each claim that one of the steps may break, from a state in which the claims and `assumed` hold.
 
-    No claim is dropped on the way, so no failure is a consequence of another.
+    Each result is a `Dropped` record with the claim's name, the state and the step. It has no state if the solver gave
+    up. All claims stay assumed throughout, so no failure is a consequence of another.
     """
-    known = conjunction((normal_form(protocol.cells), *(each.expr for each in assumed)))
-    problem = Problem.of(protocol.cells, steps, known, claims, BUDGET)
+    # The normal form says that the unused slots of sequences hold the lowest value.
+    assumptions = conjunction((normal_form(protocol.cells), *(predicate.expr for predicate in assumed)))
+    problem = Problem.of(protocol.cells, steps, assumptions, claims, BUDGET)
     with StepPool(problem, 1) as pool:
         for step in steps:
-            broken = pool.check([step.number], kept=tuple(range(len(claims))))
-            for index, state in broken.items():
+            broken_claims = pool.check([step.number], kept=tuple(range(len(claims))))
+            for index, state in broken_claims.items():
+                # The index `DOMAINS` means that the step assigns a value outside a variable's range.
                 name = IN_DOMAINS if index == DOMAINS else claims[index].name
                 reason = Reason.UNKNOWN if state is None else Reason.NOT_INDUCTIVE
                 yield Dropped(name, reason, state, step.number, (problem.known, *problem.claims))

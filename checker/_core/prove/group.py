@@ -1,11 +1,13 @@
-"""Symmetry groups: the product of the full permutation groups of components.
+"""The symmetry groups by which searches and proofs skip equivalent states and steps.
 
-A *scalarset* is a set of numbered members, such as the replicas A, B and C. A *component* is a part of it whose members
-are interchangeable. If only B and C are, the group has two elements: the identity, and their swap.
+A scalarset is a set of numbered members, such as the replicas A, B and C (Ip and Dill, "Better Verification Through
+Symmetry"). A `Component` is a part of it whose members are interchangeable, and a `Group` permutes each of its
+components freely. `certificate.py` computes the group from the permutations that were proved. If only B and C are
+interchangeable, the group has two elements: the identity, and their swap.
 
->>> group = Group((Component("Replica", (1, 2)),), (Scalarset("Replica", 3),))
->>> group.name, group.order, [permutation.image for permutation in group.transpositions()]
-('Sym(B, C)', 2, [(0, 2, 1)])
+    >>> group = Group((Component("Replica", (1, 2)),), (Scalarset("Replica", 3),))
+    >>> group.name, group.order, [permutation.image for permutation in group.transpositions()]
+    ('Sym(B, C)', 2, [(0, 2, 1)])
 """
 
 from __future__ import annotations
@@ -22,7 +24,7 @@ from tidegauge.model.language.protocol import Permutation
 
 @dataclass(frozen=True, slots=True)
 class Component:
-    """Members of one scalarset, ascending, at least two, that may be permuted arbitrarily."""
+    """At least two members of one scalarset, in ascending order, that may be permuted arbitrarily."""
 
     scalarset: str
     members: tuple[int, ...]
@@ -36,17 +38,18 @@ class Component:
 class Group:
     """The product of the full permutation groups of disjoint components.
 
-    `scalarsets` are those of the protocol; without them, each is taken to end with its last member mentioned here.
+    `scalarsets` are the protocol's. If they are omitted, a scalarset is taken to end with its last member in a
+    component.
     """
 
     components: tuple[Component, ...] = ()
     scalarsets: tuple[Scalarset, ...] = ()
 
     def __post_init__(self) -> None:
-        members = [(part.scalarset, member) for part in self.components for member in part.members]
+        members = [(component.scalarset, member) for component in self.components for member in component.members]
         if len(set(members)) != len(members):
             raise InternalError(f"the components {self.components} overlap")
-        if any(part.members[-1] >= self._count(part.scalarset) for part in self.components):
+        if any(component.members[-1] >= self._count(component.scalarset) for component in self.components):
             raise InternalError(f"the components {self.components} name strangers")
 
     @property
@@ -56,7 +59,7 @@ class Group:
     @property
     def order(self) -> int:
         """The number of the group's elements."""
-        return prod(factorial(len(part.members)) for part in self.components)
+        return prod(factorial(len(component.members)) for component in self.components)
 
     @property
     def name(self) -> str:
@@ -65,30 +68,32 @@ class Group:
         It is `Sym(3)` for the whole of the only scalarset. Others are `Sym(B, C)`, `Sym(Replica: A, B) x Sym(Client)`
         and `trivial`.
         """
-        return " x ".join(f"Sym({self._part_name(part)})" for part in self.components) or "trivial"
+        return " x ".join(f"Sym({self._part_name(component)})" for component in self.components) or "trivial"
 
-    def _part_name(self, part: Component) -> str:
-        has_one_scalarset = len(self.scalarsets or {each.scalarset for each in self.components}) == 1
-        count = self._count(part.scalarset)
-        if len(part.members) == count:
-            return str(count) if has_one_scalarset else part.scalarset
-        members = Scalarset(part.scalarset, count).members
-        names = ", ".join(members[member] for member in part.members)
-        return names if has_one_scalarset else f"{part.scalarset}: {names}"
+    def _part_name(self, component: Component) -> str:
+        has_one_scalarset = (
+            len(self.scalarsets or {other_component.scalarset for other_component in self.components}) == 1
+        )
+        count = self._count(component.scalarset)
+        if len(component.members) == count:
+            return str(count) if has_one_scalarset else component.scalarset
+        members = Scalarset(component.scalarset, count).members
+        names = ", ".join(members[member] for member in component.members)
+        return names if has_one_scalarset else f"{component.scalarset}: {names}"
 
     def __contains__(self, permutation: Permutation) -> bool:
         """Whether the permutation moves members only within their components."""
-        parts = (part for part in self.components if part.scalarset == permutation.scalarset)
-        component_of = {member: part.members for part in parts for member in part.members}
+        own_components = (component for component in self.components if component.scalarset == permutation.scalarset)
+        component_of = {member: component.members for component in own_components for member in component.members}
         moves = ((member, image) for member, image in enumerate(permutation.image) if member != image)
         return all(image in component_of.get(member, ()) for member, image in moves)
 
     def transpositions(self) -> tuple[Permutation, ...]:
         """Return the swaps of consecutive members of each component. They generate the group."""
         return tuple(
-            swap(part.scalarset, self._count(part.scalarset), one, other)
-            for part in self.components
-            for one, other in pairwise(part.members)
+            swap(component.scalarset, self._count(component.scalarset), first, second)
+            for component in self.components
+            for first, second in pairwise(component.members)
         )
 
     def elements(self) -> Iterator[tuple[Permutation, ...]]:
@@ -96,21 +101,21 @@ class Group:
 
         An element is one permutation for each component. These may be applied in any order.
         """
-        return product(*(self._arrangements(part) for part in self.components))
+        return product(*(self._arrangements(component) for component in self.components))
 
-    def _arrangements(self, part: Component) -> Iterator[Permutation]:
+    def _arrangements(self, component: Component) -> Iterator[Permutation]:
         """Yield each permutation that moves only members of this component."""
-        for arrangement in permutations(part.members):
-            image = list(range(self._count(part.scalarset)))
-            for member, target in zip(part.members, arrangement, strict=True):
+        for arrangement in permutations(component.members):
+            image = list(range(self._count(component.scalarset)))
+            for member, target in zip(component.members, arrangement, strict=True):
                 image[member] = target
-            yield Permutation(part.scalarset, tuple(image))
+            yield Permutation(component.scalarset, tuple(image))
 
     def _count(self, scalarset: str) -> int:
         """Return the number of members of a scalarset, or 0 if the protocol has none of that name."""
         if self.scalarsets:
-            return next((each.count for each in self.scalarsets if each.name == scalarset), 0)
-        return max(part.members[-1] + 1 for part in self.components if part.scalarset == scalarset)
+            return next((declared.count for declared in self.scalarsets if declared.name == scalarset), 0)
+        return max(component.members[-1] + 1 for component in self.components if component.scalarset == scalarset)
 
 
 def swap(scalarset: str, count: int, one: int, other: int) -> Permutation:
@@ -144,8 +149,8 @@ def components(scalarset: Scalarset, proved: Iterable[Permutation]) -> Iterator[
 
 def connected(count: int, edges: Iterable[tuple[int, int]]) -> tuple[tuple[int, ...], ...]:
     """Return the connected components of a graph on 0..count-1, each ascending, ordered by their first members."""
-    label = list(range(count))  # for each node, the least node of its component so far
-    for one, other in edges:
-        kept, dropped = sorted((label[one], label[other]))
-        label = [kept if each == dropped else each for each in label]
-    return tuple(tuple(m for m in range(count) if label[m] == kept) for kept in sorted(set(label)))
+    roots = list(range(count))  # for each node, the least node of its component so far
+    for first, second in edges:
+        root, merged_root = sorted((roots[first], roots[second]))
+        roots = [root if old_root == merged_root else old_root for old_root in roots]
+    return tuple(tuple(node for node in range(count) if roots[node] == root) for root in sorted(set(roots)))

@@ -1,7 +1,8 @@
-"""The type-correct states in the order encoding, and z3's SAT core to decide claims about them.
+"""Decides claims about all type-correct states with z3's SAT core, for protocols whose numbers are small.
 
-The *order encoding* (`circuit.py`) writes a number as the Booleans x >= 1, x >= 2 and so on. Both classes here replace
-only the encoding in their base classes, which use bit-vectors. So the proof of symmetry works with either.
+`equivariance.py` prefers this for the proof of symmetry. It uses the order encoding, which writes a number as the
+Booleans x >= 1, x >= 2 and so on, in a circuit that shares equal gates. Both classes here replace only the encoding of
+their base classes, which use bit-vectors, so the proof is written once for either.
 """
 
 from __future__ import annotations
@@ -24,11 +25,11 @@ from tidegauge.model.language.protocol import State
 
 
 class InOrderEncoding(TypeCorrect):
-    """`TypeCorrect`, with the order encoding in place of bit-vectors. Raises `TooWide`."""
+    """All type-correct states, in the order encoding. Raises `TooWide` if a number has too many values."""
 
     @cached_property
     def _context(self) -> Any:
-        """One for all solvers, since making a context takes as long as a small proof."""
+        """The z3 context that all solvers share, since making a context takes as long as a small proof."""
         return z3.Context()
 
     def _arbitrary(self, _further: Iterable[Expr], /) -> Any:
@@ -51,7 +52,8 @@ class _ClauseSolver(Solver):
         self._context = context
 
     def prove(self, claim: Literal) -> Answer:
-        self._left -= 1  # no question is free, not even one that structural hashing has settled
+        # Every question costs something, even if building the circuit has already reduced it to `TRUE`.
+        self._left -= 1
         if self._left < 1:
             return Unknown(BUDGET_SPENT)
         if claim == TRUE:
@@ -69,6 +71,8 @@ class _ClauseSolver(Solver):
 
     def _read(self, model: Any) -> State:
         """Read the state from a model. z3 names each variable of a DIMACS text by its number."""
-        symbols = (z3.Z3_get_decl_name(self._context.ref(), each.ast) for each in model if z3.is_true(model[each]))
-        true = {z3.Z3_get_symbol_int(self._context.ref(), symbol) for symbol in symbols}
-        return self._clauses.state(self._symbolic.values, true)
+        symbols = (
+            z3.Z3_get_decl_name(self._context.ref(), variable.ast) for variable in model if z3.is_true(model[variable])
+        )
+        true_variables = {z3.Z3_get_symbol_int(self._context.ref(), symbol) for symbol in symbols}
+        return self._clauses.state(self._symbolic.values, true_variables)

@@ -1,13 +1,13 @@
-"""The induction checker: the largest inductive subset of some candidate predicates (the Houdini algorithm).
+"""Finds the largest inductive subset of some candidate predicates, by SAT at fixed bounds.
 
-Candidates that are false initially are dropped. Then any that a step can break, from a state in which all remaining
-candidates hold, are dropped, until no step breaks any. What is left holds in every reachable state. A step that assigns
-a value outside its domain is a model error and has no successor; whether that can happen is proved separately.
+This is the Houdini algorithm (Flanagan and Leino, "Houdini, an Annotation Assistant for ESC/Java"). Candidates that are
+false initially are dropped. Then any candidate that a step can break, from a state in which all remaining candidates
+hold, is dropped, until no step breaks any. What is left holds in every reachable state, and the certificate says so.
+`rounds.py` calls this to prove invariants, and `reductions/selection.py` to prove the lemmas of reductions.
 
-A *claim* is a candidate, or the *normal form* of sequences: that their unused places hold the lowest value. `given` is
-an earlier certificate, whose invariant is `known` and may be assumed. `now` is the arbitrary state before a step, as a
-SAT circuit, and to *lower* an expression is to add it to that circuit. The *orbit* of a step is the steps that differ
-from it only in the names of replicas.
+The claims of a proof are the candidates and the normal form of sequences, which says that unused slots hold the lowest
+value. A step that assigns a value outside a variable's domain is a model error and has no successor. Whether that can
+happen is proved separately.
 """
 
 from __future__ import annotations
@@ -82,7 +82,7 @@ class InductionCertificate:
     group: Group
     steps_checked: int
     issuer: InitVar[object]
-    #: The state that the proof was about, so that the next proof need not lower the lemmas again. Copies have none.
+    #: The SAT encoding of an arbitrary state, which spares the next proof from encoding the lemmas. Copies have none.
     _now: Symbolic | None = field(default=None, kw_only=True, compare=False, repr=False)
 
     def __post_init__(self, issuer: object) -> None:
@@ -99,7 +99,7 @@ class InductionCertificate:
 
     @property
     def names(self) -> tuple[str, ...]:
-        return tuple(each.name for each in self.proved)
+        return tuple(claim.name for claim in self.proved)
 
     def require_for(self, protocol: Protocol) -> None:
         """Raise `InternalError` if this certificate is for another protocol."""
@@ -119,50 +119,52 @@ def prove_inductive(
     cache: Cache = NO_CACHE,
     _on_drop: Callable[[], None] | None = None,
 ) -> InductionCertificate:
-    """Prove the largest subset of the candidates that is inductive together with what is `given`.
+    """Prove the largest subset of the candidates that is inductive, assuming the earlier certificate `given`.
 
-    `budget` is in conflicts for each question. With `symmetry`, one step stands for all that are proved to differ from
-    it in names only. The result does not depend on the number of `workers`, or on the steps that the `cache` holds.
-    Raises `TooWide`.
+    `budget` is in SAT conflicts for each question. With `symmetry`, one step stands for its orbit: all steps that are
+    proved to differ from it only in the names of replicas. The result does not depend on the number of `workers`, or on
+    what the `cache` holds. Raises `TooWide` if a number has too many values to encode.
     """
     if given is not None:
         given.require_for(protocol)
-    known = _claim("what is already proved", given.invariant if given else TRUE)
-    # A candidate like any other: it is never assumed unproved.
-    normal = _claim(NORMAL_FORM, normal_form(protocol.cells))
+    already_proved = _claim("what is already proved", given.invariant if given else TRUE)
+    # The normal form is a candidate like any other, so it is never assumed unproved.
+    normal_form_claim = _claim(NORMAL_FORM, normal_form(protocol.cells))
     candidates = tuple(candidates)
-    claims, dropped = _true_initially(protocol, (normal, *candidates))
+    claims, false_initially = _true_initially(protocol, (normal_form_claim, *candidates))
 
-    # The hypothesis is lowered first, so that its gates have the same numbers here as in a worker.
-    now = arbitrary(protocol.cells)
-    for each in (known, *claims):
-        now.holds(each.expr)
+    # The hypothesis is encoded first, so that its gates have the same numbers here as in a worker.
+    any_state = arbitrary(protocol.cells)
+    for claim in (already_proved, *claims):
+        any_state.holds(claim.expr)
     steps = protocol.steps
     group = Group()
     if symmetry:
-        with now.scratch():
-            group = symmetry_of(_to_prove_symmetric(protocol, given, known, claims), budget, now, cache)
+        with any_state.scratch():
+            group = symmetry_of(_to_prove_symmetric(protocol, given, already_proved, claims), budget, any_state, cache)
         steps = one_of_each_orbit(protocol, group)
 
-    problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
-    with StepPool(problem, workers, now=now) as pool:
+    problem = Problem.of(protocol.cells, steps, already_proved.expr, claims, budget)
+    with StepPool(problem, workers, now=any_state) as pool:
         checker = StepCache(cache, problem, pool) if cache.directory else pool
-        kept, broken, out_of_domain = _fixed_point(protocol, steps, known.expr, claims, checker, observer, _on_drop)
+        surviving_claims, not_inductive, out_of_domain = _fixed_point(
+            protocol, steps, already_proved.expr, claims, checker, observer, _on_drop
+        )
 
-    proved = tuple(each for each in kept if each is not normal)
-    lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
-    named = {each.name: each for each in candidates}
+    proved = tuple(claim for claim in surviving_claims if claim is not normal_form_claim)
+    failures = (failure for failure in (*false_initially, *not_inductive) if failure.name != NORMAL_FORM)
+    candidates_by_name = {claim.name: claim for claim in candidates}
     return InductionCertificate(
         protocol.content_hash,
         proved=(*given.proved, *proved) if given else proved,
-        dropped=tuple(_at_its_step(protocol, each, named[each.name]) for each in lost),
-        invariant=conjunction(each.expr for each in (known, *kept)),
-        normal_form=normal in kept,
+        dropped=tuple(_at_its_step(protocol, failure, candidates_by_name[failure.name]) for failure in failures),
+        invariant=conjunction(claim.expr for claim in (already_proved, *surviving_claims)),
+        normal_form=normal_form_claim in surviving_claims,
         out_of_domain=out_of_domain,
         group=group,
         steps_checked=len(steps),
         issuer=_ISSUER,
-        _now=now,
+        _now=any_state,
     )
 
 
@@ -179,39 +181,46 @@ def with_consequences(
     That takes one question for a candidate, where induction takes one for each step.
     """
     given.require_for(protocol)
-    now = _now or arbitrary(protocol.cells)  # not the certificate's own, which other threads may be using
-    with now.scratch(), SatSolver(now, budget) as solver:
-        solver.assume(now.holds(given.invariant))
-        implied = [each for each in candidates if solver.prove_each(now.holds(each.expr)) == Proved()]
+    any_state = _now or arbitrary(protocol.cells)  # not the certificate's own, which other threads may be using
+    with any_state.scratch(), SatSolver(any_state, budget) as solver:
+        solver.assume(any_state.holds(given.invariant))
+        implied = [claim for claim in candidates if solver.prove_each(any_state.holds(claim.expr)) == Proved()]
     return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
 
 
 def without_history(
-    plain: Protocol, rich: Protocol, given: InductionCertificate, candidates: Iterable[Predicate]
+    plain: Protocol, extended: Protocol, given: InductionCertificate, candidates: Iterable[Predicate]
 ) -> InductionCertificate | None:
-    """Turn a proof about `rich`, which is `plain` with history, into one about `plain`.
+    """Turn a proof about `extended`, which is `base` with added history variables, into a proof about `base`.
 
-    The result has those candidates that the proof implies and that do not read the history. There is none if a value
-    may leave its domain, since the history could then block a step.
+    The result has the candidates that the proof implies and that do not read the history. Return None if a value may
+    leave its domain, since the history could then block a step.
     """
-    want_erasable(plain, rich)
-    given.require_for(rich)
+    want_erasable(plain, extended)
+    given.require_for(extended)
     if not given.in_domains:
         return None
-    count = len(plain.cells)
-    normal = _claim(NORMAL_FORM, normal_form(plain.cells))
-    asked = [each for each in (normal, *candidates) if all(cell < count for cell in cells_read(each.expr))]
+    # A cell is a scalar state variable. The history's cells are numbered after all others.
+    base_cell_count = len(plain.cells)
+    normal_form_claim = _claim(NORMAL_FORM, normal_form(plain.cells))
+    base_claims = [
+        claim
+        for claim in (normal_form_claim, *candidates)
+        if all(cell < base_cell_count for cell in cells_read(claim.expr))
+    ]
     # Only what the proof does not have already needs a question to the solver.
-    known = {each.expr for each in given.proved}
-    implied = with_consequences(rich, given, [each for each in asked if each.expr not in known], _now=given._now)
-    true = {each.expr for each in implied.proved}
-    shown = [each for each in asked if each.expr in true]
+    proved_exprs = {claim.expr for claim in given.proved}
+    enlarged = with_consequences(
+        extended, given, [claim for claim in base_claims if claim.expr not in proved_exprs], _now=given._now
+    )
+    true_exprs = {claim.expr for claim in enlarged.proved}
+    proved_claims = [claim for claim in base_claims if claim.expr in true_exprs]
     return InductionCertificate(
         plain.content_hash,
-        proved=tuple(each for each in shown if each is not normal),
+        proved=tuple(claim for claim in proved_claims if claim is not normal_form_claim),
         dropped=(),
-        invariant=conjunction(each.expr for each in shown),
-        normal_form=normal in shown,
+        invariant=conjunction(claim.expr for claim in proved_claims),
+        normal_form=normal_form_claim in proved_claims,
         out_of_domain=None,
         group=Group(),
         steps_checked=given.steps_checked,
@@ -231,22 +240,26 @@ def _to_prove_symmetric(
 
     Each claim must be symmetric by itself, so that any subset of them is too.
     """
-    everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
+    with_hypothesis = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
     if given and is_whole(protocol, given.group):
-        # The given proof has shown that every permutation preserves the steps and what is known.
-        return replace(everything, steps=(), invariants=tuple(claims))
-    return everything
+        # The earlier proof has shown that every permutation preserves the steps and its own invariant.
+        return replace(with_hypothesis, steps=(), invariants=tuple(claims))
+    return with_hypothesis
 
 
 def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[list[Predicate], list[Dropped]]:
     """Split the claims into those that hold in every initial state, and those that are dropped."""
-    kept = list(claims)
+    surviving_claims = list(claims)
     dropped = []
     for state in protocol.initial:
         memo: Memo = {}
-        dropped += [Dropped(each.name, Reason.INITIAL, state) for each in kept if not evaluate(each.expr, state, memo)]
-        kept = [each for each in kept if evaluate(each.expr, state, memo)]
-    return kept, dropped
+        dropped += [
+            Dropped(claim.name, Reason.INITIAL, state)
+            for claim in surviving_claims
+            if not evaluate(claim.expr, state, memo)
+        ]
+        surviving_claims = [claim for claim in surviving_claims if evaluate(claim.expr, state, memo)]
+    return surviving_claims, dropped
 
 
 def one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
@@ -257,8 +270,8 @@ def one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
     swaps = group.transpositions()
 
     def is_first(step: Step) -> bool:
-        twins = (protocol.permuted_step(step, swap) for swap in swaps)
-        return all(twin is None or twin.number >= step.number for twin in twins)
+        images = (protocol.permuted_step(step, swap) for swap in swaps)
+        return all(image is None or image.number >= step.number for image in images)
 
     return tuple(filter(is_first, protocol.steps))
 
@@ -277,33 +290,35 @@ def _fixed_point(
     Return those claims, the dropped ones, and the first step that may leave a domain.
     """
     order = _spread(steps)
-    kept = tuple(range(len(claims)))
+    surviving = tuple(range(len(claims)))
     dropped: list[Dropped] = []
     out_of_domain = None
-    done = 0  # this many steps of `order` preserve the claims that are kept now
-    rounds = 1
-    while done < len(order):
-        observer.done(done, len(order), f"steps of round {rounds}")
+    checked_count = 0  # this many steps of `order` preserve the surviving claims
+    round_number = 1
+    while checked_count < len(order):
+        observer.done(checked_count, len(order), f"steps of round {round_number}")
         if observer.interrupted():
             raise KeyboardInterrupt
-        failures = pool.check(order[done:], kept)
-        step = protocol.steps[order[done]]
-        assumed = [known, *(claims[index].expr for index in kept)]
+        failures = pool.check(order[checked_count:], surviving)
+        step = protocol.steps[order[checked_count]]
+        hypothesis = [known, *(claims[index].expr for index in surviving)]
         if DOMAINS in failures:
-            out_of_domain = out_of_domain or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
-        if broken := [index for index in kept if index in failures]:
+            out_of_domain = out_of_domain or _confirmed(protocol, step, hypothesis, None, failures[DOMAINS])
+        if broken_indices := [index for index in surviving if index in failures]:
             if on_drop:
                 on_drop()
-            dropped += [_confirmed(protocol, step, assumed, claims[index], failures[index]) for index in broken]
-            kept = tuple(index for index in kept if index not in failures)
+            dropped += [
+                _confirmed(protocol, step, hypothesis, claims[index], failures[index]) for index in broken_indices
+            ]
+            surviving = tuple(index for index in surviving if index not in failures)
             # The hypothesis is weaker now, so every step must be checked again. This one is likely to break more, so it
             # comes first, and those just checked come last.
-            order = [*order[done:], *order[:done]]
-            done = 0
-            rounds += 1
+            order = [*order[checked_count:], *order[:checked_count]]
+            checked_count = 0
+            round_number += 1
         else:
-            done += 1
-    return [claims[index] for index in kept], dropped, out_of_domain
+            checked_count += 1
+    return [claims[index] for index in surviving], dropped, out_of_domain
 
 
 def _spread(steps: Sequence[Step]) -> list[int]:
@@ -315,34 +330,34 @@ def _spread(steps: Sequence[Step]) -> list[int]:
 
 
 def _confirmed(
-    protocol: Protocol, step: Step, assumed: Sequence[Expr], claim: Predicate | None, state: State | None
+    protocol: Protocol, step: Step, hypothesis: Sequence[Expr], claim: Predicate | None, state: State | None
 ) -> Dropped:
-    """Describe a failure, once the evaluator agrees with the solver's `state`.
+    """Describe a failure, after checking the solver's `state` by evaluating the step in plain Python.
 
-    Without a `claim`, the step leaves a domain. Without a `state`, the solver gave up.
+    Without a `claim`, the failure is that the step leaves a domain. Without a `state`, the solver gave up.
     """
     name = claim.name if claim else IN_DOMAINS
     if state is None:
         return Dropped(name, Reason.UNKNOWN, None, step.number)
     memo: Memo = {}
-    if not (breaks(protocol, step, claim, state) and all(evaluate(each, state, memo) for each in assumed)):
+    if not (breaks(protocol, step, claim, state) and all(evaluate(expr, state, memo) for expr in hypothesis)):
         raise InternalError(f"the SAT solver refutes {name} with the state {state}, and the evaluator disagrees")
-    return Dropped(name, Reason.NOT_INDUCTIVE, state, step.number, tuple(assumed))
+    return Dropped(name, Reason.NOT_INDUCTIVE, state, step.number, tuple(hypothesis))
 
 
 def _at_its_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
-    """Make the failure of a step invariant point to the step that violates it.
+    """Make the failure of an invariant about steps (not states) point to the step that violates it.
 
-    The solver sees it as "no step from this state violates it", so it drops it one step earlier, on reaching such a
-    state. Other failures are returned as they are.
+    The solver sees such an invariant as "no step from this state violates it". So the invariant fails one step early,
+    on reaching such a state. Other failures are returned as they are.
     """
     if not isinstance(claim, StepInvariant) or dropped.state is None:
         return dropped
     state = dropped.state
     if dropped.step is not None:
         state = apply(protocol, protocol.steps[dropped.step], state)
-    step = next(each for each in protocol.steps if evaluate(claim.violation(each), state))
-    assumed = tuple(each for each in dropped.assumed if evaluate(each, state))
+    step = next(step for step in protocol.steps if evaluate(claim.violation(step), state))
+    assumed = tuple(expr for expr in dropped.assumed if evaluate(expr, state))
     return Dropped(claim.name, Reason.NOT_INDUCTIVE, state, step.number, assumed)
 
 

@@ -1,9 +1,9 @@
-"""Asks which claims one step can break, in this process or ahead of time in several others.
+"""Asks a SAT solver which claims (lemmas and invariants) one step can break, in this process or in several workers.
 
-Each question starts from the same circuit and a new solver, so its answer is the same wherever it is asked.
-
-A *claim* is a lemma or an invariant, and is known here by its index in `Problem.claims`. `kept` has the indices of
-those that induction has not dropped. Each is assumed before the step, and must hold after it.
+This is the inner question of the Houdini loop in `induction.py`, which drops each broken claim and asks again. A claim
+goes by its index in `Problem.claims`. The claims that survive so far are assumed before the step, and must hold after
+it. Workers check later steps ahead of time, in case the current step breaks nothing. Each question starts from the same
+circuit and a new solver, so its answer is the same wherever it is asked.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from tidegauge.model.language.protocol import Cell, Predicate, State, Step
 
 #: For the index of each claim that fails, a state from which the step breaks it, or None if the solver gave up.
 Failures: TypeAlias = dict[int, State | None]
-#: For each step, the claims that it is not yet known to preserve. It is None if nothing is known.
+#: For each step, the claims that are left to prove because the cache does not cover them. None means all claims.
 Left: TypeAlias = Mapping[int, Sequence[int]] | None
 #: The index of the claim that the step assigns nothing outside a domain.
 DOMAINS: Final = -1
@@ -41,7 +41,8 @@ _Question: TypeAlias = tuple[int, tuple[int, ...]]  # a step's number, and the c
 class Problem:
     """The part of a protocol that the questions need. Unlike a protocol, it can be sent to another process.
 
-    `steps` has the guard and the updates of each step, by its number. `known` is proved already, and is assumed.
+    `cells` are the scalar state variables, and `steps` has the guard and the updates of each step, by its number.
+    `known` is an invariant that is proved already, and is assumed. `budget` is in SAT conflicts for each question.
     """
 
     cells: tuple[Cell, ...]
@@ -54,10 +55,10 @@ class Problem:
     def of(
         cls, cells: tuple[Cell, ...], steps: Sequence[Step], known: Expr, claims: Sequence[Predicate], budget: int
     ) -> Problem:
-        plain = {}
+        step_exprs = {}
         for step in steps:
-            plain[step.number] = step.enabled, {each.cell: each.value for each in step.updates}
-        return cls(cells, plain, known, tuple(each.expr for each in claims), budget)
+            step_exprs[step.number] = step.enabled, {update.cell: update.value for update in step.updates}
+        return cls(cells, step_exprs, known, tuple(claim.expr for claim in claims), budget)
 
     def expressions(self) -> list[Expr]:
         """Return every expression of the problem."""
@@ -75,7 +76,7 @@ class Problem:
 
 
 class _Checker:
-    """Checks one step at a time. The claims with the indices `kept` are both assumed before it and asked after it."""
+    """Checks one step at a time, from an arbitrary state in which the `surviving` claims hold."""
 
     def __init__(self, problem: Problem, now: Symbolic | None = None) -> None:
         self.problem = problem
@@ -87,8 +88,8 @@ class _Checker:
     def check(self, step: int, kept: tuple[int, ...], left: Left) -> Failures:
         """Return what the step breaks.
 
-        The quick check asks only what is `left`. If it fails, everything is asked, so that the states in the failures
-        do not depend on the cache.
+        The quick check asks only about the `uncached` claims. If it fails, everything is asked, so that the states in
+        the failures do not depend on the cache.
         """
         goals = left[step] if left else (DOMAINS, *kept)
         if self._confirms(step, kept, goals):
@@ -100,23 +101,23 @@ class _Checker:
 
     def _confirms(self, step: int, kept: tuple[int, ...], goals: Sequence[int]) -> bool:
         """Whether MiniSat quickly shows that the goals hold after the step."""
-        now = self.now
+        state = self.now
         guard, updates = self.problem.steps[step]
         if kept not in self._hypotheses:  # only the latest is worth keeping, since claims are never added
-            self._hypotheses = {kept: Hypothesis(now.circuit, self._assumed(kept))}
-        with now.scratch():
-            after = now.after(updates)
+            self._hypotheses = {kept: Hypothesis(state.circuit, self._assumed(kept))}
+        with state.scratch():
+            after = state.after(updates)
             claims = self.problem.claims
-            wanted = (after.in_domains() if index == DOMAINS else after.holds(claims[index]) for index in goals)
-            return self._hypotheses[kept].confirms(now.holds(guard), wanted, self.problem.budget)
+            goal_literals = (after.in_domains() if index == DOMAINS else after.holds(claims[index]) for index in goals)
+            return self._hypotheses[kept].confirms(state.holds(guard), goal_literals, self.problem.budget)
 
     def _failures(self, step: int, kept: tuple[int, ...]) -> Failures:
         """Ask CaDiCaL about the domains and each claim, and return those that are not proved."""
-        now = self.now
+        state = self.now
         guard, updates = self.problem.steps[step]
-        with now.scratch(), SatSolver(now, self.problem.budget) as solver:
-            solver.assume(now.holds(guard), *self._assumed(kept))
-            after = now.after(updates)
+        with state.scratch(), SatSolver(state, self.problem.budget) as solver:
+            solver.assume(state.holds(guard), *self._assumed(kept))
+            after = state.after(updates)
             answers = {DOMAINS: solver.prove_each(after.in_domains())}
             solver.assume(after.in_domains())  # a step that leaves a domain has no successor
             for index in kept:
@@ -131,7 +132,8 @@ class _Checker:
 class StepPool:
     """Answers questions about one problem with up to `workers` processes, which end with the `with` block.
 
-    `now`, if given, is an arbitrary state. Its circuit must have what is known and then the claims, as a worker's has.
+    `now` is an encoding of an arbitrary state to reuse. Its circuit must have encoded `problem.known` and then the
+    claims, in the same order as a worker does.
     """
 
     def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
@@ -148,10 +150,12 @@ class StepPool:
         self._team.kill()
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...], left: Left = None) -> Failures:
-        """Return what the first of the steps breaks. Idle workers start on the others, in case it breaks nothing."""
+        """Return which of the surviving claims (`kept`) the first step breaks. Idle workers start on the other
+        steps.
+        """
         work = len(self._local.now.circuit.gates) * len(steps)
         is_worth_sharing = work >= WORTH_SHARING and len(steps) > 1
-        # Workers that have started stay in use. If one fails, `_collect` sets their number to 1, which ends the loop.
+        # Workers that have started stay in use. If a worker fails, `_workers` becomes 1, which ends the loop.
         while self._workers > 1 and (self._asked or is_worth_sharing):
             number = self._asked.get((steps[0], kept), -1)  # -1 until the question is handed out
             if number in self._answers:
@@ -163,13 +167,13 @@ class StepPool:
     def _hand_out(self, steps: Sequence[int], kept: tuple[int, ...], left: Left) -> None:
         """Give each idle worker the next question that has not been asked, and an equal share of the free memory."""
         limit = Lookout.current.most_memory if Lookout.current else None
-        share = None if limit is None else (limit - resident_memory()) // self._workers
+        memory_share = None if limit is None else (limit - resident_memory()) // self._workers
         for step in steps:
             if len(self._team.busy) >= self._workers:
                 return
             if (step, kept) not in self._asked:
                 number = self._asked[step, kept] = len(self._asked)
-                self._team.begin(number, (self._local.problem.pickled, step, kept, left, share))
+                self._team.begin(number, (self._local.problem.pickled, step, kept, left, memory_share))
 
     def _collect(self) -> None:
         """Take the workers' answers. If one dies, fails or exceeds its memory, this process carries on alone."""

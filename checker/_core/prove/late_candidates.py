@@ -1,10 +1,9 @@
 """Guesses `@late` declarations for an action that has none, by giving it the conditions of other actions.
 
-Such a declaration is a function that says where a step could as well have come earlier, so that a reduced search may
-skip it. A guess is a copy of that function's source, with its parameters renamed to those of the new action.
-`advice.py` tries to prove each, and shows the user the source to paste.
-
-A *mark* is an existing declaration: the function, with the names of the actions that it is about.
+Such a declaration enables partial-order reduction. It is a function that says where a step could as well have come
+earlier, so that a search may skip the step. A guess is a copy of that function's source, with its parameters renamed to
+those of the new action. For example, a condition on `(s, follower)` becomes `restart_is_late(s, broker)` for an action
+`restart(broker)`. `advice.py` tries to prove each guess, and shows the user the source to paste.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ from tidegauge.model.language.reductions import Late, late
 
 @dataclass(frozen=True, slots=True)
 class Candidate:
-    """The `source` of a declaration, and what running it defines."""
+    """A guess: the `source` to paste for the action, and the `declaration` that running this source defines."""
 
     action: str
     source: str
@@ -40,17 +39,17 @@ def is_shipped(mark: Late) -> bool:
 
 
 def candidates(protocol: Protocol, marks: Sequence[Late], action: Action) -> list[Candidate]:
-    """Return the distinct declarations that the `marks` give for this action, in the order of the marks."""
+    """Return the distinct ways to adapt the existing declarations to this action, in the order of the declarations."""
     by_source: dict[str, Candidate] = {}
-    for mark in marks:
-        if not mark.actions:
+    for declaration in marks:
+        if not declaration.actions:
             continue
         with suppress(Exception):  # not every function can be copied: a method, or a default from an outer scope
-            for function in _adapted(protocol, mark, action):
+            for function in _adapted(protocol, declaration, action):
                 source = f'@late("{action.name}")\n{ast.unparse(function)}'
-                names = {**_visible_names(mark), "late": late}
-                exec(source, names)
-                by_source.setdefault(source, Candidate(action.name, source, names[function.name]))
+                namespace = {**_visible_names(declaration), "late": late}
+                exec(source, namespace)
+                by_source.setdefault(source, Candidate(action.name, source, namespace[function.name]))
     return list(by_source.values())
 
 
@@ -61,29 +60,29 @@ def _visible_names(mark: Late) -> dict[str, Any]:
     """
     if is_shipped(mark):
         return {}
-    used = inspect.getclosurevars(mark.function)
-    return {**mark.function.__globals__, **used.nonlocals}
+    closure = inspect.getclosurevars(mark.function)
+    return {**mark.function.__globals__, **closure.nonlocals}
 
 
 def _adapted(protocol: Protocol, mark: Late, action: Action) -> Iterator[ast.FunctionDef]:
     """Yield a copy of the function for each way to rename its parameters to the action's, with the same domains."""
     if (original := _syntax(mark)) is None:
         return
-    domains = {each.name: each.domain for each in protocol.action_named[mark.actions[0]].parameters}
-    old_names = [each.arg for each in original.args.args[1:]]  # the first is the state
+    domains = {parameter.name: parameter.domain for parameter in protocol.action_named[mark.actions[0]].parameters}
+    old_names = [parameter.arg for parameter in original.args.args[1:]]  # the first is the state
     other_names = {node.id for node in ast.walk(original) if isinstance(node, ast.Name)} - set(old_names)
-    for chosen in permutations(action.parameters, len(old_names)):
-        new_for = dict(zip(old_names, chosen, strict=True))
+    for new_parameters in permutations(action.parameters, len(old_names)):
+        replacements = dict(zip(old_names, new_parameters, strict=True))
         # A new name must not hide another name that the function uses.
-        fits = all(domains[name] == new.domain and new.name not in other_names for name, new in new_for.items())
+        fits = all(domains[name] == new.domain and new.name not in other_names for name, new in replacements.items())
         if fits:
             function = deepcopy(original)
             function.name = f"{action.name}_is_late"
             for node in ast.walk(function):
-                if isinstance(node, ast.Name) and node.id in new_for:
-                    node.id = new_for[node.id].name
-                elif isinstance(node, ast.arg) and node.arg in new_for:
-                    node.arg = new_for[node.arg].name
+                if isinstance(node, ast.Name) and node.id in replacements:
+                    node.id = replacements[node.id].name
+                elif isinstance(node, ast.arg) and node.arg in replacements:
+                    node.arg = replacements[node.arg].name
             yield function
 
 

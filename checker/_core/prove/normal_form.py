@@ -1,8 +1,9 @@
-"""The normal form of sequences: every place beyond the length holds the lowest value.
+"""States the normal form of sequences: every slot beyond the length holds the lowest value.
 
-A sequence has cells for its whole capacity. With a capacity of 3, the log [7] is stored as length 1 and the places 7,
-0, 0. Every state of a search should be like that, but a proof starts from any state. So it assumes the normal form,
-once that is shown to be inductive.
+A state is a row of cells, each holding one small integer, and a sequence has cells for its whole capacity. With a
+capacity of 3, the log [7] is stored as length 1 and the slots 7, 0, 0. Every state of a search should be like that, but
+a proof starts from an arbitrary state, which could have 7, 4, 2. So the proofs in this package assume the normal form,
+once they have shown it to be inductive.
 """
 
 from __future__ import annotations
@@ -17,9 +18,9 @@ from tidegauge.model.language.protocol import Cell, Protocol
 
 @dataclass(frozen=True, slots=True)
 class SequencePlace:
-    """A cell that belongs to place `index` of a sequence.
+    """A cell that belongs to slot `index` of a sequence.
 
-    The place is in use if `index` is less than the value of the cell numbered `length`.
+    The slot is in use if `index` is less than the value of the cell numbered `length`.
     """
 
     cell: int
@@ -28,18 +29,18 @@ class SequencePlace:
 
 
 def sequence_places(protocol: Protocol) -> Iterator[SequencePlace]:
-    """Yield each cell of each place of each sequence. A sequence within a sequence yields its cells twice."""
+    """Yield each cell of each slot of each sequence. A sequence within a sequence yields its cells twice."""
     return _places(protocol.cells)
 
 
 def _places(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
-    numbers = {cell.path: cell.number for cell in cells}
+    cell_numbers = {cell.path: cell.number for cell in cells}
     for cell in cells:
         parts = cell.path.parts
         for depth, part in enumerate(parts):
             if isinstance(part, Slot):
-                length = Path((*parts[:depth], Length()))
-                yield SequencePlace(cell.number, numbers[length], part.index)
+                length_path = Path((*parts[:depth], Length()))
+                yield SequencePlace(cell.number, cell_numbers[length_path], part.index)
 
 
 def normal_form(cells: Sequence[Cell]) -> ex.Expr:
@@ -47,7 +48,7 @@ def normal_form(cells: Sequence[Cell]) -> ex.Expr:
 
     def used_or_lowest(place: SequencePlace) -> ex.Expr:
         cell = cells[place.cell]
-        used = ex.less(ex.constant(place.index), cells[place.length].read())
-        return ex.disjunction((used, ex.equal(cell.read(), ex.constant(cell.domain.low, cell.domain.sort))))
+        is_used = ex.less(ex.constant(place.index), cells[place.length].read())
+        return ex.disjunction((is_used, ex.equal(cell.read(), ex.constant(cell.domain.low, cell.domain.sort))))
 
     return ex.conjunction(map(used_or_lowest, _places(cells)))

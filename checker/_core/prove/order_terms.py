@@ -1,8 +1,8 @@
-"""The order encoding of `circuit`, with the interface of `smt.Terms` and `smt.SymbolicState`.
+"""Adapts the SAT circuit's order encoding to the interface of the bit-vector encoding in `smt.py`.
 
-So a claim about symmetry is written once, for this and for bit-vectors. Here, a *term* is a literal of the circuit or
-an integer, which is a list of the literals x >= 1, x >= 2 and so on. A method that returns a `Literal` builds a claim,
-and does not decide it.
+So `symmetry_obligations.py` can state its claims once, for both encodings. Here, a term is a literal of the circuit or
+an integer, which is a list of the literals x >= 1, x >= 2 and so on. A state has one such integer for each cell (scalar
+state variable). A method that returns a `Literal` builds a claim, and does not decide it.
 """
 
 from __future__ import annotations
@@ -19,10 +19,11 @@ from tidegauge.model.language.protocol import Permutation, Protocol, Step
 
 
 class OrderTerms:
-    """Makes the terms of one protocol. Any method that encodes a number may raise `TooWide`."""
+    """Makes the terms of one protocol. Encoding a number raises `TooWide` if it has too many values."""
 
     def __init__(self, protocol: Protocol, circuit: Circuit | None = None) -> None:
         self.protocol = protocol
+        # The cells that are slots of sequences, each with its index and the cell that holds the sequence's length
         self.places = tuple(sequence_places(protocol))
         self.circuit = circuit or Circuit()
 
@@ -32,6 +33,7 @@ class OrderTerms:
 
     def renamed(self, permutation: Permutation, domain: Scalar, value: Integer) -> Integer:
         """Return what a value of `domain` becomes under the permutation. Values outside the domain stay as they are."""
+        # A permutation renames the members of one scalarset, such as the replicas, and no values of other types.
         if domain.sort != permutation.scalarset:
             return value
         image = {code: permutation.code(domain, code) if code in domain.codes() else code for code in value.values}
@@ -91,17 +93,17 @@ class OrderState:
         )
 
     def in_normal_form(self, changed: Collection[int] | None = None) -> Literal:
-        """Return the claim that each place beyond a sequence's length holds the lowest value.
+        """Return the claim that each slot beyond a sequence's length holds the lowest value.
 
-        With `changed`, it is only about the places whose value or whose sequence's length is among those cells.
+        With `changed`, it is only about the slots whose value or whose sequence's length is among those cells.
         """
         cells = self.terms.protocol.cells
         circuit = self.terms.circuit
         return circuit.all_of(
             circuit.implies(
-                -self.cells[place.length].at_least(place.index + 1),  # the place is unused
-                circuit.equal(self.cells[place.cell], constant(cells[place.cell].domain.low)),
+                -self.cells[slot.length].at_least(slot.index + 1),  # the slot is unused
+                circuit.equal(self.cells[slot.cell], constant(cells[slot.cell].domain.low)),
             )
-            for place in self.terms.places
-            if changed is None or place.cell in changed or place.length in changed
+            for slot in self.terms.places
+            if changed is None or slot.cell in changed or slot.length in changed
         )

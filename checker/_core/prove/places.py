@@ -1,6 +1,8 @@
 """Finds the line at which a user's code takes part in an action.
 
-A message about a failed proof points there, since the user cannot change a line of the shipped model.
+A message about a failed proof points there, since the user cannot change a line of the shipped model. For example, if a
+shipped election calls the user's function in its guard, the message names a line of that function. Each part of a
+protocol has its source location in the attribute `place`.
 """
 
 from __future__ import annotations
@@ -12,17 +14,18 @@ from tidegauge.model.language.protocol import Protocol
 
 
 def is_ours(place: SourceLocation | None) -> bool:
-    """Whether the place is known, and is in tidegauge's own code."""
+    """Return whether the location is known, and is in tidegauge's own code."""
     return place is not None and place.is_ours
 
 
 def custom_place(protocol: Protocol, action: str) -> str:
-    """Return where the user defines an action, or else the first line of theirs that it is known to run.
+    """Return, as text for a message, where the user defines an action, or else the first user's line that it is known
+    to run.
 
     The result is empty if there is no such line.
     """
-    places = dict.fromkeys(_places(protocol, action))
-    return next((each.portable for each in places if each is not None and not each.is_ours), "")
+    locations = dict.fromkeys(_places(protocol, action))
+    return next((location.portable for location in locations if location is not None and not location.is_ours), "")
 
 
 def _places(protocol: Protocol, action: str) -> Iterator[SourceLocation | None]:
@@ -31,12 +34,12 @@ def _places(protocol: Protocol, action: str) -> Iterator[SourceLocation | None]:
         return
     yield protocol.action_named[action].place
     seen: set[int] = set()
-    for step in (each for each in protocol.steps if each.action == action):
-        yield from (each.place for each in step.guard)
-        yield from (each.place for each in step.updates)
-        yield from (each.place for each in step.choices)
-        # A guard's formula keeps the place of each of its parts, such as a call of the user's function.
-        formulas = [each.formula for each in step.guard if each.formula]
+    for step in (step for step in protocol.steps if step.action == action):
+        yield from (condition.place for condition in step.guard)
+        yield from (update.place for update in step.updates)
+        yield from (choice.place for choice in step.choices)
+        # A guard's formula keeps the location of each of its parts, such as a call of the user's function.
+        formulas = [condition.formula for condition in step.guard if condition.formula]
         while formulas:
             formula = formulas.pop()
             if id(formula) not in seen:

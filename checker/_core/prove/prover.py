@@ -1,19 +1,19 @@
-"""Proves with z3 which permutations of a scalarset's members are symmetries of a protocol. None is ever assumed.
+"""Proves with z3 which permutations of the replicas are symmetries of a protocol. No symmetry is ever assumed.
 
-A permutation is a symmetry if renaming the members of any state by it changes nothing but names:
+A search needs the resulting certificate before it may store only one state of each orbit. A permutation is a symmetry
+if renaming the replicas of any state by it changes nothing but names:
 
-- the initial states, as a set, become themselves;
-- a step is enabled in a type-correct state exactly if the same action for the renamed members is enabled in the renamed
-  state, and then the renamed successor is the successor of the renamed state;
-- every invariant and every witness has the same truth.
+- the set of initial states stays the same;
+- a step is enabled in a type-correct state exactly if the same action for the renamed replicas is enabled in the
+  renamed state, and then the renamed successor is the successor of the renamed state;
+- every invariant and every witness (a condition that some run must reach) has the same truth.
 
-Then the reachable states are closed under renaming and one of each orbit is enough. (Every permutation has a finite
-order, so this direction implies the other: what a step of the renamed state can do, some power of the permutation turns
-back into what the original can do.)
+Then the reachable states are closed under renaming. The inverse renaming needs no proof, since it is a power of the
+permutation.
 
-For each scalarset (a set of interchangeable members, such as the replicas), two permutations generate all: swapping the
-first two members and rotating all. If one of them is not proved, every swap of two members is tried, and the group
-shrinks to what those generate. An `Attempt` has the results for one permutation.
+The same is done for each scalarset (set of interchangeable members). Two permutations generate all others: swapping the
+first two members, and rotating all members. If either is not proved, every swap of two members is tried, and the group
+shrinks to what the proved swaps generate. An `Attempt` has the results for one permutation.
 """
 
 from __future__ import annotations
@@ -66,22 +66,22 @@ def prove_symmetry(
     """Return the largest group that can be proved, and why it is not larger.
 
     `budget` (at least 1) is in z3's resource units, for each permutation tried. What does not fit into it counts as not
-    proved. Raises `InternalError` if z3 refutes something and the evaluator does not agree, and `KeyboardInterrupt` on
-    Ctrl-C. Nothing is stored in either case.
+    proved. Raises `InternalError` if evaluating z3's counterexample in Python does not confirm it, and
+    `KeyboardInterrupt` on Ctrl-C. Nothing is stored in either case.
     """
     key = _key(protocol, budget)
-    stored = _loaded(protocol, cache.load("symmetry", key))
-    certificate = stored or _proved(protocol, budget, progress)
-    if stored is None:
+    cached = _loaded(protocol, cache.load("symmetry", key))
+    certificate = cached or _proved(protocol, budget, progress)
+    if cached is None:
         cache.store("symmetry", key, _stored_form(certificate))
-    return _report(protocol, certificate, from_cache=stored is not None)
+    return _report(protocol, certificate, from_cache=cached is not None)
 
 
 def symmetry_by_sat(protocol: Protocol, budget: int, now: Symbolic | None = None) -> SymmetryCertificate:
-    """Prove the same obligations with CaDiCaL, without assuming the normal form of sequences.
+    """Prove the same obligations with CaDiCaL, assuming nothing about the unused slots of sequences.
 
-    `budget` is in conflicts for each question. `now` is an `arbitrary` state whose circuit is to be used. Raises
-    `TooWide`.
+    `budget` is in conflicts for each question. `now` is an encoding of an arbitrary state whose circuit is reused.
+    Raises `TooWide` if a number has too many values to encode.
     """
     from tidegauge.checker._core.prove.sat_equivariance import SatEquivariance
 
@@ -96,18 +96,20 @@ def unproved(protocol: Protocol, why: str) -> SymmetryReport:
 
 def _report(protocol: Protocol, certificate: SymmetryCertificate, from_cache: bool) -> SymmetryReport:
     """Explain each permutation that was tried and is not in the group."""
-    refuted = []
-    unknown = []
+    refutations = []
+    unknowns = []
     for attempt in certificate.attempts:
         if attempt.permutation in certificate.group:
             continue
-        for part in attempt.obligations:
-            if part.finding is Finding.REFUTED:
-                refuted.append(refutation_of(protocol, attempt.permutation, part))
-            elif part.finding is Finding.UNKNOWN:
-                doing = Renaming(protocol, attempt.permutation).doing
-                unknown.append(f"{doing}: not known for {part.kind.value} {part.name}, {part.reason}")
-    return SymmetryReport(certificate, tuple(refuted), tuple(unknown), from_cache)
+        for obligation in attempt.obligations:
+            if obligation.finding is Finding.REFUTED:
+                refutations.append(refutation_of(protocol, attempt.permutation, obligation))
+            elif obligation.finding is Finding.UNKNOWN:
+                description = Renaming(protocol, attempt.permutation).doing
+                unknowns.append(
+                    f"{description}: not known for {obligation.kind.value} {obligation.name}, {obligation.reason}"
+                )
+    return SymmetryReport(certificate, tuple(refutations), tuple(unknowns), from_cache)
 
 
 def _proved(protocol: Protocol, budget: int, progress: Progress | None) -> SymmetryCertificate:
@@ -118,31 +120,31 @@ def _proved(protocol: Protocol, budget: int, progress: Progress | None) -> Symme
 
     equivariance = Equivariance(protocol, budget)
 
-    def attempt(permutation: Permutation) -> Attempt:
+    def try_permutation(permutation: Permutation) -> Attempt:
         if progress is not None:
+            # `doing` is a phrase such as "Swapping A and B".
             progress(Renaming(protocol, permutation).doing)
         return equivariance.attempt(permutation)
 
-    attempts = _attempts(protocol, attempt)
+    attempts = _attempts(protocol, try_permutation)
     return _issued(protocol, equivariance.states.normal_form, attempts)
 
 
-def _attempts(protocol: Protocol, attempt: Callable[[Permutation], Attempt]) -> tuple[Attempt, ...]:
-    """Attempt the permutations that `_plan` chooses for each scalarset."""
+def _attempts(protocol: Protocol, try_permutation: Callable[[Permutation], Attempt]) -> tuple[Attempt, ...]:
     attempts = []
     for scalarset in protocol.scalarsets:
-        tried: dict[Permutation, Finding] = {}
-        for permutation in _plan(scalarset, tried):
-            result = attempt(permutation)
-            tried[permutation] = result.finding
-            attempts.append(result)
+        findings: dict[Permutation, Finding] = {}
+        for permutation in _plan(scalarset, findings):
+            attempt = try_permutation(permutation)
+            findings[permutation] = attempt.finding
+            attempts.append(attempt)
     return tuple(attempts)
 
 
-def _plan(scalarset: Scalarset, tried: dict[Permutation, Finding]) -> Iterator[Permutation]:
-    """Yield the generators until one is not proved, and then the swaps that do not follow from those proved so far.
+def _plan(scalarset: Scalarset, findings: dict[Permutation, Finding]) -> Iterator[Permutation]:
+    """Yield the generators until one is not proved, and then the swaps that do not follow from what is proved so far.
 
-    The caller enters the result of each permutation in `tried` before it asks for the next.
+    The caller enters the result of each permutation in `findings` before it asks for the next.
     """
     name = scalarset.name
     count = scalarset.count
@@ -153,18 +155,18 @@ def _plan(scalarset: Scalarset, tried: dict[Permutation, Finding]) -> Iterator[P
         generators.append(rotation(name, count))
     for generator in generators:
         yield generator
-        if tried[generator] is not Finding.PROVED:
+        if findings[generator] is not Finding.PROVED:
             break
     for pair in combinations(range(count), 2):
         candidate = swap(name, count, *pair)
-        if candidate not in tried and not _follows(scalarset, tried, pair):
+        if candidate not in findings and not _follows(scalarset, findings, pair):
             yield candidate
 
 
-def _follows(scalarset: Scalarset, tried: dict[Permutation, Finding], pair: tuple[int, int]) -> bool:
+def _follows(scalarset: Scalarset, findings: dict[Permutation, Finding], pair: tuple[int, int]) -> bool:
     """Whether the proved permutations already generate the swap of these two members."""
-    proved = [permutation for permutation, finding in tried.items() if finding is Finding.PROVED]
-    return any(set(pair) <= set(part.members) for part in components(scalarset, proved))
+    proved = [permutation for permutation, finding in findings.items() if finding is Finding.PROVED]
+    return any(set(pair) <= set(component.members) for component in components(scalarset, proved))
 
 
 def _issued(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]) -> SymmetryCertificate:
@@ -213,14 +215,16 @@ def _fits(protocol: Protocol, attempts: tuple[Attempt, ...]) -> bool:
 
 
 def _covers(protocol: Protocol, attempt: Attempt) -> bool:
-    """Whether the attempt has an obligation for each part, and the evaluator confirms its refutations."""
-    covered = [(part.kind, part.name, part.count) for part in attempt.obligations]
-    refuted = [part for part in attempt.obligations if part.finding is Finding.REFUTED]
+    """Return whether the attempt has an obligation for each part, and evaluation (`is_harm`) confirms its
+    refutations.
+    """
+    covered_parts = [(obligation.kind, obligation.name, obligation.count) for obligation in attempt.obligations]
+    refuted = [obligation for obligation in attempt.obligations if obligation.finding is Finding.REFUTED]
     renaming = Renaming(protocol, attempt.permutation)
-    wanted = list(_parts(protocol))
+    required_parts = list(_parts(protocol))
     if attempt.obligations[:1] == tuple(refuted):  # the initial states refuted it, so nothing else was tried
-        wanted = wanted[:1]
-    return covered == wanted and all(is_harm(renaming, part) for part in refuted)
+        required_parts = required_parts[:1]
+    return covered_parts == required_parts and all(is_harm(renaming, obligation) for obligation in refuted)
 
 
 def _parts(protocol: Protocol) -> Iterator[tuple[Kind, str, int]]:

@@ -1,17 +1,17 @@
-"""Checks a proof of recovery. This code is trusted.
+"""Checks a proof that every reachable state can recover from faults. The soundness of that verdict depends on this
+code.
 
-The goal is a list of *milestones*. A state is on *rung* n if it satisfies the first n milestones and not the next. A
-*plan* is a list of benign steps, each skipped where it is disabled. If every state of an inductive invariant has a plan
-that takes it to a higher rung, then each reaches the goal.
+The property is a list of clauses. Each says: from any reachable state that `qualifies`, fault-free (`benign`) steps can
+reach a state that meets all the clause's subgoals.
 
-`Recoverability` is a list of *clauses*. Each says: from any reachable state that meets the condition `qualifies`, the
-clause's benign steps can reach all its milestones. Each benign step comes with the condition under which it is one.
+The proof uses a ranking function. A state has rank n if it meets the first n subgoals and not the next. A plan is a
+list of fault-free steps, each skipped where it is disabled. If every state of an inductive invariant has a plan that
+raises its rank, then every state can reach the goal. `_heuristics/recovery/` proposes the plans, and `certify_recovery`
+checks them with one SAT question for each rank.
 
-The plans come from a heuristic, and `certify` checks them with one SAT question for each rung: does every state on it
-reach a higher rung by one of the plans?
-
-Recovery may need further epochs, so the proof is about a *roomy* protocol: the spec's own with spare bounds. It must
-contain every run of the spec's own protocol. A state `has_room` if enough of those bounds is left to recover in.
+Recovery may need an election when the bound on epochs is already used up. So the proof is about an enlarged protocol
+with spare bounds, which must contain every run of the given protocol. A state `has_room` if enough of those bounds is
+left to recover in.
 """
 
 from __future__ import annotations
@@ -36,11 +36,11 @@ from tidegauge.model.language.protocol import Protocol, Step
 
 #: The numbers of a plan's steps.
 Plan: TypeAlias = tuple[int, ...]
-#: The plans of each rung, by the numbers of the clause and the rung.
+#: The plans for each clause number and rank.
 Plans: TypeAlias = Mapping[tuple[int, int], Sequence[Plan]]
 #: The token without which no certificate can be made.
 _ISSUER: Final = object()
-#: The kind of the cache entries that say that a rung's plans were checked.
+#: The kind of the cache entries that say that a rank's plans were checked.
 _KIND: Final = "rungs"
 
 
@@ -59,15 +59,15 @@ class RecoveryCertificate:
 
 
 def rung(recovery: Recovery, clause: Clause, number: int) -> tuple[Expr, Expr]:
-    """Return the condition for being on a rung, and the condition under which a plan from there has succeeded.
+    """Return the condition for having this rank, and the condition under which a plan from there has succeeded.
 
-    A plan must end on a higher rung. Unless that is the goal, the proof must cover its state, so that the next plan
+    A plan must end at a higher rank. Unless that is the goal, the proof must cover the new state, so that the next plan
     applies.
     """
-    covered = ex.conjunction((recovery.has_room, clause.qualifies))
-    done = [each.expr for each in clause.milestones]
-    start = ex.conjunction((covered, *done[:number], ex.negate(done[number])))
-    target = ex.conjunction((*done[: number + 1], ex.disjunction((covered, clause.goal))))
+    is_covered = ex.conjunction((recovery.has_room, clause.qualifies))
+    subgoals = [subgoal.expr for subgoal in clause.milestones]
+    start = ex.conjunction((is_covered, *subgoals[:number], ex.negate(subgoals[number])))
+    target = ex.conjunction((*subgoals[: number + 1], ex.disjunction((is_covered, clause.goal))))
     return start, target
 
 
@@ -76,11 +76,15 @@ class Effects:
 
     def __init__(self, now: Symbolic, clause: Clause) -> None:
         self._known: dict[Plan, Symbolic] = {(): now}
-        benign = clause.for_proofs.benign
-        self._benign = {step.number: (step, ex.conjunction((step.enabled, is_benign))) for step, is_benign in benign}
+        # Each step comes with the condition under which it counts as fault-free.
+        fault_free_steps = clause.for_proofs.benign
+        self._benign = {
+            step.number: (step, ex.conjunction((step.enabled, is_fault_free)))
+            for step, is_fault_free in fault_free_steps
+        }
 
     def after(self, plan: Plan) -> Symbolic:
-        """Return the state after the plan. Raises `Unproved` if one of its steps is not benign."""
+        """Return the state after the plan. Raises `RecoveryNotProved` if one of its steps is not fault-free."""
         if plan not in self._known:
             if plan[-1] not in self._benign:
                 raise Unproved("a plan has a step that is not benign")
@@ -89,63 +93,67 @@ class Effects:
 
 
 def _taken_if_possible(now: Symbolic, step: Step, guard: Expr) -> Symbolic:
-    """Return the state after the step where its guard holds and it stays within the domains, and `now` elsewhere."""
+    """Return the state after the step where its guard holds and it stays within the domains, and `state` elsewhere."""
     circuit = now.circuit
     conditions = [now.holds(guard)]
-    new = {}
+    new_values = {}
     for update in step.updates:
         value = now.value(update.value)
         codes = tuple(now.cells[update.cell].domain.codes())
         conditions.append(circuit.within(value, codes[0], codes[-1]))
         # Clamped to the domain, so that numbers do not widen along a plan. A step that is taken is not affected.
-        new[update.cell] = Integer(codes, (TRUE, *map(value.at_least, codes[1:])))
-    taken = circuit.all_of(conditions)
-    return now.with_values({cell: circuit.choose(taken, new[cell], now.values[cell]) for cell in new})
+        new_values[update.cell] = Integer(codes, (TRUE, *map(value.at_least, codes[1:])))
+    is_taken = circuit.all_of(conditions)
+    return now.with_values({cell: circuit.choose(is_taken, new_values[cell], now.values[cell]) for cell in new_values})
 
 
 def certify(
-    protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate, plans: Plans, cache: Cache = NO_CACHE
+    protocol: Protocol, enlarged: Protocol, lemmas: InductionCertificate, plans: Plans, cache: Cache = NO_CACHE
 ) -> RecoveryCertificate:
-    """Check the plans of each rung, unless the cache has that very obligation. Raises `Unproved` and `TooWide`.
+    """Check the plans of each rank, unless the cache has that very obligation.
 
-    `lemmas` and `plans` are those of the `roomy` protocol.
+    `lemmas` and `plans` belong to the `enlarged` protocol. Raises `RecoveryNotProved`, or `TooWide` if a number has too
+    many values to encode.
     """
     if not lemmas.in_domains:
         raise Unproved("a step may assign a value outside its domain")
-    if why := uncovered(protocol, roomy, lemmas):
-        raise Unproved(why)
-    recovery = recovery_of(roomy)
-    now = arbitrary(roomy.cells)
-    invariant = now.holds(lemmas.invariant)
-    digest = Digests(roomy.cells)
-    hypothesis = Hypothesis(now.circuit, [invariant])
-    used: set[str] = set()
+    if gap := uncovered(protocol, enlarged, lemmas):
+        raise Unproved(gap)
+    recovery = recovery_of(enlarged)
+    state = arbitrary(enlarged.cells)
+    invariant = state.holds(lemmas.invariant)
+    digest = Digests(enlarged.cells)
+    hypothesis = Hypothesis(state.circuit, [invariant])
+    used_actions: set[str] = set()
     for clause_number, clause in enumerate(recovery.clauses):
         step_digests = {}
-        for step, is_benign in clause.for_proofs.benign:
-            updates = {each.cell: each.value for each in step.updates}
-            step_digests[step.number] = digest.of_step(ex.conjunction((step.enabled, is_benign)), updates)
-        for number, milestone in enumerate(clause.milestones):
-            start, target = rung(recovery, clause, number)
-            rung_plans = plans.get((clause_number, number), ())
+        for step, is_fault_free in clause.for_proofs.benign:
+            updates = {update.cell: update.value for update in step.updates}
+            step_digests[step.number] = digest.of_step(ex.conjunction((step.enabled, is_fault_free)), updates)
+        for rank, subgoal in enumerate(clause.milestones):
+            start, target = rung(recovery, clause, rank)
+            rank_plans = plans.get((clause_number, rank), ())
             obligation = (
                 digest.of(lemmas.invariant),
                 digest.of(start),
                 digest.of(target),
-                [[*map(step_digests.get, plan)] for plan in rung_plans],
+                [[*map(step_digests.get, plan)] for plan in rank_plans],
             )
             key = key_of(code_hash(__name__), version_of("python-sat"), repr(obligation))
             if not cache.load(_KIND, key):
-                with now.scratch():
-                    effects = Effects(now, clause)
-                    here = now.holds(start)
-                    climbs = now.circuit.any_of([effects.after(plan).holds(target) for plan in rung_plans])
+                with state.scratch():
+                    effects = Effects(state, clause)
+                    has_rank = state.holds(start)
+                    raises_rank = state.circuit.any_of([effects.after(plan).holds(target) for plan in rank_plans])
                     # MiniSat answers easy questions sooner, and CaDiCaL gets the others.
-                    if not (hypothesis.confirms(here, [climbs], BUDGET) or _follows(now, [invariant, here], climbs)):
-                        raise Unproved(f"the plans do not rule out that {milestone.summary}")
+                    if not (
+                        hypothesis.confirms(has_rank, [raises_rank], BUDGET)
+                        or _follows(state, [invariant, has_rank], raises_rank)
+                    ):
+                        raise Unproved(f"the plans do not rule out that {subgoal.summary}")
                 cache.store(_KIND, key, b"climbs")
-            used.update(roomy.steps[step].action for plan in rung_plans for step in plan)
-    return RecoveryCertificate(protocol, recovery_of(protocol), frozenset(used), _ISSUER)
+            used_actions.update(enlarged.steps[step].action for plan in rank_plans for step in plan)
+    return RecoveryCertificate(protocol, recovery_of(protocol), frozenset(used_actions), _ISSUER)
 
 
 def _follows(now: Symbolic, premises: Sequence[Literal], claim: Literal) -> bool:
@@ -155,47 +163,53 @@ def _follows(now: Symbolic, premises: Sequence[Literal], claim: Literal) -> bool
         return solver.prove(claim) == Proved()
 
 
-def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate) -> str:
-    """Say why a proof about the roomy protocol may miss states of the protocol. The result is empty if it cannot.
+def uncovered(protocol: Protocol, enlarged: Protocol, lemmas: InductionCertificate) -> str:
+    """Say why a proof about the enlarged protocol may miss states of the protocol. The result is empty if it cannot.
 
-    Each run of the protocol must be a run of the roomy one, in which the further cells keep their initial values. Each
-    of its states must also have room to recover. Custom code that reads a bound could break that.
+    Each run of the protocol must be a run of the enlarged protocol, in which the extra cells (scalar state variables)
+    keep their initial values. Each state must also have room to recover. A user's code that reads a bound could break
+    that.
     """
-    lemmas.require_for(roomy)
+    lemmas.require_for(enlarged)
     cell_numbers = {str(cell.path): cell.number for cell in protocol.cells}
-    # For each roomy cell, its number in the protocol if it has one, and else the value at which it stays
-    sources = [(cell_numbers.get(str(cell.path)), roomy.initial[0][cell.number]) for cell in roomy.cells]
-    starts = {tuple(initial if at is None else state[at] for at, initial in sources) for state in protocol.initial}
-    if not starts <= set(roomy.initial):
+    # For each enlarged cell: its number in the protocol, if it exists there, and the value at which it otherwise stays
+    sources = [(cell_numbers.get(str(cell.path)), enlarged.initial[0][cell.number]) for cell in enlarged.cells]
+    initial_states = {
+        tuple(initial if source is None else state[source] for source, initial in sources) for state in protocol.initial
+    }
+    if not initial_states <= set(enlarged.initial):
         return "spare epochs change the initial state"
 
-    def embedded(state: Symbolic) -> Symbolic:
-        """Return the roomy state that stands for a state of the protocol."""
-        values = (constant(initial) if at is None else state.values[at] for at, initial in sources)
-        return Symbolic(state.circuit, roomy.cells, tuple(values))
+    def embed(state: Symbolic) -> Symbolic:
+        """Return the enlarged state that stands for a state of the protocol."""
+        values = (constant(initial) if source is None else state.values[source] for source, initial in sources)
+        return Symbolic(state.circuit, enlarged.cells, tuple(values))
 
-    small = arbitrary(protocol.cells)
-    large = embedded(small)
-    circuit = small.circuit
-    twins = {step_text(roomy, step): step for step in roomy.steps}
-    with SatSolver(small) as solver:
-        # By induction on the run, the embedded state is reachable in the roomy protocol, so the lemmas hold in it.
-        solver.assume(large.holds(lemmas.invariant))
-        if solver.prove(large.holds(recovery_of(roomy).has_room)) != Proved():
+    base_state = arbitrary(protocol.cells)
+    enlarged_state = embed(base_state)
+    circuit = base_state.circuit
+    enlarged_steps = {step_text(enlarged, step): step for step in enlarged.steps}
+    with SatSolver(base_state) as solver:
+        # By induction on the run, the enlarged protocol reaches the embedded state, so the lemmas hold in it.
+        solver.assume(enlarged_state.holds(lemmas.invariant))
+        if solver.prove(enlarged_state.holds(recovery_of(enlarged).has_room)) != Proved():
             return "some states have too few spare epochs to recover in"
-        # Each step must have a twin in the roomy protocol that is enabled too, and leads to the same state.
+        # For each step, the same step of the enlarged protocol must be enabled too, and lead to the same state.
         for step in protocol.steps:
-            after = small.after(step.updates)
-            same = FALSE
-            if twin := twins.get(step_text(protocol, step)):
-                same = circuit.both(large.holds(twin.enabled), large.after(twin.updates).same_state(embedded(after)))
-            premises = [small.holds(step.enabled)]
+            after = base_state.after(step.updates)
+            is_simulated = FALSE
+            if enlarged_step := enlarged_steps.get(step_text(protocol, step)):
+                is_simulated = circuit.both(
+                    enlarged_state.holds(enlarged_step.enabled),
+                    enlarged_state.after(enlarged_step.updates).same_state(embed(after)),
+                )
+            premises = [base_state.holds(step.enabled)]
             if not lemmas.in_domains:
-                # The lemmas that rule out model errors may have yet to be learned. `certify` demands them.
+                # The lemmas that keep values in their domains may not be learned yet. `certify_recovery` demands them.
                 premises.append(after.in_domains())
-            if solver.prove(circuit.both(same, after.in_domains()), premises) != Proved():
-                place = protocol.action_named[step.action].place
-                line = f" ({place.portable})" if place and not place.is_ours else ""
-                why = f"spare bounds change what {step.action} does{line}, so a proof would leave states out"
-                return f"{why}. Test a bound with require, and not with if"
+            if solver.prove(circuit.both(is_simulated, after.in_domains()), premises) != Proved():
+                location = protocol.action_named[step.action].place
+                line = f" ({location.portable})" if location and not location.is_ours else ""
+                reason = f"spare bounds change what {step.action} does{line}, so a proof would leave states out"
+                return f"{reason}. Test a bound with require, and not with if"
     return ""

@@ -1,10 +1,13 @@
-"""Confirms a refuted symmetry with the evaluator, simplifies the state that shows it, and words the message.
+"""Confirms that a permutation of the replicas is no symmetry, and explains why in a message for the user.
 
-z3 proposes a state, which is evaluated in plain Python before it is believed. A state *harms* an obligation if the
-obligation is false in it. Each cell is then reset to its initial value, as long as the state still does harm.
+When z3 refutes a symmetry, it proposes a state. `Renaming` evaluates that state in plain Python before it is believed:
+each `harms_…` method says whether the state really is a counterexample. `plainest` then resets as many cells (scalar
+state variables) as it can to their initial values, and `prover.py` has `refutation_of` word the result:
 
-The *twin* of a step is the same action with renamed arguments. In the messages' code, `here` is about the state itself
-and `there` about the renamed state.
+    Swapping A and B is not a symmetry: in this state elect(leader=A) is enabled, but in the same state with A and B
+    swapped elect(leader=B) is not.
+
+The second step there is the `twin` of the first: the same action with renamed arguments.
 """
 
 from __future__ import annotations
@@ -33,7 +36,7 @@ TELLING_CELLS = 3
 
 @dataclass(frozen=True)
 class Renaming:
-    """Applies a permutation to concrete states and steps, and tests with the evaluator what it fails to preserve."""
+    """Applies a permutation to concrete states and steps, and tests by evaluation what it fails to preserve."""
 
     protocol: Protocol
     permutation: Permutation
@@ -49,7 +52,7 @@ class Renaming:
         first, *others = self._pairs
         if self._is_swap:
             return f"{' and '.join(first)}{self._whose} swapped"
-        tail = "".join(f", {one} to {other}" for one, other in others)
+        tail = "".join(f", {old} to {new}" for old, new in others)
         return f"{first[0]}{self._whose} renamed to {first[1]}{tail}"
 
     @cached_property
@@ -57,7 +60,7 @@ class Renaming:
         """The permutation as the subject of a sentence: `Swapping A and B`, or `Renaming A to B, B to C, C to A`."""
         if self._is_swap:
             return f"Swapping {' and '.join(self._pairs[0])}{self._whose}"
-        moves = ", ".join(f"{one} to {other}" for one, other in self._pairs)
+        moves = ", ".join(f"{old} to {new}" for old, new in self._pairs)
         return f"Renaming {moves}{self._whose}"
 
     @cached_property
@@ -73,12 +76,14 @@ class Renaming:
 
     @property
     def _whose(self) -> str:
-        """The words that name the scalarset, if the protocol has several."""
+        """The words that say which scalarset (set of interchangeable members) is permuted, if the protocol has
+        several.
+        """
         return "" if len(self.protocol.scalarsets) == 1 else f" of {self._scalarset.name}"
 
     @cached_property
     def _scalarset(self) -> Scalarset:
-        return next(each for each in self.protocol.scalarsets if each.name == self.permutation.scalarset)
+        return next(scalarset for scalarset in self.protocol.scalarsets if scalarset.name == self.permutation.scalarset)
 
     def state(self, state: State) -> State:
         """Return the renamed state."""
@@ -97,9 +102,11 @@ class Renaming:
         return self.protocol.permuted_step(step, self.permutation)
 
     def harms_initial(self, state: State) -> bool:
+        """Return whether renaming this initial state gives a state that is not initial."""
         return self.state(state) not in self.protocol.initial
 
     def harms_predicate(self, predicate: Predicate, state: State) -> bool:
+        """Return whether renaming the state changes the predicate's truth."""
         return evaluate(predicate.expr, state) != evaluate(predicate.expr, self.state(state))
 
     def harms_step(self, step: Step, state: State) -> bool:
@@ -132,7 +139,7 @@ def _values_after(step: Step, state: State) -> dict[int, int]:
 
 
 def is_harm(renaming: Renaming, obligation: Obligation) -> bool:
-    """Whether the evaluator confirms that an obligation is refuted."""
+    """Return whether evaluation confirms that the obligation's state is a counterexample to the symmetry."""
     protocol = renaming.protocol
     state = obligation.state
     if state is None:
@@ -149,26 +156,26 @@ def is_harm(renaming: Renaming, obligation: Obligation) -> bool:
 
 
 def plainest(harms: Test, trusted: Test, state: State, plain: State) -> State:
-    """Simplify a state that does harm, by giving as many cells as possible their value in `plain`.
+    """Simplify a counterexample, by giving as many cells as possible their value in the reference state `plain`.
 
-    Each state on the way must be `trusted`, that is, type-correct. Raises `InternalError` if `state` itself is not, or
-    does no harm.
+    `harms` tests whether a state is still a counterexample, and `trusted` whether it is type-correct. Raises
+    `InternalError` if `state` itself fails either test.
     """
     if not (trusted(state) and harms(state)):
         raise InternalError(f"z3 refutes with the state {state}, and the evaluator does not agree")
-    simpler = state
+    simpler_state = state
     for cell, value in enumerate(plain):
-        candidate = (*simpler[:cell], value, *simpler[cell + 1 :])
-        if candidate != simpler and trusted(candidate) and harms(candidate):
-            simpler = candidate
-    if simpler == state:
+        candidate = (*simpler_state[:cell], value, *simpler_state[cell + 1 :])
+        if candidate != simpler_state and trusted(candidate) and harms(candidate):
+            simpler_state = candidate
+    if simpler_state == state:
         return state
-    return plainest(harms, trusted, simpler, plain)  # one change may have made another possible
+    return plainest(harms, trusted, simpler_state, plain)  # one change may have made another possible
 
 
 @dataclass(frozen=True, slots=True)
 class Shown:
-    """What a cell holds in a state, and in the state with members renamed."""
+    """A row of the message's table: what a cell holds in a state, and in the renamed state."""
 
     path: str
     value: str
@@ -177,9 +184,10 @@ class Shown:
 
 @dataclass(frozen=True, slots=True)
 class Refutation:
-    """Why a permutation is not a symmetry. `str()` gives the sentence, the cells that matter, and the line.
+    """Why a permutation is not a symmetry. `str()` gives the sentence, a table of the cells that matter, and the source
+    line.
 
-    The state fits the types; whether it can be reached is not known.
+    `hidden` counts the cells that the table leaves out. The state is type-correct, but may be unreachable.
     """
 
     permutation: Permutation
@@ -215,17 +223,17 @@ def refutation_of(protocol: Protocol, permutation: Permutation, obligation: Obli
     assert state is not None
     match obligation.kind:
         case Kind.INITIAL:
-            finding = _initial_finding(renaming, state)
+            explanation = _initial_finding(renaming, state)
         case Kind.ACTION:
             assert obligation.step is not None
-            finding = _step_finding(renaming, protocol.steps[obligation.step], state)
+            explanation = _step_finding(renaming, protocol.steps[obligation.step], state)
         case Kind.INVARIANT | Kind.WITNESS:
-            finding = _predicate_finding(renaming, obligation, state)
+            explanation = _predicate_finding(renaming, obligation, state)
         case _:
             assert_never(obligation.kind)
-    cells, hidden = _shown(renaming, state, finding.cells)
-    sentence = f"{renaming.doing} is not a symmetry: {finding.text}."
-    return Refutation(permutation, obligation, sentence, renaming.text, cells, hidden, finding.place)
+    cells, hidden_count = _shown(renaming, state, explanation.cells)
+    sentence = f"{renaming.doing} is not a symmetry: {explanation.text}."
+    return Refutation(permutation, obligation, sentence, renaming.text, cells, hidden_count, explanation.place)
 
 
 @dataclass(frozen=True, slots=True)
@@ -242,7 +250,7 @@ class _Finding:
 
 
 def _predicate(protocol: Protocol, name: str) -> Predicate:
-    return next(each for each in (*protocol.properties, *protocol.witnesses) if each.name == name)
+    return next(predicate for predicate in (*protocol.properties, *protocol.witnesses) if predicate.name == name)
 
 
 def _initial_finding(renaming: Renaming, state: State) -> _Finding:
@@ -252,10 +260,10 @@ def _initial_finding(renaming: Renaming, state: State) -> _Finding:
 
 def _predicate_finding(renaming: Renaming, obligation: Obligation, state: State) -> _Finding:
     predicate = _predicate(renaming.protocol, obligation.name)
-    here, there = ("true", "false") if evaluate(predicate.expr, state) else ("false", "true")
+    truth, renamed_truth = ("true", "false") if evaluate(predicate.expr, state) else ("false", "true")
     text = (
-        f"the {obligation.kind.value} {predicate.name} is {here} in this state, "
-        f"but {there} in the same state with {renaming.text}"
+        f"the {obligation.kind.value} {predicate.name} is {truth} in this state, "
+        f"but {renamed_truth} in the same state with {renaming.text}"
     )
     return _Finding(text, _read([predicate.expr]), predicate.formula.place or predicate.place)
 
@@ -273,10 +281,10 @@ def _missing_finding(renaming: Renaming, step: Step) -> _Finding:
     """Describe a step that is enabled and has no twin."""
     protocol = renaming.protocol
     action = protocol.action_named[step.action]
-    chosen = zip(action.parameters, step.arguments, strict=True)
-    renamed = tuple(renaming.permutation.code(parameter.domain, code) for parameter, code in chosen)
-    never = step_text(protocol, replace(step, arguments=renamed))
-    text = f"in this state {step_text(protocol, step)} is enabled, but {never} is never possible"
+    arguments = zip(action.parameters, step.arguments, strict=True)
+    renamed = tuple(renaming.permutation.code(parameter.domain, code) for parameter, code in arguments)
+    missing_step_text = step_text(protocol, replace(step, arguments=renamed))
+    text = f"in this state {step_text(protocol, step)} is enabled, but {missing_step_text} is never possible"
     return _Finding(text, _read(_guards(step)), action.place)
 
 
@@ -284,16 +292,18 @@ def _guard_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> 
     """Describe a step and its twin of which only one is enabled."""
     protocol = renaming.protocol
     is_enabled = enabled(step, state)
-    other = "it" if twin is step else step_text(protocol, twin)
-    here, there = ("is", "is not") if is_enabled else ("is not", "is")
+    twin_text = "it" if twin is step else step_text(protocol, twin)
+    step_verb, twin_verb = ("is", "is not") if is_enabled else ("is not", "is")
     text = (
-        f"in this state {step_text(protocol, step)} {here} enabled, "
-        f"but in the same state with {renaming.text} {other} {there}"
+        f"in this state {step_text(protocol, step)} {step_verb} enabled, "
+        f"but in the same state with {renaming.text} {twin_text} {twin_verb}"
     )
-    disabled, where = (twin, renaming.state(state)) if is_enabled else (step, state)
-    failing = next(condition for condition in disabled.guard if not evaluate(condition.expr, where))
-    on_that_line = (condition.expr for condition in (*step.guard, *twin.guard) if condition.place == failing.place)
-    return _Finding(text, _read(on_that_line, _guards(step, twin)), failing.place)
+    disabled_step, disabled_in = (twin, renaming.state(state)) if is_enabled else (step, state)
+    false_condition = next(condition for condition in disabled_step.guard if not evaluate(condition.expr, disabled_in))
+    on_that_line = (
+        condition.expr for condition in (*step.guard, *twin.guard) if condition.place == false_condition.place
+    )
+    return _Finding(text, _read(on_that_line, _guards(step, twin)), false_condition.place)
 
 
 def _update_finding(renaming: Renaming, step: Step, twin: Step, state: State) -> _Finding:
@@ -302,14 +312,14 @@ def _update_finding(renaming: Renaming, step: Step, twin: Step, state: State) ->
     target = renaming.parted_cells(step, twin, state)[0]
     source = renaming.moved.index(target)
     domain = protocol.cells[target].domain
-    here = _values_after(step, state)[source]
-    there = _values_after(twin, renaming.state(state))[target]
-    wanted = renaming.value(source, here)
+    step_value = _values_after(step, state)[source]
+    twin_value = _values_after(twin, renaming.state(state))[target]
+    expected_value = renaming.value(source, step_value)
     text = (
         f"from this state {step_text(protocol, step)} leads to "
-        f"{protocol.cells[source].path} = {_show(domain, here)}; from the same state with {renaming.text}, "
-        f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_show(domain, wanted)}, "
-        f"but leads to {_show(domain, there)}"
+        f"{protocol.cells[source].path} = {_show(domain, step_value)}; from the same state with {renaming.text}, "
+        f"{step_text(protocol, twin)} should lead to {protocol.cells[target].path} = {_show(domain, expected_value)}, "
+        f"but leads to {_show(domain, twin_value)}"
     )
     writers = [update for update in step.updates if update.cell == source]
     writers += [update for update in twin.updates if update.cell == target]
@@ -337,11 +347,11 @@ def _shown(renaming: Renaming, state: State, cells: tuple[int, ...]) -> tuple[tu
     """
     image = renaming.state(state)
     differing = [cell for cell in cells if state[cell] != image[cell]]
-    same = [cell for cell in cells if state[cell] == image[cell]]
-    room = max(0, SHOWN_CELLS - len(differing))
-    kept = sorted(differing + same[:room])
-    rows = (_row(renaming.protocol.cells[cell], state[cell], image[cell]) for cell in kept)
-    return tuple(rows), len(cells) - len(kept)
+    unchanged = [cell for cell in cells if state[cell] == image[cell]]
+    spare_rows = max(0, SHOWN_CELLS - len(differing))
+    shown_cells = sorted(differing + unchanged[:spare_rows])
+    rows = (_row(renaming.protocol.cells[cell], state[cell], image[cell]) for cell in shown_cells)
+    return tuple(rows), len(cells) - len(shown_cells)
 
 
 def _row(cell: Cell, value: int, renamed: int) -> Shown:

@@ -1,8 +1,15 @@
-"""Proves invariants by induction in rounds: the lemmas first, then what they do not imply, then learned lemmas.
+"""Proves the user's invariants at fixed bounds by induction, in as few calls of the Houdini algorithm as possible.
 
-The *goals* are the invariants that the user has selected, and a *claim* is a goal or a lemma. A *round* is one call of
-`prove_inductive`, which drops each candidate that is not inductive. Its certificate is `given` to the next round, which
-may assume it. A *hasty* proof gives up at the first drop, so that a search for a counterexample can start sooner.
+`prove_inductive` is that algorithm. It drops each candidate predicate that some step can break, and returns a
+certificate for the rest, which hold in every reachable state. A later call may assume an earlier certificate. This
+module decides which candidates go into which call:
+
+- `certificates` proves the protocol's declared lemmas first, since they usually imply the invariants. Only what is
+  still unproved gets a second call.
+- `extend_with_learned_lemmas` checks the lemmas that invariant inference proposes, which are not trusted.
+
+The main callers are in `_decide/methods/`. Throughout, `goals` are the invariants that the user asked to check. A goal
+is proved if its name is in `certificate.names`.
 """
 
 from __future__ import annotations
@@ -32,7 +39,10 @@ def prove_as_asked(
     given: InductionCertificate | None = None,
     on_drop: Callable[[], None] | None = None,
 ) -> InductionCertificate:
-    """Call `prove_inductive` with the symmetry, workers and cache of the options."""
+    """Call `prove_inductive` with the symmetry, workers and disk cache (`kept`) of the options.
+
+    `given` is an earlier certificate to assume. `on_drop` is called whenever a step breaks a candidate.
+    """
     return prove_inductive(
         protocol,
         candidates,
@@ -46,7 +56,7 @@ def prove_as_asked(
 
 
 class Setback(Exception):  # not an error: a bug has become likelier than a proof
-    """Ends a hasty proof at the first claim that a step breaks."""
+    """Ends a fail-fast proof at the first candidate that a step breaks, so that a search for a bug can start sooner."""
 
 
 def _give_up() -> None:
@@ -56,48 +66,56 @@ def _give_up() -> None:
 def certificates(
     protocol: Protocol, goals: Sequence[Predicate], options: Options, clock: Clock, is_hasty: bool = False
 ) -> Iterator[InductionCertificate]:
-    """Yield a certificate for the lemmas and, if that leaves something unproved, a stronger one.
+    """Yield a certificate for the lemmas and the goals that they imply, and then a stronger one if that is needed.
 
-    The lemmas usually imply the goals. A proof that `is_hasty` raises `Setback` as soon as a step breaks a claim.
+    With `is_hasty`, fail fast: raise `InductionFailed` as soon as a step breaks any candidate.
     """
     on_drop = _give_up if is_hasty else None
     prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, on_drop=on_drop)
     with clock.phase("proving lemmas"):
         if is_hasty and _breaks_own_goal(protocol, goals):
             raise Setback
-        lemmas = prove(protocol.lemmas)
-        first = with_consequences(protocol, lemmas, goals, _now=lemmas._now)
-    yield first
+        lemma_proof = prove(protocol.lemmas)
+        # Passing `_now` reuses the SAT encoding of the lemmas.
+        first_round = with_consequences(protocol, lemma_proof, goals, _now=lemma_proof._now)
+    yield first_round
 
-    unproved = [each for each in goals if each.name not in first.names]
-    if first.in_domains and not unproved:
+    unproved_goals = [goal for goal in goals if goal.name not in first_round.names]
+    # A proof must also show that no step takes a variable out of its domain.
+    if first_round.in_domains and not unproved_goals:
         return
-    candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
+    # The invariants that the user did not select may serve as further lemmas.
+    candidates = {candidate.name: candidate for candidate in (*protocol.lemmas, *goals, *protocol.invariants)}
     with clock.phase("proving invariants"):
-        remaining = [each for name, each in candidates.items() if name not in first.names]
-        if first.dropped:  # a variant of a dropped lemma may hold in its place
-            second = prove([*remaining, *protocol._readings()], given=first)
+        unproved_candidates = [candidate for name, candidate in candidates.items() if name not in first_round.names]
+        if first_round.dropped:  # a variant of a dropped lemma may hold in its place
+            second_round = prove([*unproved_candidates, *protocol._readings()], given=first_round)
         else:
-            # The goals go alone first: few steps touch them, and each other invariant that is false costs a round.
-            second = prove(unproved, given=first)
-            has_failed = second.dropped or not second.in_domains
-            if has_failed and len(unproved) < len(remaining):
-                second = prove(remaining, given=first)
-    yield second
+            # Try the goals alone first. Few steps affect them, and each false extra candidate restarts Houdini.
+            second_round = prove(unproved_goals, given=first_round)
+            goals_alone_failed = second_round.dropped or not second_round.in_domains
+            if goals_alone_failed and len(unproved_goals) < len(unproved_candidates):
+                second_round = prove(unproved_candidates, given=first_round)
+    yield second_round
 
 
 def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
-    """Whether a quick test finds a step that breaks a goal which the user wrote, even with all lemmas assumed.
+    """Return whether a quick test finds a counterexample to induction (CTI) for a goal that the user wrote.
 
-    It tries one step of each action. Shipped lemmas say little about a user's invariants, so this is worth asking
-    before any lemma is proved."""
-    users_goals = [each for each in goals if not is_ours(each.place)]
-    read = {cell for each in users_goals for cell in cells_read(each.expr)}
-    # For each action, its last step that writes a cell which those goals read
-    steps = {step.action: step for step in protocol.steps if any(each.cell in read for each in step.updates)}
-    if not steps:
+    Shipped lemmas say little about a user's invariants, so this is worth asking before any lemma is proved. The test
+    assumes all lemmas and tries only one step of each action, so False proves nothing.
+    """
+    user_goals = [goal for goal in goals if not is_ours(goal.place)]
+    goal_cells = {cell for goal in user_goals for cell in cells_read(goal.expr)}
+    # For each action, its last step that writes a cell (scalar variable) which those goals read
+    step_by_action = {
+        step.action: step for step in protocol.steps if any(update.cell in goal_cells for update in step.updates)
+    }
+    if not step_by_action:
         return False
-    return first_failure(protocol, users_goals, [*steps.values()], assumed=(*protocol.lemmas, *goals)) is not None
+    return (
+        first_failure(protocol, user_goals, [*step_by_action.values()], assumed=(*protocol.lemmas, *goals)) is not None
+    )
 
 
 def confirmed(
@@ -108,30 +126,31 @@ def confirmed(
     options: Options,
     clock: Clock,
 ) -> InductionCertificate:
-    """Extend the certificate with what induction proves of the goals and of the `learned` lemmas, which are untrusted.
+    """Return the certificate, extended with those learned lemmas and goals that induction can now prove."""
+    # Callers look up what is proved by name, so a learned lemma must not take another predicate's name.
+    used_names = {
+        *certificate.names,
+        *(predicate.name for predicate in (*goals, *protocol.lemmas, *protocol.properties)),
+    }
+    numbered_names = (f"learned lemma {number}" for number in count(1))
+    fresh_names = (name for name in numbered_names if name not in used_names)
+    dropped_lemmas = [lemma for lemma in protocol.lemmas if lemma.name not in certificate.names]
+    learned_by_expr = {lemma.expr: lemma for lemma in learned}
+    new_lemmas = []
+    for expr, learned_lemma in learned_by_expr.items():
+        # If inference has found a declared lemma again, that lemma keeps its name.
+        same_declared = [lemma for lemma in dropped_lemmas if lemma.expr is expr]
+        new_lemmas += same_declared or [replace(learned_lemma, name=next(fresh_names))]
 
-    Callers look claims up by name. So a learned lemma gets a name that no claim has, unless it is a written lemma that
-    had been dropped.
-    """
-    taken = {*certificate.names, *(each.name for each in (*goals, *protocol.lemmas, *protocol.properties))}
-    numbered = (f"learned lemma {number}" for number in count(1))
-    names = (name for name in numbered if name not in taken)
-    dropped = [each for each in protocol.lemmas if each.name not in certificate.names]
-    distinct = {each.expr: each for each in learned}
-    lemmas = []
-    for expr, guess in distinct.items():
-        written = [each for each in dropped if each.expr is expr]
-        lemmas += written or [replace(guess, name=next(names))]
-
-    unproved = [each for each in goals if each.name not in certificate.names]
+    unproved_goals = [goal for goal in goals if goal.name not in certificate.names]
     with clock.phase("proving learned lemmas"):
         prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)
-        premises = [certificate.invariant, *(each.expr for each in lemmas)]
-        if unproved and _would_follow(protocol, premises, unproved):
-            extended = with_consequences(protocol, prove(lemmas), unproved)
-            if all(each.name in extended.names for each in unproved):
+        premises = [certificate.invariant, *(lemma.expr for lemma in new_lemmas)]
+        if unproved_goals and _would_follow(protocol, premises, unproved_goals):
+            extended = with_consequences(protocol, prove(new_lemmas), unproved_goals)
+            if all(goal.name in extended.names for goal in unproved_goals):
                 return extended
-        return prove([*lemmas, *unproved])
+        return prove([*new_lemmas, *unproved_goals])
 
 
 def _would_follow(protocol: Protocol, premises: Sequence[Expr], goals: Sequence[Predicate]) -> bool:
@@ -139,7 +158,7 @@ def _would_follow(protocol: Protocol, premises: Sequence[Expr], goals: Sequence[
 
     This proves nothing. It only says whether to try without the goals' own induction, which is half of the cost.
     """
-    now = arbitrary(protocol.cells)
-    with SatSolver(now, BUDGET) as solver:
-        solver.assume(*map(now.holds, premises))
-        return all(solver.prove_each(now.holds(each.expr)) == Proved() for each in goals)
+    state = arbitrary(protocol.cells)
+    with SatSolver(state, BUDGET) as solver:
+        solver.assume(*map(state.holds, premises))
+        return all(solver.prove_each(state.holds(goal.expr)) == Proved() for goal in goals)

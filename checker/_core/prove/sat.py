@@ -1,7 +1,8 @@
-"""Incremental SAT solvers over a circuit. The only importer of python-sat, which provides CaDiCaL and MiniSat.
+"""Incremental SAT solvers over a circuit, which the proofs at fixed bounds ask their questions.
 
-To prove a claim is to show that its negation is unsatisfiable together with the assumptions. A `Literal` is the
-circuit's, and the plain `int` that `_loaded` returns is the solver's own name for it.
+To prove a claim is to show that its negation is unsatisfiable together with the assumptions. This is the only module
+that imports python-sat, which provides CaDiCaL and MiniSat. A `Literal` is a signed gate number of the circuit. CaDiCaL
+has its own numbers for them, which are typed as plain `int`.
 """
 
 from __future__ import annotations
@@ -39,32 +40,32 @@ class Hypothesis:
 
     def __init__(self, circuit: Circuit, literals: Iterable[Literal]) -> None:
         self._circuit = circuit
-        self._done: set[Literal] = set()  # the literals whose clauses are in `_translated`
+        self._done: set[Literal] = set()  # their clauses are in `_base_clauses`
         self._facts = dict.fromkeys(self._parts(literals))
-        units = [(each,) for each in self._facts]
+        units = [(literal,) for literal in self._facts]
+        # `implied` returns the clauses that say what these literals imply.
         self._translated = [*units, *implied(circuit, self._facts, self._done)]
 
     def _parts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
-        """Yield the conjuncts of each literal."""
         return chain.from_iterable(map(self._circuit.conjuncts, literals))
 
     def confirms(self, condition: Literal, claims: Iterable[Literal], budget: int) -> bool:
         """Return True if the claims hold wherever the hypothesis and the condition do. False may mean undecided.
 
-        Each conjunct of a claim is a *goal*, and is asked by itself. `budget` is in conflicts for each.
+        Each conjunct of a claim is asked as a separate goal. `budget` is in conflicts for each goal.
         """
-        done = {*self._done}
+        translated_literals = {*self._done}
         facts = {TRUE, *self._facts}
-        add = pysolvers.minisat22_add_cl
+        add_clause = pysolvers.minisat22_add_cl
         # Clauses wait until a goal needs the solver. Often all goals are among the facts.
-        waiting = [(condition,), *self._translated, *implied(self._circuit, [condition], done)]
+        pending_clauses = [(condition,), *self._translated, *implied(self._circuit, [condition], translated_literals)]
         with Minisat22() as solver:
             handle = solver.minisat
             for goal in self._parts(claims):
                 if goal in facts:
                     continue
-                for clause in (*waiting, *implied(self._circuit, [-goal], done)):
-                    add(handle, clause)
+                for clause in (*pending_clauses, *implied(self._circuit, [-goal], translated_literals)):
+                    add_clause(handle, clause)
                 want_time()
                 solver.conf_budget(min(_EASY, budget))
                 if budget < 1:  # MiniSat would read that as no limit
@@ -74,7 +75,7 @@ class Hypothesis:
                 if is_satisfiable is not False:  # it is None if MiniSat has given up
                     return False
                 facts.add(goal)
-                waiting = [(goal,)]  # later goals may use this one
+                pending_clauses = [(goal,)]  # later goals may use this one
         return True
 
 
@@ -102,23 +103,23 @@ class SatSolver:
     def assume(self, *literals: Literal) -> None:
         """Assume these literals from now on. This is faster than `assuming` them in each question."""
         for literal in literals:
-            for part in self._circuit.conjuncts(literal):
-                if part not in self._known:
-                    self._known.add(part)
-                    self._solver.add_clause([self._loaded(part)])
+            for conjunct in self._circuit.conjuncts(literal):
+                if conjunct not in self._known:
+                    self._known.add(conjunct)
+                    self._solver.add_clause([self._loaded(conjunct)])
 
     def prove(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
         """Decide whether the claim holds wherever the assumptions do. A proof is remembered for later questions."""
-        premises = [each for each in assuming if each not in self._known]
+        premises = [literal for literal in assuming if literal not in self._known]
         if claim in self._known or claim in premises:
             return Proved()
-        question = [self._loaded(each) for each in (*premises, -claim)]
+        question = [self._loaded(literal) for literal in (*premises, -claim)]
         is_refuted = self._satisfiable(question)
         if is_refuted is None:
             return Unknown(BUDGET_SPENT)
         if is_refuted:
             return Refuted(self._model())
-        self._solver.add_clause([-each for each in question])  # the premises imply the claim
+        self._solver.add_clause([-literal for literal in question])  # the premises imply the claim
         if not premises:
             self._known.add(claim)
         return Proved()
@@ -126,8 +127,8 @@ class SatSolver:
     def prove_each(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
         """Prove one conjunct at a time, each with the whole budget. That is much faster for a large conjunction."""
         premises = tuple(assuming)
-        for part in self._circuit.conjuncts(claim):
-            answer = self.prove(part, premises)
+        for conjunct in self._circuit.conjuncts(claim):
+            answer = self.prove(conjunct, premises)
             if not isinstance(answer, Proved):
                 return answer
         return Proved()
@@ -138,20 +139,20 @@ class SatSolver:
         Return None if all of them together are not shown to imply it. Other modules choose premises with this. It has
         an underscore because the class's public names are released.
         """
-        named = {self._loaded(each): each for each in candidates}
-        needed = [self._loaded(-claim)]
-        rest = list(named)
-        if self._satisfiable(needed + rest) is not False:
+        by_solver_literal = {self._loaded(literal): literal for literal in candidates}
+        required = [self._loaded(-claim)]
+        untested = list(by_solver_literal)
+        if self._satisfiable(required + untested) is not False:
             return None
-        # Try to do without each candidate, from the last one on. Those outside an unsat core go without a question.
-        core = self._core(needed + rest)
-        while rest := [each for each in rest if each in core]:
-            last = rest.pop()
-            if self._satisfiable(needed + rest) is False:
-                core = self._core(needed + rest)
+        # Try to do without each candidate, from the last on. A candidate outside the unsat core needs no test.
+        core = self._core(required + untested)
+        while untested := [literal for literal in untested if literal in core]:
+            candidate = untested.pop()
+            if self._satisfiable(required + untested) is False:
+                core = self._core(required + untested)
             else:
-                needed.append(last)
-        return [named[each] for each in needed[1:]]
+                required.append(candidate)
+        return [by_solver_literal[literal] for literal in required[1:]]
 
     def _core(self, question: list[int]) -> set[int]:
         """Return the unsat core of the question that was just found unsatisfiable."""
@@ -169,13 +170,13 @@ class SatSolver:
         return None
 
     def _model(self) -> State:
-        true = set(pysolvers.cadical195_model(self._solver.cadical) or ())
-        return self._clauses.state(self._state.values, true)
+        true_literals = set(pysolvers.cadical195_model(self._solver.cadical) or ())
+        return self._clauses.state(self._state.values, true_literals)
 
     def _loaded(self, root: Literal) -> int:
         """Give the solver the clauses of all gates below a literal, and return the solver's name for it."""
-        add = pysolvers.cadical195_add_cl
+        add_clause = pysolvers.cadical195_add_cl
         solver = self._solver.cadical
         for clause in self._clauses.below(root):
-            add(solver, clause)
+            add_clause(solver, clause)
         return self._clauses.names[root]

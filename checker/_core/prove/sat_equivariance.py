@@ -1,6 +1,8 @@
-"""Checks with CaDiCaL whether a permutation of the replicas is a symmetry. `Trial` states what must be proved.
+"""Checks with the SAT solver CaDiCaL whether a permutation of the replicas is a symmetry of a protocol.
 
-Inductive proofs use this in place of z3: they load CaDiCaL anyway, and count their budget in conflicts.
+`Trial` states the proof obligations: that the permutation preserves the initial states, each action and each property.
+This module supplies the encoding and the solver. Inductive proofs use it, through `prover.symmetry_by_sat`, in place of
+z3: they load CaDiCaL anyway, and count their budget in conflicts.
 """
 
 from __future__ import annotations
@@ -25,6 +27,8 @@ class SatEquivariance:
     def __init__(self, protocol: Protocol, budget: int, now: Symbolic | None = None) -> None:
         self._protocol = protocol
         self._budget = budget
+        # These two classes encode numbers as threshold bits (the order encoding), with the interface that `Trial`
+        # needs.
         if now:
             self._here = OrderState(OrderTerms(protocol, now.circuit), now)
         else:
@@ -40,7 +44,7 @@ class SatEquivariance:
         return Attempt(permutation, tuple(results))
 
     def _prove(self, claim: Literal, *premises: Literal) -> Answer:
-        if claim in premises:  # structural hashing has settled it, so no solver is needed
+        if claim in premises:  # equal gates share a literal, so no solver is needed
             return Proved()
         with SatSolver(self._here.symbolic, self._budget) as solver:
             solver.assume(*premises)

@@ -1,6 +1,8 @@
-"""The tokens without which a certificate cannot be made.
+"""The tokens without which a certificate of symmetry or of state-space reductions cannot be made.
 
-Only each certificate and its prover import one, and a test checks that.
+A search prunes states only with such a certificate, so a certificate made by mistake could hide a violation. Each
+certificate's constructor therefore demands its token. Only the certificate and its prover import the token, and a test
+checks that.
 """
 
 from __future__ import annotations

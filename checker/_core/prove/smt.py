@@ -1,11 +1,12 @@
-"""Encodes expressions as z3 formulas over bit-vectors, and proves claims about them.
+"""Encodes a protocol's expressions as z3 formulas over bit-vectors, and proves claims about them.
 
-Every cell is one z3 variable: a Bool, or a signed bit-vector. All bit-vectors of a protocol have one width, wide enough
-for the range of every expression in it, so that nothing wraps. Domains become side conditions.
+The proof of symmetry uses this where numbers are too wide for a SAT circuit, or SAT leaves it undecided. Every cell
+(scalar state variable) is one z3 variable: a Bool, or a signed bit-vector. All bit-vectors of a protocol have one
+width, wide enough for the range of every expression, so that nothing wraps. Domains become side conditions.
 
-A question is put about *every type-correct state*: each cell within its domain and, if wanted, sequences in their
-normal form (places beyond the length hold the lowest value). These are more than the reachable states, so what is
-proved holds for those too; a refuting state, on the other hand, need not be reachable.
+A question is about every type-correct state: each cell is within its domain and, if the caller asks, sequences are in
+normal form (slots beyond the length hold the lowest value). These states include the reachable states, so a proof
+covers those too. A refuting state, on the other hand, need not be reachable.
 """
 
 from __future__ import annotations
@@ -46,12 +47,15 @@ _NO_TIMEOUT = 2**32 - 1  # milliseconds
 
 
 class Terms:
-    """Makes terms of one protocol. `further` are expressions outside the protocol that will be lowered too."""
+    """Makes the z3 terms of one protocol. `further` are expressions outside the protocol that the width must also
+    fit.
+    """
 
     def __init__(self, protocol: Protocol, further: Iterable[Expr] = ()) -> None:
         self.protocol = protocol
+        # The cells that are slots of sequences
         self.places = tuple(sequence_places(protocol))
-        # A context of its own: what was asked before, elsewhere in the process, has no influence on the search.
+        # With its own context, z3 is not influenced by what was asked elsewhere in the process.
         self.context = z3.Context()
         self.width = bit_width(protocol, further)
         self.true = z3.BoolVal(True, self.context)
@@ -87,15 +91,16 @@ class Terms:
 
     def renamed(self, permutation: Permutation, domain: Scalar, value: Term) -> Term:
         """Return what a value of `domain` becomes under the permutation. Values outside the domain stay as they are."""
-        if domain.sort != permutation.scalarset:  # no code changes, and a range may have too many to go through
+        # Only values of the permuted type, such as replicas, change. Another range may be too large to go through.
+        if domain.sort != permutation.scalarset:
             return value
-        result = value
+        renamed_value = value
         for code in domain.codes():
             image = permutation.code(domain, code)
             if image != code:
                 has_code = value == self.constant(code, domain.sort)
-                result = z3.If(has_code, self.constant(image, domain.sort), result)
-        return result
+                renamed_value = z3.If(has_code, self.constant(image, domain.sort), renamed_value)
+        return renamed_value
 
     def all_of(self, terms: Iterable[Term]) -> Term:
         return self._junction(z3.Z3_mk_and, terms, self.true)
@@ -103,17 +108,17 @@ class Terms:
     def any_of(self, terms: Iterable[Term]) -> Term:
         return self._junction(z3.Z3_mk_or, terms, self.false)
 
-    def _junction(self, make: Any, terms: Iterable[Term], neutral: Term) -> Term:
+    def _junction(self, connective: Any, terms: Iterable[Term], neutral: Term) -> Term:
         """Join terms with z3's AND or OR. `neutral` is the constant that changes nothing, and is left out."""
         parts = [term for term in terms if not _identical(term, neutral)]
         if len(parts) > 1:
-            return self._connected(make, parts)
+            return self._connected(connective, parts)
         return parts[0] if parts else neutral
 
-    def _connected(self, make: Any, parts: Sequence[Term]) -> Term:
+    def _connected(self, connective: Any, parts: Sequence[Term]) -> Term:
         """Do what `z3.And` or `z3.Or` does, without their slow check whether a part needs converting."""
         asts = (z3.Ast * len(parts))(*(part.as_ast() for part in parts))
-        return z3.BoolRef(make(self.context.ref(), len(parts), asts), self.context)
+        return z3.BoolRef(connective(self.context.ref(), len(parts), asts), self.context)
 
     def negated(self, term: Term) -> Term:
         return z3.Not(term)
@@ -126,10 +131,10 @@ class Terms:
 
     def lowered(self, expr: Expr, cells: tuple[Term, ...], memo: dict[Expr, Term]) -> Term:
         """Return the term for `expr` in a state whose cells have the given values."""
-        known = memo.get(expr)
-        if known is None:
-            known = memo[expr] = self._operation(expr, cells, memo)
-        return known
+        term = memo.get(expr)
+        if term is None:
+            term = memo[expr] = self._operation(expr, cells, memo)
+        return term
 
     def _operation(self, expr: Expr, cells: tuple[Term, ...], memo: dict[Expr, Term]) -> Term:
         if expr.sort != BOOL and not self._fits(expr):
@@ -208,18 +213,18 @@ class SymbolicState:
     def in_domains(self, changed: Collection[int] | None = None) -> Term:
         """Return the claim that every cell is within its domain, or only every cell among the `changed`."""
         cells = zip(self.terms.protocol.cells, self.cells, strict=True)
-        concerned = ((cell.domain, value) for cell, value in cells if changed is None or cell.number in changed)
-        return self.terms.all_of(self.terms.within(domain, value) for domain, value in concerned)
+        checked_values = ((cell.domain, value) for cell, value in cells if changed is None or cell.number in changed)
+        return self.terms.all_of(self.terms.within(domain, value) for domain, value in checked_values)
 
     def in_normal_form(self, changed: Collection[int] | None = None) -> Term:
-        """Return the claim that every place of a sequence beyond its length holds the lowest value.
+        """Return the claim that every slot of a sequence beyond its length holds the lowest value.
 
-        With `changed`, it is only about the places whose value or whose sequence's length is among those cells.
+        With `changed`, it is only about the slots whose value or whose sequence's length is among those cells.
         """
         return self.terms.all_of(
-            self._in_use_or_lowest(place)
-            for place in self.terms.places
-            if changed is None or place.cell in changed or place.length in changed
+            self._in_use_or_lowest(slot)
+            for slot in self.terms.places
+            if changed is None or slot.cell in changed or slot.length in changed
         )
 
     def _in_use_or_lowest(self, place: SequencePlace) -> Term:
@@ -257,11 +262,13 @@ class Solver:
         """Run z3 within what is left of the budget and the time limit, and subtract what it has spent."""
         self._solver.set("rlimit", self._left)
         self._solver.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
-        left = seconds_left()
-        self._solver.set("timeout", _NO_TIMEOUT if left is None else max(1, round(left * 1000)))
-        before = self._spent()
+        remaining_seconds = seconds_left()
+        self._solver.set(
+            "timeout", _NO_TIMEOUT if remaining_seconds is None else max(1, round(remaining_seconds * 1000))
+        )
+        spent_before = self._spent()
         result = self._solver.check()
-        self._left -= self._spent() - before
+        self._left -= self._spent() - spent_before
         return result
 
     def _answer(self, result: Any) -> Answer:

@@ -1,11 +1,13 @@
-"""What single steps were proved to preserve, kept between runs and shared between specs. This code is trusted.
+"""Caches which claims (lemmas and invariants) each step was proved to preserve, between runs and across specs.
 
-A *claim* is a lemma or an invariant, given by its index. `kept` has those that induction has not dropped, and `known`
-is what was proved earlier. The *goals* of a step are the kept claims and `DOMAINS`, which is like a further claim.
+`induction.py` asks this before the SAT solver, so that after an edit of one action the other steps need no new proof.
+The soundness of a proof therefore depends on the cache keys.
 
-An entry says: from any state within the domains in which `known`, the step's guard and some claims hold, the step
-assigns nothing outside a domain, and these claims hold again. That stays true if more is assumed, and whatever the
-other steps and cells, the initial states and the symmetries are. So none of those is in the key.
+An entry says: from any state within the domains in which the already proved invariant, the step's guard and some claims
+hold, the step assigns nothing outside a domain, and these claims hold again. That stays true if more is assumed, and
+whatever the other steps and variables, the initial states and the symmetries are. So none of those is in the key.
+
+A claim goes by its index. The special index `DOMAINS` is the claim that the step stays within the domains.
 """
 
 from __future__ import annotations
@@ -28,7 +30,7 @@ _MOST_ENTRIES: Final = 32
 class Digests:
     """Names expressions by their content, in a way that survives edits to the rest of a protocol.
 
-    A cell counts by its path and not by its number, or by the `name` that the caller gives it.
+    A cell (scalar state variable) counts by its path and not by its number, or by the `name` that the caller gives it.
     """
 
     def __init__(self, cells: Sequence[Cell], name: Callable[[Cell], str] | None = None) -> None:
@@ -52,39 +54,41 @@ class Digests:
 
 
 class StepCache:
-    """Stands in for a `StepPool`, and asks it only what no stored entry answers.
+    """Stands in for the `StepPool` that runs the solver, and asks it only what no stored entry answers.
 
-    Each step has a file. Each line of it is one entry: the digests of its claims.
+    Each step has a file. Each line of the file is one entry: the digests of its claims.
     """
 
     def __init__(self, cache: Cache, problem: Problem, pool: StepPool) -> None:
         self._cache = cache
         self._pool = pool
-        prover = code_hash(__name__), version_of("python-sat"), str(problem.budget)
+        prover_version = code_hash(__name__), version_of("python-sat"), str(problem.budget)
         digest = Digests(problem.cells)
-        known = digest.of(problem.known)
-        self._keys = {step: key_of(*prover, known, *digest.of_step(*each)) for step, each in problem.steps.items()}
-        self._claims = {index: digest.of(each) for index, each in enumerate(problem.claims)}
+        invariant_digest = digest.of(problem.known)
+        self._keys = {
+            step: key_of(*prover_version, invariant_digest, *digest.of_step(*exprs))
+            for step, exprs in problem.steps.items()
+        }
+        self._claims = {index: digest.of(claim) for index, claim in enumerate(problem.claims)}
         self._claims[DOMAINS] = "domains"
         self._entries = {step: self._loaded(step) for step in problem.steps}
-        # For each step, the goals that no entry covers. This is kept only for the latest `kept`.
+        # For each step, the goals that no entry covers. Only those for the latest set of claims are remembered.
         self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
-        """Return what the first of the steps breaks, as `StepPool.check` does. Store it if that is nothing."""
+        """Return which of the surviving claims (`kept`) the first step breaks. If it breaks none, store that."""
         goals = (DOMAINS, *kept)
         if kept not in self._left:
             self._left = {kept: {step: self._unproved(step, goals) for step in self._entries}}
-        left = self._left[kept]
-        if not left[steps[0]]:
+        uncached = self._left[kept]
+        if not uncached[steps[0]]:
             return {}
-        failures = self._pool.check([step for step in steps if left[step]], kept, left)
+        failures = self._pool.check([step for step in steps if uncached[step]], kept, uncached)
         if not failures:
             self._keep(steps[0], goals)
         return failures
 
     def _loaded(self, step: int) -> list[list[str]]:
-        """Read the step's entries from the cache."""
         stored = self._cache.load(_KIND, self._keys[step]) or b""
         return [line.split() for line in stored.decode(errors="replace").splitlines()]
 
@@ -94,7 +98,7 @@ class StepCache:
         An entry counts only if all that it assumes is assumed now.
         """
         assumed = {self._claims[index] for index in goals}
-        preserved = {each for entry in self._entries[step] if assumed.issuperset(entry) for each in entry}
+        preserved = {digest for entry in self._entries[step] if assumed.issuperset(entry) for digest in entry}
         return [index for index in goals if self._claims[index] not in preserved]
 
     def _keep(self, step: int, goals: Sequence[int]) -> None:
@@ -109,8 +113,8 @@ def _names(cells: Sequence[Cell]) -> Iterator[tuple[str, int, int, int]]:
 
     Unlike a cell's number, its path survives a new variable. The count tells apart paths that print alike.
     """
-    seen: Counter[str] = Counter()
+    path_counts: Counter[str] = Counter()
     for cell in cells:
         path = str(cell.path)
-        seen[path] += 1
-        yield path, seen[path], cell.domain.low, cell.domain.high
+        path_counts[path] += 1
+        yield path, path_counts[path], cell.domain.low, cell.domain.high

@@ -1,10 +1,11 @@
-"""Finds the unproved claims that the goals rest on, and the steps that break those claims.
+"""Finds the unproved lemmas that the user's invariants rest on, and the steps that break those lemmas.
 
-This only explains a failed proof. It proves nothing.
+When induction fails, many claims (lemmas and invariants) are dropped, and most of them do not matter. So this starts
+from the goals, and asks SAT which claims they need. Then it asks which claims each step needs to preserve those, and so
+on. A step that breaks a needed claim, even if all claims hold before it, is what the user has to look at.
 
-When induction fails, many lemmas are dropped, and most of them do not matter. So this starts from the goals, and asks
-SAT which claims they need. Then it asks which claims each step needs to preserve those, and so on. A step that breaks a
-needed claim even if all claims hold before it is what the user has to look at.
+`_decide/methods/` uses the result to explain a failed proof, and `_heuristics/learn/` to select lemmas. It proves
+nothing.
 """
 
 from __future__ import annotations
@@ -27,11 +28,11 @@ def unlike_steps(protocol: Protocol, given: InductionCertificate) -> list[Step]:
 
 
 class Support:
-    """Collects the `claims` that some goals need, preferring earlier ones. Use it in a `with` block.
+    """Collects the `claims` that some goals need, preferring earlier claims. Use it in a `with` block.
 
-    What is `given` is assumed throughout. `needed` grows with each question, and the other claims are *spare*. `broken`
-    has one counterexample for each needed claim and action. Each starts from a state in which all claims hold, so that
-    none is the consequence of another.
+    What the certificate proves is assumed throughout. `needed_claims` grows with each question, and the other claims
+    are spare. `counterexamples` has at most one entry for each needed claim and action. Each starts from a state in
+    which all claims hold, so that none is the consequence of another.
     """
 
     def __init__(self, protocol: Protocol, given: InductionCertificate, claims: Sequence[Predicate]) -> None:
@@ -40,7 +41,7 @@ class Support:
         self._now = arbitrary(protocol.cells)
         self._solver = SatSolver(self._now)
         self._solver.assume(self._now.holds(given.invariant))
-        self._spare = {each.name: each for each in claims}
+        self._spare = {claim.name: claim for claim in claims}
         self._after: dict[int, Symbolic] = {}
         self.needed: list[Predicate] = []
         self.broken: list[Dropped] = []
@@ -59,7 +60,7 @@ class Support:
             self._solver.assume(self._now.holds(claim.expr))
 
     def follows(self, goal: Predicate) -> bool:
-        """Whether the claims imply the goal. The spare ones that this uses become needed."""
+        """Return whether the claims imply the goal. The spare claims that this uses become needed."""
         return self._shown(self._now.holds(goal.expr), TRUE) == Proved()
 
     def close(self, steps: Sequence[Step]) -> None:
@@ -72,8 +73,10 @@ class Support:
                 self._ask(claim.name, step, self._effect(step).holds(claim.expr), self._is_taken(step))
 
     def excusing(self, failure: Dropped, others: Sequence[Predicate]) -> list[Predicate]:
-        """Return the fewest of the `others` with which the failure's step would preserve its claim, if any do."""
-        claim = next((each for each in self.needed if each.name == failure.name), None)
+        """Return a minimal set of candidates with which the failure's step would preserve its claim, if there is
+        any.
+        """
+        claim = next((claim for claim in self.needed if claim.name == failure.name), None)
         if claim is None or failure.step is None:
             return []
         step = self._protocol.steps[failure.step]
@@ -83,10 +86,9 @@ class Support:
         return self._fewest(is_preserved, others) or []
 
     def _literals(self, claims: Iterable[Predicate]) -> list[Literal]:
-        return [self._now.holds(each.expr) for each in claims]
+        return [self._now.holds(claim.expr) for claim in claims]
 
     def _effect(self, step: Step) -> Symbolic:
-        """Return the state after the step."""
         if step.number not in self._after:
             self._after[step.number] = self._now.after(step.updates)
         return self._after[step.number]
@@ -98,7 +100,7 @@ class Support:
     def _ask(self, name: str, step: Step, goal: Literal, premise: Literal) -> None:
         """Record that the step breaks the claim of this name, unless the goal follows from the premise."""
         steps = self._protocol.steps
-        failed_steps = (each.step for each in self.broken if each.name == name and each.step is not None)
+        failed_steps = (failure.step for failure in self.broken if failure.name == name and failure.step is not None)
         if any(steps[number].action == step.action for number in failed_steps):
             return  # one counterexample for each claim and action is enough
         answer = self._shown(goal, premise)
@@ -108,27 +110,27 @@ class Support:
             self.broken.append(Dropped(name, reason, state, step.number, self._assumed()))
 
     def _assumed(self) -> tuple[Expr, ...]:
-        """Return what every counterexample's state satisfies: the given invariant, and all claims."""
-        return (self._given.invariant, *(each.expr for each in (*self.needed, *self._spare.values())))
+        """Return what every counterexample's state satisfies: the certificate's invariant, and all claims."""
+        return (self._given.invariant, *(claim.expr for claim in (*self.needed, *self._spare.values())))
 
     def _shown(self, goal: Literal, premise: Literal) -> Answer:
         """Ask whether the goal follows from the premise and all claims. The spare ones that it uses become needed."""
         circuit = self._now.circuit
-        for part in circuit.conjuncts(goal):
-            if self._solver.prove(part, [premise]) == Proved():
+        for conjunct in circuit.conjuncts(goal):
+            if self._solver.prove(conjunct, [premise]) == Proved():
                 continue
-            spare = [*self._spare.values()]
-            answer = self._solver.prove(part, [premise, *self._literals(spare)])
+            spare_claims = [*self._spare.values()]
+            answer = self._solver.prove(conjunct, [premise, *self._literals(spare_claims)])
             if answer != Proved():
                 return answer
             # If the solver cannot narrow them down within its budget, all of them count as needed.
-            for each in self._fewest(circuit.implies(premise, part), spare) or spare:
-                self.need(each)
+            for claim in self._fewest(circuit.implies(premise, conjunct), spare_claims) or spare_claims:
+                self.need(claim)
         return Proved()
 
     def _fewest(self, goal: Literal, claims: Sequence[Predicate]) -> list[Predicate] | None:
         """Return a minimal set of the claims that implies the goal, or None if there is none."""
         # Reversed, so that of two claims with the same literal the earlier one is kept.
-        named = {self._now.holds(each.expr): each for each in reversed(claims)}
-        found = self._solver._fewest(goal, [*reversed(named)])
-        return None if found is None else [named[each] for each in found]
+        by_literal = {self._now.holds(claim.expr): claim for claim in reversed(claims)}
+        needed_literals = self._solver._fewest(goal, [*reversed(by_literal)])
+        return None if needed_literals is None else [by_literal[literal] for literal in needed_literals]

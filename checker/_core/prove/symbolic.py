@@ -1,14 +1,14 @@
-"""Symbolic states for SAT, whose cells are integers of a circuit.
+"""Encodes a protocol's states and expressions in a SAT circuit, for the proofs at fixed bounds.
 
-To *lower* an expression is to make its literal or integer in such a state.
+A symbolic state has an integer of the circuit for each cell (scalar state variable). For example, this is the literal
+that says that a step preserves an invariant:
 
-For example, this is the literal that says that a step preserves an invariant:
+    state = arbitrary(protocol.cells)
+    before = state.circuit.both(state.holds(invariant), state.holds(step.enabled))
+    state.circuit.implies(before, state.after(step.updates).holds(invariant))
 
-    now = arbitrary(protocol.cells)
-    before = now.circuit.both(now.holds(invariant), now.holds(step.enabled))
-    now.circuit.implies(before, now.after(step.updates).holds(invariant))
-
-A step changes few cells, so most of the invariant is the same literal in both states, and is lowered only once.
+A step changes few cells, so most of the invariant is the same literal in both states, and is encoded only once.
+Encoding raises `TooWide` if a number has too many possible values.
 """
 
 from __future__ import annotations
@@ -38,9 +38,9 @@ def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic
 
 
 def _summands(total: Expr) -> list[Expr]:
-    """Return the terms of a sum. One with more than `_MOST_SUMMANDS` is split only into its two arguments.
+    """Return the terms of a sum. A sum with more than `_MAX_SUMMANDS` terms is split only into its two arguments.
 
-    The caller adds them in sorted order, so that a count of replicas has the same gates under any renaming.
+    The caller adds the terms in sorted order, so that a count of replicas has the same gates under any renaming.
     """
     parts: list[Expr] = []
     rest = total
@@ -55,8 +55,8 @@ def _summands(total: Expr) -> list[Expr]:
 class Symbolic:
     """A state with one integer of the `circuit` for each cell.
 
-    An expression that reads no cell in which the state differs from its `parent` is lowered in the parent, once for all
-    the states derived from it.
+    An expression that reads no cell in which the state differs from its `parent` is encoded in the parent, once for all
+    the states derived from that parent.
     """
 
     def __init__(
@@ -73,10 +73,10 @@ class Symbolic:
 
     @contextmanager
     def scratch(self) -> Iterator[None]:
-        """Forget afterwards what is lowered inside, which frees its memory.
+        """Discard what is encoded inside the `with` block when it ends, which frees the memory.
 
-        This is only for an `arbitrary` state. No other state, and no literal or solver, that is made or used inside may
-        be used later.
+        This is only for an `arbitrary` state. No other state, and no literal or solver, that is made or used inside the
+        block may be used later.
         """
         memo = dict(self._memo)
         try:
@@ -92,12 +92,12 @@ class Symbolic:
 
     def value(self, expr: Expr) -> Integer:
         """Return the value of any expression. That of a condition is 0 or 1. Raises `TooWide`."""
-        lowered = self._lowered(expr)
-        return zero_or_one(lowered) if expr.sort == BOOL else lowered
+        encoding = self._lowered(expr)
+        return zero_or_one(encoding) if expr.sort == BOOL else encoding
 
     def after(self, updates: Iterable[Update] | Mapping[int, Expr]) -> Symbolic:
         """Return the state after simultaneous updates. Its values may be outside their domains: see `in_domains`."""
-        pairs = updates.items() if isinstance(updates, Mapping) else ((each.cell, each.value) for each in updates)
+        pairs = updates.items() if isinstance(updates, Mapping) else ((update.cell, update.value) for update in updates)
         return self.with_values({cell: self.value(expr) for cell, expr in pairs})
 
     def with_values(self, changed: Mapping[int, Integer]) -> Symbolic:
@@ -125,41 +125,41 @@ class Symbolic:
         )
 
     def in_normal_form(self) -> Literal:
-        """Return the literal that says that unused places of sequences hold the lowest value.
+        """Return the literal that says that unused slots of sequences hold the lowest value.
 
-        Assume it only if an induction certificate says so.
+        Assume this only if induction has proved it.
         """
         return self.holds(normal_form(self.cells))
 
     def _lowered(self, root: Expr) -> Any:
-        """Return the literal or integer of an expression, lowering its arguments first.
+        """Return the literal or integer of an expression, encoding its arguments first.
 
-        It keeps its own stack, because a read from a long sequence nests deeper than Python's allows.
+        This keeps its own stack, because a read from a long sequence nests deeper than Python's stack allows.
         """
         memo = self._memo
         if root in memo:
             return memo[root]
         parent = self._parent
-        reads = self._reads
-        if parent and root not in reads:
+        read_masks = self._reads
+        if parent and root not in read_masks:
             # Find the cells that each new node reads.
-            for node in walk([root], _known=reads):
+            for node in walk([root], _known=read_masks):
                 if node.op is Op.READ:
-                    reads[node] = 1 << node.value
+                    read_masks[node] = 1 << node.value
                 else:
-                    reads[node] = reduce(or_, map(reads.__getitem__, node.args), 0)
+                    read_masks[node] = reduce(or_, map(read_masks.__getitem__, node.args), 0)
 
         # Each entry is a node, and its arguments that are yet to be visited. The first only leads to the root.
         stack = [(root, iter([root]))]
         while root not in memo:
             for arg in stack[-1][1]:
                 if arg not in memo:
-                    if not parent or reads[arg] & self._changed:  # it must be lowered in this state
+                    if not parent or read_masks[arg] & self._changed:  # it must be encoded in this state
                         stack.append((arg, iter(arg.args)))
                         break
                     # It reads nothing that changed here, so an ancestor's result is valid.
-                    memo[arg] = parent._memo.get(arg) or parent._last_to_change(reads[arg])._lowered(arg)
-            else:  # all arguments are lowered
+                    memo[arg] = parent._memo.get(arg) or parent._last_to_change(read_masks[arg])._lowered(arg)
+            else:  # all arguments are encoded
                 if (node := stack.pop()[0]) not in memo:
                     memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
         return memo[root]
@@ -172,7 +172,7 @@ class Symbolic:
         return state
 
     def _operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
-        """Lower one node, whose arguments are lowered already."""
+        """Encode one node, whose arguments are encoded already."""
         circuit = self.circuit
         match expr.op:
             case Op.NOT:

@@ -1,10 +1,11 @@
-"""The proof obligations that make a permutation a symmetry, for any encoding and solver.
+"""States the proof obligations that make a permutation of the replicas a symmetry, for any encoding and solver.
 
-Each action, invariant and witness is one question to the solver. The evaluator confirms each refutation.
+Take an arbitrary state and its permuted copy, say with A and B swapped. Then `elect(A)` must do in the state what
+`elect(B)` does in the copy, and each invariant and witness (a condition that some run must reach) must have the same
+truth in both. Each action and each such predicate is one question to the solver. A refuting state is evaluated again in
+plain Python, by the `harms_…` methods of `Renaming`, before it is believed.
 
-In this file, `here` is an arbitrary state and `there` is its image under the permutation. The *twin* of a step is the
-same action with permuted arguments. A state *harms* a step or a predicate if it shows that the permutation does not
-preserve it.
+`equivariance.py` runs these obligations with z3, and `sat_equivariance.py` with CaDiCaL.
 """
 
 from __future__ import annotations
@@ -24,9 +25,10 @@ Encoded: TypeAlias = Any
 
 
 class Trial:
-    """Checks one permutation, in every state that `here` stands for.
+    """Checks one permutation, in every state that the symbolic state `here` stands for.
 
-    `prove` takes a claim, then any premises. `simplified` turns a state that passes a test into the one to report.
+    `prove` takes a claim, then any premises. `simplified` takes a test for counterexamples and a state that passes it,
+    and returns the state to report.
     """
 
     def __init__(
@@ -42,7 +44,7 @@ class Trial:
         self._terms = here.terms
         self._prove = prove
         self._simplified = simplified
-        # For each cell, the one whose value the permutation moves there
+        # For each cell (scalar state variable), the cell whose value the permutation moves there
         self._source = {target: cell for cell, target in enumerate(renaming.moved)}
 
     @cached_property
@@ -59,7 +61,7 @@ class Trial:
         if initial.finding is Finding.REFUTED:
             return
         for action in self._protocol.actions:
-            yield self._action(action.name, tuple(s for s in self._protocol.steps if s.action == action.name))
+            yield self._action(action.name, tuple(step for step in self._protocol.steps if step.action == action.name))
         properties = (*self._protocol.invariants, *self._protocol.progress)
         for kind, predicates in ((Kind.INVARIANT, properties), (Kind.WITNESS, self._protocol.witnesses)):
             for predicate in predicates:
@@ -72,25 +74,25 @@ class Trial:
         """
         initial = self._protocol.initial
         members = set(initial)
-        leaving = next((each for each in initial if self._renaming.state(each) not in members), None)
-        finding = Finding.PROVED if leaving is None else Finding.REFUTED
-        return Obligation(Kind.INITIAL, "", len(initial), finding, leaving)
+        escaping_state = next((state for state in initial if self._renaming.state(state) not in members), None)
+        finding = Finding.PROVED if escaping_state is None else Finding.REFUTED
+        return Obligation(Kind.INITIAL, "", len(initial), finding, escaping_state)
 
     def _action(self, name: str, steps: tuple[Step, ...]) -> Obligation:
-        """Check that each step of an action behaves as its twin does."""
+        """Check that each step of an action behaves like the step with permuted arguments."""
         match self._prove(self._terms.all_of(map(self._same_step, steps))):
             case Proved():
                 return Obligation(Kind.ACTION, name, len(steps), Finding.PROVED)
             case Unknown(reason):
                 return Obligation(Kind.ACTION, name, len(steps), Finding.UNKNOWN, reason=reason)
             case Refuted(state):
-                # If no step confirms it, the first one makes `_confirmed` raise.
+                # If no step confirms the refutation, the first step makes `_confirm_refutation` raise.
                 step = next((step for step in steps if self._renaming.harms_step(step, state)), steps[0])
-                shown = self._confirmed(name, partial(self._renaming.harms_step, step), state)
-                return Obligation(Kind.ACTION, name, len(steps), Finding.REFUTED, shown, step.number)
+                counterexample = self._confirmed(name, partial(self._renaming.harms_step, step), state)
+                return Obligation(Kind.ACTION, name, len(steps), Finding.REFUTED, counterexample, step.number)
 
     def _predicate(self, kind: Kind, predicate: Predicate) -> Obligation:
-        """Check that the predicate holds there if it holds here.
+        """Check that the predicate holds in the permuted state if it holds in the state.
 
         The converse follows, because some power of a permutation is its inverse.
         """
@@ -100,33 +102,37 @@ class Trial:
             case Unknown(reason):
                 return Obligation(kind, predicate.name, 1, Finding.UNKNOWN, reason=reason)
             case Refuted(state):
-                shown = self._confirmed(predicate.name, partial(self._renaming.harms_predicate, predicate), state)
-                return Obligation(kind, predicate.name, 1, Finding.REFUTED, shown)
+                counterexample = self._confirmed(
+                    predicate.name, partial(self._renaming.harms_predicate, predicate), state
+                )
+                return Obligation(kind, predicate.name, 1, Finding.REFUTED, counterexample)
 
-    def _confirmed(self, name: str, harms: Test, state: State) -> State:
+    def _confirmed(self, name: str, is_counterexample: Test, state: State) -> State:
         """Return the state to report, once the evaluator agrees with the solver that it breaks the symmetry."""
-        if not harms(state):
+        if not is_counterexample(state):
             raise InternalError(f"the solver refutes {name} with the state {state}, and the evaluator does not agree")
-        return self._simplified(harms, state)
+        return self._simplified(is_counterexample, state)
 
     def _same_step(self, step: Step) -> Encoded:
-        """Return the claim that the step here and its twin there are enabled together, and have the same effect."""
-        twin = self._renaming.twin(step)
+        """Return the claim that the step and its permuted step, each in its own state, have the same guard and
+        effect.
+        """
+        permuted_step = self._renaming.twin(step)
         enabled = self._here.enabled(step)
-        if twin is None:  # staging found that it is never enabled
+        if permuted_step is None:  # The permuted step was left out of the protocol, because it is never enabled.
             return self._terms.negated(enabled)
-        claims = [self._terms.same(enabled, self._there.enabled(twin))]
-        claims += [self._terms.implies(enabled, same) for same in self._same_cells(step, twin)]
+        claims = [self._terms.same(enabled, self._there.enabled(permuted_step))]
+        claims += [self._terms.implies(enabled, equality) for equality in self._same_cells(step, permuted_step)]
         return self._terms.all_of(claims)
 
-    def _same_cells(self, step: Step, twin: Step) -> Iterator[Encoded]:
-        """Yield, cell by cell, the claim that the renamed successor of the step is the successor of its twin.
+    def _same_cells(self, step: Step, permuted_step: Step) -> Iterator[Encoded]:
+        """Yield, cell by cell, the claim that the renamed successor of the step is the successor of the permuted step.
 
-        Only cells that one of the two writes are compared, since `there` has the renamed value of every other cell.
-        Values outside a domain are compared too, so that a model error is an error in every renamed state.
+        Only cells that either step writes are compared, since the permuted state has the renamed value of every other
+        cell. Values outside a domain are compared too, so that a model error is an error in every renamed state.
         """
         expected = {self._renaming.moved[cell]: value for cell, value in self._here.updates(step).items()}
-        actual = self._there.updates(twin)
+        actual = self._there.updates(permuted_step)
         for cell in sorted({*expected, *actual}):
             value = self._renamed(cell, expected[cell]) if cell in expected else self._there.cells[cell]
             yield self._terms.same(value, actual.get(cell, self._there.cells[cell]))

@@ -1,10 +1,11 @@
-"""The states that a proof ranges over: all type-correct ones, reachable or not.
+"""Describes to z3 the states that the proof of symmetry ranges over: all type-correct states, reachable or not.
 
-Every reachable state is within its domains, as an assignment outside a domain is a model error that ends the search.
-That sequences keep the lowest value in their unused places is *shown* before it is used: initially, and by every step.
-If it cannot be shown, because an action writes beyond a length, nothing is assumed of unused places.
+In such a state, each cell (scalar state variable) is within its domain. Every reachable state is like that, since an
+assignment outside a domain is an error that ends the search.
 
-That property is the *normal form*. With a capacity of 3, the log [7] is stored as length 1 and the places 7, 0, 0.
+Sequences should also be in normal form, with the lowest value in their unused slots. With a capacity of 3, the log [7]
+is stored as length 1 and the slots 7, 0, 0. The normal form is proved by induction before it is assumed. If that fails,
+because an action writes beyond a length, nothing is assumed of unused slots.
 """
 
 from __future__ import annotations
@@ -32,6 +33,7 @@ class TypeCorrect:
         self._budget = budget
 
     def _arbitrary(self, further: Iterable[Expr], /) -> Any:
+        """Encode the state in bit-vectors. A subclass overrides this and `_make_solver` to use another encoding."""
         return Terms(self.protocol, further).arbitrary()
 
     def _solver(self, assuming: Term, budget: int) -> Solver:
@@ -44,14 +46,15 @@ class TypeCorrect:
     def admits(self, state: State) -> bool:
         """Whether a concrete state is type-correct."""
         cells = zip(self.protocol.cells, state, strict=True)
-        within = all(cell.domain.low <= value <= cell.domain.high for cell, value in cells)
-        return within and (self._is_normal(state) or not self.normal_form)
+        in_domains = all(cell.domain.low <= value <= cell.domain.high for cell, value in cells)
+        return in_domains and (self._is_normal(state) or not self.normal_form)
 
     @cached_property
     def normal_form(self) -> bool:
-        """Whether unused places of sequences provably hold the lowest value in every reachable state."""
+        """Whether unused slots of sequences provably hold the lowest value in every reachable state."""
         if not all(self._is_normal(state) for state in self.protocol.initial):
             return False
+        # `places` lists the slots of all sequences. Without any, there is nothing to prove.
         if not self.terms.places:
             return True
         # The inductive step: from a state in normal form, every step leads to another.
@@ -72,13 +75,13 @@ class TypeCorrect:
         """Return the claim that the step, if taken without a model error, keeps the normal form."""
         updates = self.state.updates(step)
         after = self.state.with_cells(updates)
-        taken = self.terms.all_of((self.state.enabled(step), after.in_domains(updates)))
-        return self.terms.implies(taken, after.in_normal_form(updates))
+        is_taken = self.terms.all_of((self.state.enabled(step), after.in_domains(updates)))
+        return self.terms.implies(is_taken, after.in_normal_form(updates))
 
     def _is_normal(self, state: State) -> bool:
-        """Whether a concrete state has the lowest value in each unused place."""
+        """Return whether a concrete state has the lowest value in each unused slot."""
         cells = self.protocol.cells
         return all(
-            place.index < state[place.length] or state[place.cell] == cells[place.cell].domain.low
-            for place in self.terms.places
+            slot.index < state[slot.length] or state[slot.cell] == cells[slot.cell].domain.low
+            for slot in self.terms.places
         )

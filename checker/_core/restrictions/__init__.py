@@ -1,5 +1,6 @@
-"""What custom code takes away from the shipped protocol. A proof of a smaller model says less than it seems to.
+"""Finds the behaviour that a user's code takes away from the shipped protocol.
 
-The *design* is the protocol with the custom code, and its *base* is the same without it. `steps` compares the two by
-SAT, and gives each `difference`. `lines` finds the user's line behind it, and `design` collects the findings.
+An invariant can hold merely because a new guard disables elections, and the report must then say so. `steps` compares
+the protocol with and without the user's code by SAT, and gives each `difference`. `lines` finds the user's line behind
+a difference, and `design` collects the findings and words them.
 """

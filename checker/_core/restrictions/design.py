@@ -1,13 +1,14 @@
-"""The findings that qualify a verdict, and the comparison of a spec with the same spec without its custom code.
+"""Finds and words what qualifies a verdict, above all the behaviour that a user's code takes away.
 
-Custom code can make an invariant hold by taking behaviour away, for example with a guard that disables elections.
-`design_of` finds each such *restriction*, as a `Difference` from the shipped protocol. A spec *declares* those that it
-means under the key `restricts`, and the others get a warning. A `Caveat` is any other sentence that qualifies a
-verdict, such as an assumption. `Findings` holds both, and words them for the reports.
+Custom code can make an invariant hold by restricting the protocol, for example with a guard that disables elections.
+`design_of` compares the protocol with that code (the design) to the same protocol without it (the base), and gives a
+`Difference` for each restriction. A spec lists the intended restrictions under the key `restricts`, and the others get
+a warning. A `Caveat` is any other sentence that qualifies a verdict, such as an assumption. `_decide` attaches both to
+a check's outcome as `Findings`, which the reports print.
 
-The *design* is the protocol with the custom code, and its *base* is the same without it. If that code is an edited copy
-of a machine, `Edits` describes it. A new action of one may *merge* a request with its handling, as Kafka's fetch does.
-It then uses several variables of the other party, which count as one restriction.
+The custom code is either an extension of the shipped model, or an edited copy of a machine (a one-file model of Kafka),
+which `Edits` describes. A copy is also checked for unrealistic steps, such as a broker that reads another broker's
+variables.
 """
 
 from __future__ import annotations
@@ -43,46 +44,55 @@ _NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
 class Findings:
     """All that qualifies a verdict: how custom code differs from the shipped protocol, and the caveats.
 
-    `found` does not depend on what the spec declares or expects, so a stored outcome can be judged anew.
+    `found` lists both. It does not depend on what the spec declares or expects, so a stored outcome can be judged anew.
     """
 
     found: tuple[Difference | Caveat, ...]
-    declared: Sequence[str] = ()  # under `restricts`
-    line: SourceLocation | None = None  # of that key
+    declared: Sequence[str] = ()  # the names under the spec's key `restricts`
+    line: SourceLocation | None = None  # where that key is
 
     def caveats(self, *kinds: CaveatKind | Shown) -> list[Caveat]:
-        """Return the caveats of these kinds, or that are shown in these places, in the order of `CaveatKind`."""
-        wanted = (kind for kind in CaveatKind if kind in kinds or kind.shown in kinds)
-        return [each for kind in wanted for each in self.found if isinstance(each, Caveat) and each.kind == kind]
+        """Return the caveats of these kinds, or shown in these parts of a report, in the order of `CaveatKind`."""
+        selected_kinds = (kind for kind in CaveatKind if kind in kinds or kind.shown in kinds)
+        return [
+            finding
+            for kind in selected_kinds
+            for finding in self.found
+            if isinstance(finding, Caveat) and finding.kind == kind
+        ]
 
     def text(self, *kinds: CaveatKind | Shown, name: str | None = None) -> str:
         """Return the sentences of those caveats. With a `name`, return only those that have it."""
-        return " ".join(str(each) for each in self.caveats(*kinds) if name in (None, each.name))
+        return " ".join(str(caveat) for caveat in self.caveats(*kinds) if name in (None, caveat.name))
 
     @property
     def differences(self) -> list[Difference]:
-        return [each for each in self.found if isinstance(each, Difference)]
+        return [finding for finding in self.found if isinstance(finding, Difference)]
 
     @property
     def _by_cause(self) -> list[Difference]:
-        """The restrictions, with one for all parts of a merged request that the spec does not list one by one."""
+        """The restrictions, with one entry for each merged request.
+
+        An action may merge a request with its handling in one step, as Kafka's fetch does, and so use several variables
+        of the other party. Those count as one restriction, unless the spec lists them one by one.
+        """
         causes = []
         merged: dict[str, list[Difference]] = {}  # by action
-        for each in _restrictions(self.differences):
-            if each.is_merged and each.name not in self.declared:
-                merged.setdefault(each.action, []).append(each)
+        for difference in _restrictions(self.differences):
+            if difference.is_merged and difference.name not in self.declared:
+                merged.setdefault(difference.action, []).append(difference)
             else:
-                causes.append(each)
+                causes.append(difference)
         for parts in merged.values():
-            used = listed([*dict.fromkeys(each.variable for each in parts)])
-            what = f"merge a request with its handling, and so use the other party's {used}"
-            causes.append(parts[0]._replace(variable=MERGED_REQUEST, what=what))
+            used_variables = listed([*dict.fromkeys(difference.variable for difference in parts)])
+            description = f"merge a request with its handling, and so use the other party's {used_variables}"
+            causes.append(parts[0]._replace(variable=MERGED_REQUEST, what=description))
         return causes
 
     @property
     def restricted(self) -> list[str]:
         """The names that `restricts` would have to list."""
-        return list(dict.fromkeys(each.name for each in self._by_cause))
+        return list(dict.fromkeys(difference.name for difference in self._by_cause))
 
     @property
     def undeclared(self) -> list[str]:
@@ -90,27 +100,30 @@ class Findings:
 
     @property
     def effects(self) -> dict[str, list[str]]:
-        """For each action with another effect, the variables."""
+        """For each action whose effect the custom code changes, the variables that differ."""
         effects: dict[str, list[str]] = {}
-        for each in self.differences:
-            if each.kind == CHANGES:
-                effects.setdefault(each.action, []).append(each.variable)
+        for difference in self.differences:
+            if difference.kind == CHANGES:
+                effects.setdefault(difference.action, []).append(difference.variable)
         return effects
 
     def restrictions(self, names: Collection[str]) -> dict[Difference, str]:
         """Return a sentence for each line that restricts some of these actions, by its first difference."""
         by_line: dict[Difference, list[Difference]] = {}
-        for each in self._by_cause:
-            if each.name in names:
-                # Those that differ only in their action share a sentence.
-                by_line.setdefault(each._replace(action=""), []).append(each)
-        return {same[0]: _sentence(same[0], listed([each.action for each in same])) for same in by_line.values()}
+        for difference in self._by_cause:
+            if difference.name in names:
+                # Restrictions that differ only in their action share a sentence.
+                by_line.setdefault(difference._replace(action=""), []).append(difference)
+        return {
+            group[0]: _sentence(group[0], listed([difference.action for difference in group]))
+            for group in by_line.values()
+        }
 
     @property
     def advice(self) -> str:
         """How to avoid or declare the undeclared restrictions."""
         declare = declaring(RESTRICTS, [*self.declared, *self.undeclared], self.line)
-        if any(each.is_remote and each.name not in self.declared for each in self._by_cause):
+        if any(difference.is_remote and difference.name not in self.declared for difference in self._by_cause):
             send = "No actor can use another's variables, so send a message instead."
             return f"That can hide a loss. {send} To declare what remains, {declare}."
         return f"That can hide a loss. If you mean it, {declare}."
@@ -157,21 +170,21 @@ class Findings:
         """Return the fields for the JSON result. There are none if nothing differs."""
         restrictions = [
             {
-                "action": each.action,
-                "kind": each.kind,
-                "file": each.place.portable_file,
-                "line": each.place.line,
-                "declared": each.name not in self.undeclared,
+                "action": difference.action,
+                "kind": difference.kind,
+                "file": difference.place.portable_file,
+                "line": difference.place.line,
+                "declared": difference.name not in self.undeclared,
             }
-            for each in self._by_cause
-            if each.place
+            for difference in self._by_cause
+            if difference.place
         ]
         return {"restrictions": restrictions, "changed_effects": self.effects} if self.differences else {}
 
 
 def _restrictions(differences: Iterable[Difference]) -> list[Difference]:
     """Return the differences that take behaviour away, which are all but the changed effects."""
-    return [each for each in differences if each.kind != CHANGES]
+    return [difference for difference in differences if difference.kind != CHANGES]
 
 
 def _sentence(cause: Difference, names: str) -> str:
@@ -192,38 +205,41 @@ def findings_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection
     """List the caveats of the spec, and then what `design_of` finds."""
     design = design_of(spec, stopped, any_size)
     caveats = caveats_of(spec)
-    if design.caveats(CaveatKind.ASSUMES):  # it replaces the spec's, since it is for the comparison's larger bounds
-        caveats = [each for each in caveats if each.kind is not CaveatKind.ASSUMES]
+    # The comparison's assumption replaces the spec's, since it was worked out at larger bounds.
+    if design.caveats(CaveatKind.ASSUMES):
+        caveats = [caveat for caveat in caveats if caveat.kind is not CaveatKind.ASSUMES]
     return replace(design, found=(*caveats, *design.found))
 
 
 def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
     """Compare the custom code with Kafka's steps, at the spec's bounds.
 
-    The bounds in `any_size` are raised above each number in the code, as in the audit. `stopped` is what ended the
-    check early. An error in the comparison becomes a caveat.
+    The bounds in `any_size` are first raised above each constant in the code. `stopped` is what ended the check early.
+    An error in the comparison becomes a caveat.
     """
     try:
         with prints_aside(), sized_for_proofs(), room_for_depth():
-            found = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
+            # `window` gives any unlimited bounds of the spec finite values.
+            findings = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
-        found = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
-    return Findings(found, spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS))
+        findings = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
+    return Findings(findings, spec.document.data.get(RESTRICTS, ()), own_line(spec, RESTRICTS))
 
 
 def assumed_by(spec: Spec, without: Collection[str] = ()) -> dict[str, str]:
-    """Say in a sentence each what a machine restricts, and what it takes a crash to keep or drop.
+    """Describe what an edited machine restricts, and what it takes a crash to keep or drop.
 
-    The sentences are the keys. One on a blocked or removed action has that action as its value, and any other has "".
-    They name no bounds, so those for two sizes can be compared. The actions in `without` are left out.
+    The keys are sentences. The value is the action if the sentence is about a blocked or removed action, and else "".
+    The sentences name no bounds, so results for two sizes can be compared. The actions in `without` are left out.
     """
     with prints_aside(), sized_for_proofs(), room_for_depth():
         edits = traits_of(spec.protocol_source).edits()
         assert edits is not None
-        found = _restrictions_of(spec, edits, _differences(spec, without))
-        found = [each for each in found if each.action not in without]
+        restrictions = _restrictions_of(spec, edits, _differences(spec, without))
+        restrictions = [difference for difference in restrictions if difference.action not in without]
         sentences = {
-            _sentence(each, each.action): each.action if each.kind in (BLOCKS, REMOVES) else "" for each in found
+            _sentence(difference, difference.action): difference.action if difference.kind in (BLOCKS, REMOVES) else ""
+            for difference in restrictions
         }
         sentences |= {f"A crash drops each {name} for its broker.": "" for name in edits.world().dropped_kinds()}
         return sentences | {f"A crash keeps or reads {name}.": "" for name in edits.world().on_disk()}
@@ -236,13 +252,13 @@ def changes_effects(spec: Spec) -> bool:
     traits = traits_of(spec.window().protocol_source)
     with suppress(TidegaugeError), prints_aside(), sized_for_proofs(), room_for_depth():
         if base := traits.without_code(spec.document):
-            found = differences(spec.window().full_protocol(), base.protocol(), traits.bookkeeping)
-            return any(each.kind == CHANGES for each in found)
+            step_differences = differences(spec.window().full_protocol(), base.protocol(), traits.bookkeeping)
+            return any(difference.kind == CHANGES for difference in step_differences)
     return False
 
 
 def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
-    """Raise these bounds above every number in the code, as the audit does."""
+    """Raise these bounds above the constants in the actions, so that a guard such as `offset > 4` can take effect."""
     if not names:
         return spec
     from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
@@ -250,15 +266,17 @@ def above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
     try:
         form, _ = symbolic_form(spec, {*spec.all_bounds()} - {*names, *SIZES})
         actions = form.actions()
-    except (ModelError, UsageError):  # then nothing holds beyond these bounds either
+    # Code that cannot be read with unknown bounds gets no verdict beyond the spec's bounds either.
+    except (ModelError, UsageError):
         return spec
-    largest = max((each.largest[0] for each in actions), default=0)  # `largest` is a number and its line
-    least = min(largest, LARGEST_CONSTANT) + 2  # `offset > 4` first holds in a log of 6
-    return spec._resized({name: max(spec.all_bounds()[name], least) for name in names})
+    largest_constant = max((action.largest[0] for action in actions), default=0)  # `largest` is a number and its line
+    minimum_bound = min(largest_constant, LARGEST_CONSTANT) + 2  # `offset > 4` first holds in a log of 6
+    return spec._resized({name: max(spec.all_bounds()[name], minimum_bound) for name in names})
 
 
 def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) -> Iterable[Difference | Caveat]:
     """Return what `design_of` finds: the restrictions, the changed effects, and a machine's assumptions."""
+    # The traits answer questions that depend on the kind of model, such as what it is without the user's code.
     traits = traits_of(spec.protocol_source)
     if traits.without_code(spec.document) is None:  # no code can restrict a step, but some may replace a property
         if spec.user_invariants and traits.is_shipped:
@@ -266,16 +284,21 @@ def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) ->
         return ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
         return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {stopped.text}.", RESTRICTS)]
-    larger = above_its_numbers(spec, any_size)
-    found = _differences(larger)
-    changes = [each for each in found if each.kind == CHANGES]
-    if edits := traits_of(larger.protocol_source).edits():
-        caveats = [*_undeclared_on_disk(larger, edits.world().on_disk())]
-        assumed = assumption_of(larger)
-        if assumed != assumption_of(spec):
-            caveats.append(Caveat(CaveatKind.ASSUMES, assumed))
-        return [*_restrictions_of(larger, edits, found), *changes, *caveats]
-    return [*with_users_lines(_restrictions(found), larger.full_protocol(), larger.protocol_source.code), *changes]
+    larger_spec = above_its_numbers(spec, any_size)
+    all_differences = _differences(larger_spec)
+    changes = [difference for difference in all_differences if difference.kind == CHANGES]
+    if edits := traits_of(larger_spec.protocol_source).edits():
+        caveats = [*_undeclared_on_disk(larger_spec, edits.world().on_disk())]
+        assumption = assumption_of(larger_spec)
+        if assumption != assumption_of(spec):
+            caveats.append(Caveat(CaveatKind.ASSUMES, assumption))
+        return [*_restrictions_of(larger_spec, edits, all_differences), *changes, *caveats]
+    return [
+        *with_users_lines(
+            _restrictions(all_differences), larger_spec.full_protocol(), larger_spec.protocol_source.code
+        ),
+        *changes,
+    ]
 
 
 def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
@@ -290,41 +313,50 @@ def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
     return [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping, without)]
 
 
-def _restrictions_of(spec: Spec, edits: Edits, found: Iterable[Difference]) -> list[Difference]:
-    """Give a machine's restrictions among those found, and add the ways in which it changes the question."""
+def _restrictions_of(spec: Spec, edits: Edits, all_differences: Iterable[Difference]) -> list[Difference]:
+    """Return an edited machine's restrictions with their lines, and the modelling assumptions that its steps may
+    break.
+    """
     from tidegauge.checker._core.restrictions.steps import weakened
 
-    return [*with_edited_lines(_restrictions(found), edits), *weakened(spec.full_protocol(), edits.weakenings())]
+    return [
+        *with_edited_lines(_restrictions(all_differences), edits),
+        *weakened(spec.full_protocol(), edits.weakenings()),
+    ]
 
 
 def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
-    """Yield a caveat if `durable` lacks some of these variables. It may list `replicas.flushed` as `flushed`."""
+    """Yield a caveat if the spec's key `durable` lacks some of these variables, which a crash keeps or reads.
+
+    The key may list `replicas.flushed` as `flushed`.
+    """
     declared = spec.document.data.get(DURABLE, [])
     missing = [name for name in variables if name not in declared and name.partition(".")[2] not in declared]
     if missing:
-        what = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
+        problem = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
         advice = f"Reset it in lose_power, or {declaring(DURABLE, [*declared, *missing], own_line(spec, DURABLE))}."
         belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
-        yield Caveat(CaveatKind.UNDECLARED, f"{what} {advice} {belief}", DURABLE)
+        yield Caveat(CaveatKind.UNDECLARED, f"{problem} {advice} {belief}", DURABLE)
 
 
 def _replaced(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:
     """Yield a difference if an initial state is dropped, and for each user's property with a shipped one's name."""
-    shared = {str(cell.path) for cell in base.cells} & {str(cell.path) for cell in design.cells}
+    shared_paths = {str(cell.path) for cell in base.cells} & {str(cell.path) for cell in design.cells}
 
-    def starts(protocol: Protocol) -> set[frozenset[tuple[str, int]]]:
-        """Return the initial states, each as the values of the cells that both protocols have."""
+    def initial_states(protocol: Protocol) -> set[frozenset[tuple[str, int]]]:
+        """Return the initial states, each as the values of the scalar variables (cells) that both protocols have."""
         paths = [str(cell.path) for cell in protocol.cells]
         return {
-            frozenset((path, value) for path, value in zip(paths, state, strict=True) if path in shared)
+            frozenset((path, value) for path, value in zip(paths, state, strict=True) if path in shared_paths)
             for state in protocol.initial
         }
 
-    if not starts(base) <= starts(design):
+    if not initial_states(base) <= initial_states(design):
         yield Difference(START, REPLACES)
-    shipped = {*base._on_request, *(each.name for each in (*base.invariants, *base.progress))}
-    for each in (*design.invariants, *design.progress):
-        if each.name not in selected or each.name not in shipped:
+    # Some shipped properties are built only if a spec asks for them. `progress` has the liveness properties.
+    shipped_names = {*base._on_request, *(predicate.name for predicate in (*base.invariants, *base.progress))}
+    for predicate in (*design.invariants, *design.progress):
+        if predicate.name not in selected or predicate.name not in shipped_names:
             continue
-        if each.place and not each.place.is_ours:
-            yield Difference(each.name, REPLACES, each.place)
+        if predicate.place and not predicate.place.is_ours:
+            yield Difference(predicate.name, REPLACES, predicate.place)

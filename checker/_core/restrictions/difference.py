@@ -1,4 +1,9 @@
-"""One way in which custom code departs from the shipped protocol. Every kind but `CHANGES` is a restriction."""
+"""Describes one way in which a user's code departs from the shipped protocol.
+
+`steps.py` finds most differences, and `design.py` turns them into sentences such as "policy.py:12 blocks elect in some
+states". Every kind but `CHANGES` is a restriction: it takes behaviour away, so that an invariant may hold for the wrong
+reason. A restriction gets a warning unless the spec lists its `name` under the key `restricts`.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,8 @@ BLOCKS: Final = "blocks"
 REMOVES: Final = "removes"
 #: The initial state, or a property, is not the shipped one.
 REPLACES: Final = "replaces"
-#: It spends a bound sooner, records less history or alters a message in flight, which ends runs or hides their losses.
+#: A step uses up a bound sooner, records less history or alters a message in flight. That ends runs early, or hides
+#: their violations.
 WEAKENS: Final = "weakens"
 #: A step has another effect.
 CHANGES: Final = "changes"
@@ -21,19 +27,21 @@ CHANGES: Final = "changes"
 class Difference(NamedTuple):
     """One difference, of one of the kinds above."""
 
-    action: str  # or `start`, or a property
+    action: str  # or `start` for the initial state, or a property's name
     kind: str
     place: SourceLocation | None = None  # the line of the guard or assignment
     variable: str = ""  # what is assigned
-    what: str = ""  # if a machine's rule is broken, the words after "lets the action …"
-    text: str = ""  # follows the line, in place of the usual sentence
-    is_remote: bool = False  # the step uses another actor's variable
-    is_merged: bool = False  # it does so as a fetch does, which merges a request with its handling
+    # If the step breaks a modelling rule, such as that every commit is recorded: the words after "lets ACTION …"
+    what: str = ""
+    text: str = ""  # if set, the wording that replaces the default for this kind
+    is_remote: bool = False  # the step uses a variable of another broker or the controller
+    # It does so by sending and handling a request in one step, as the shipped fetch does.
+    is_merged: bool = False
 
     @property
     def name(self) -> str:
-        """What declares it under `restricts`: `ACTION`, or `ACTION:VARIABLE` if a machine's rule is broken.
+        """The name that declares this under `restricts`: `ACTION`, or `ACTION:VARIABLE` if a modelling rule is broken.
 
-        The two differ, so that to declare a stricter guard does not also excuse, say, a commit that is not recorded.
+        The two differ, so that declaring a stricter guard does not also excuse, say, a commit that is not recorded.
         """
         return f"{self.action}:{self.variable}" if self.what else self.action

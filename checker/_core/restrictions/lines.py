@@ -1,6 +1,9 @@
-"""Finds the user's line that is behind a difference.
+"""Finds the line of the user's code that makes a step differ from the shipped protocol, for the warnings of
+`design.py`.
 
-A custom rule or a call blocks a step through one of the model's own guards, so the guard's line may not be the user's.
+A difference comes with the location (`place`) of a guard, but that may be a shipped line. For example, the shipped
+model may `require` the result of a user's function. To find the user's line, this module stages the action again, which
+means running its Python code on symbolic values, and watches the calls with a profiler hook.
 """
 
 from __future__ import annotations
@@ -27,66 +30,66 @@ from tidegauge.model.language.protocol import Protocol
 _LAST: Final = None
 
 
-def with_users_lines(found: Sequence[Difference], design: Protocol, files: Sequence[Path]) -> list[Difference]:
+def with_users_lines(differences: Sequence[Difference], design: Protocol, files: Sequence[Path]) -> list[Difference]:
     """Give each difference a line in the user's `files`, and drop those that are then equal."""
 
     @cache
-    def behind(name: str) -> dict[SourceLocation | None, SourceLocation]:
-        """Return what `_behind_guards` finds for this action. `_stagers` has the function that stages each."""
+    def user_lines_of(name: str) -> dict[SourceLocation | None, SourceLocation]:
+        """Return the user's lines behind this action's guards. `_stagers` has the function that stages each action."""
         if name not in design._stagers:
             return {}
         return _behind_guards(design._stagers[name], {path.resolve() for path in files})
 
-    def line(each: Difference) -> SourceLocation:
-        """Take its own line if that is the user's, else the one behind its guard, the last that ran, or a guess."""
-        if each.place and not each.place.is_ours:
-            return each.place
-        is_initial = each.action == START and each.kind == REPLACES
-        by_guard = behind(INITIAL if is_initial else each.action)
-        return by_guard.get(each.place) or by_guard.get(_LAST) or _mention(each.action, files)
+    def find_line(difference: Difference) -> SourceLocation:
+        """Prefer the difference's own line, then the user's line behind its guard, the last that ran, and a guess."""
+        if difference.place and not difference.place.is_ours:
+            return difference.place
+        is_initial = difference.action == START and difference.kind == REPLACES
+        by_guard = user_lines_of(INITIAL if is_initial else difference.action)
+        return by_guard.get(difference.place) or by_guard.get(_LAST) or _mention(difference.action, files)
 
-    return list(dict.fromkeys(each._replace(place=line(each)) for each in found))
-
-
-def with_edited_lines(found: Sequence[Difference], edits: Edits) -> list[Difference]:
-    """Give each difference of a machine the edited line behind it, and drop those that are then equal."""
-
-    def line(each: Difference) -> SourceLocation:
-        return edits.line("initial" if each.action == START else each.action, each.place)
-
-    return list(dict.fromkeys(each._replace(place=line(each)) for each in found))
+    return list(dict.fromkeys(difference._replace(place=find_line(difference)) for difference in differences))
 
 
-def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[SourceLocation | None, SourceLocation]:
+def with_edited_lines(differences: Sequence[Difference], edits: Edits) -> list[Difference]:
+    """Do the same for an edited copy of a shipped model, in which `edits` knows the changed lines."""
+
+    def find_line(difference: Difference) -> SourceLocation:
+        return edits.line("initial" if difference.action == START else difference.action, difference.place)
+
+    return list(dict.fromkeys(difference._replace(place=find_line(difference)) for difference in differences))
+
+
+def _behind_guards(stage_action: Callable[[], object], files: set[Path]) -> dict[SourceLocation | None, SourceLocation]:
     """Stage an action again, and watch its calls.
 
-    The result maps the line of each guard to the user's line that was running then, or had run last. `_LAST` has the
-    last user's line that ran at all.
+    The result maps the line of each guard to the user's line that was running then, or had run last. The key
+    `_LAST_USER_LINE` has the last user's line that ran at all.
     """
-    users_lines: dict[SourceLocation | None, SourceLocation] = {}
-    is_users = cache(lambda file: Path(file).resolve() in files)
+    user_lines: dict[SourceLocation | None, SourceLocation] = {}
+    is_user_file = cache(lambda file: Path(file).resolve() in files)
 
-    def place(frame: FrameType) -> SourceLocation:
+    def location_of(frame: FrameType) -> SourceLocation:
         return SourceLocation(frame.f_code.co_filename, frame.f_lineno)
 
     def observe(frame: FrameType, event: str, _: object) -> None:
         """Note each return from the user's code, each call from it, and each `require`. This is Python's profiler."""
         caller = frame.f_back
-        if event == "return" and is_users(frame.f_code.co_filename):
-            users_lines[_LAST] = place(frame)
-            # A function with a `Flow` is plain Python, of which staging runs every branch. So its last `return` need
-            # not be the one that blocks, and the line of its `def` is named.
-            if any(isinstance(each, Flow) for each in frame.f_locals.values()):
-                users_lines[_LAST] = SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno)
+        if event == "return" and is_user_file(frame.f_code.co_filename):
+            user_lines[_LAST] = location_of(frame)
+            # A local `Flow` marks a function that was rewritten so that staging runs all its branches. Its last
+            # `return` need not be the branch that blocks, so the line of its `def` is named.
+            if any(isinstance(local, Flow) for local in frame.f_locals.values()):
+                user_lines[_LAST] = SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno)
         elif event == "call" and caller:
-            if is_users(caller.f_code.co_filename):
-                users_lines[_LAST] = place(caller)
-            if frame.f_code is require.__code__ and _LAST in users_lines:
-                users_lines[place(caller)] = users_lines[_LAST]
+            if is_user_file(caller.f_code.co_filename):
+                user_lines[_LAST] = location_of(caller)
+            if frame.f_code is require.__code__ and _LAST in user_lines:
+                user_lines[location_of(caller)] = user_lines[_LAST]
 
     with watched_by(observe):
-        stage()
-    return users_lines
+        stage_action()
+    return user_lines
 
 
 def _mention(name: str, files: Sequence[Path]) -> SourceLocation:
@@ -94,9 +97,13 @@ def _mention(name: str, files: Sequence[Path]) -> SourceLocation:
 
     That is the first line with the name in quotes, or else with a replacement, or else with a definition.
     """
-    lines = [(path, at, text) for path in files for at, text in enumerate(source_text(path).split("\n"), start=1)]
+    lines = [
+        (path, line_number, text)
+        for path in files
+        for line_number, text in enumerate(source_text(path).split("\n"), start=1)
+    ]
     for pattern in (rf"[\"']{re.escape(name)}[\"']", r"\.(replace|override)\(", r"^def "):
-        for path, at, text in lines:
+        for path, line_number, text in lines:
             if re.search(pattern, text):
-                return SourceLocation(str(path), at)
+                return SourceLocation(str(path), line_number)
     return SourceLocation(str(files[0]), 0)

@@ -1,8 +1,9 @@
-"""Compares each step of a base protocol with a design's, by SAT over all states, reachable or not.
+"""Compares each shipped step with the user's version of it, by SAT over all states, reachable or not.
 
-The *design* has the user's code, and the *base* is the same protocol without it. For each step of the base, the solver
-is asked for a state in which the design cannot take that step, or takes it with another effect. Each one that it does
-not rule out is a `Difference`.
+`design.py` calls this to warn when a user's code takes behaviour away. The design is the protocol with that code, and
+the base is the same protocol without it. For each step of the base, the solver is asked for a state in which the design
+cannot take that step, or takes it with another effect. Each possibility that the solver does not rule out is a
+`Difference`. For example, an extra guard on an election gives a difference of the kind `BLOCKS`.
 """
 
 from __future__ import annotations
@@ -34,37 +35,38 @@ def differences(
     behaviour: `crashes_left` has "lowered". What the solver cannot decide counts as a difference. Raises `TooWide` if
     a number is too large for the solver.
     """
-    steps = [each for each in base.steps if each.action not in without]
-    now = arbitrary(design.cells)
-    with SatSolver(now) as solver:
-        pair = _Pair(design, base, bookkeeping, now, solver)
-        return list(dict.fromkeys(each for step in steps for each in pair.compared(step)))
+    steps = [step for step in base.steps if step.action not in without]
+    state = arbitrary(design.cells)
+    with SatSolver(state) as solver:
+        comparison = _Pair(design, base, bookkeeping, state, solver)
+        return list(dict.fromkeys(difference for step in steps for difference in comparison.compared(step)))
 
 
 def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:
     """Return for each action and variable the first candidate that the solver does not rule out.
 
-    A candidate is a rule that a machine's step may break, with the `states` from which it would. It `is_merged` if the
-    step only does what a fetch does, which merges a request with its handling. One declaration covers all of those, so
-    they count apart, and cannot hide a candidate that needs its own.
+    A candidate is a modelling rule that an edited step may break, as by reading another broker's variable, with the
+    `states` from which it would. It `is_merged` if the step only merges a request with its handling, as a fetch does.
+    One entry in the spec excuses all merged candidates of an action, so they count apart, and cannot hide another
+    candidate.
     """
-    now = arbitrary(design.cells)
-    found: dict[tuple[str, str, bool], Difference] = {}
-    with SatSolver(now) as solver:
-        for action, variable, what, place, states, is_remote, is_merged in candidates:
+    state = arbitrary(design.cells)
+    first_by_key: dict[tuple[str, str, bool], Difference] = {}
+    with SatSolver(state) as solver:
+        for action, variable, description, location, states, is_remote, is_merged in candidates:
             key = action, variable, is_merged
-            if key not in found and not isinstance(solver.prove(-now.holds(states)), Proved):
-                found[key] = Difference(
-                    action, WEAKENS, place, variable, what, is_remote=is_remote, is_merged=is_merged
+            if key not in first_by_key and not isinstance(solver.prove(-state.holds(states)), Proved):
+                first_by_key[key] = Difference(
+                    action, WEAKENS, location, variable, description, is_remote=is_remote, is_merged=is_merged
                 )
-    return list(found.values())
+    return list(first_by_key.values())
 
 
 class _Pair:
-    """One arbitrary state, as each of the two protocols reads it: `_in_design` and `_in_base`.
+    """Compares steps from one arbitrary state, which the two protocols read as `_in_design` and `_in_base`.
 
-    A `step` is the base's. Its *twins* are the design's steps with the same action and arguments. `holds` turns a
-    condition into a SAT literal, and `-` negates one.
+    A `step` is the base's, and its design steps have the same action and arguments. A state has a value for each cell
+    (scalar variable). `holds` turns a condition into a SAT literal, and `-` negates a literal.
     """
 
     def __init__(
@@ -81,11 +83,11 @@ class _Pair:
         self._shared = {cell.number: numbers[str(cell.path)] for cell in base.cells if str(cell.path) in numbers}
         # A cell that the design lacks has its initial value.
         values = (
-            now.values[self._shared[at]] if at in self._shared else constant(initial)
-            for at, initial in enumerate(base.initial[0])
+            now.values[self._shared[number]] if number in self._shared else constant(initial)
+            for number, initial in enumerate(base.initial[0])
         )
         self._in_base = Symbolic(now.circuit, base.cells, tuple(values))
-        #: The design's steps by action. Those of all new actions are under `_NEW`.
+        #: The design's steps by action. The steps of all new actions are under `_NEW_ACTIONS`.
         self._steps: dict[str, list[Step]] = defaultdict(list)
         for step in design.steps:
             self._steps[step.action if step.action in base.action_named else _NEW].append(step)
@@ -94,76 +96,90 @@ class _Pair:
         """Yield the ways in which the design removes, blocks or changes a step of the base."""
         was_enabled = self._in_base.holds(step.enabled)
         if step.action not in self._design.action_named:
-            if self._is_possible(was_enabled, *(-self._stands_in(each, step) for each in self._steps[_NEW])):
+            if self._is_possible(was_enabled, *(-self._stands_in(new_step, step) for new_step in self._steps[_NEW])):
                 yield Difference(step.action, REMOVES)
             return
         # A replacement may have more parameters, or fewer. `map` compares as many arguments as both have.
-        twins = [each for each in self._steps[step.action] if all(map(eq, each.arguments, step.arguments))]
-        is_blocked = self._circuit.all_of(-self._in_design.holds(each.enabled) for each in twins)
+        design_steps = [
+            design_step
+            for design_step in self._steps[step.action]
+            if all(map(eq, design_step.arguments, step.arguments))
+        ]
+        is_blocked = self._circuit.all_of(-self._in_design.holds(design_step.enabled) for design_step in design_steps)
         if self._is_possible(was_enabled, is_blocked):
             # Name each condition that can be false there.
-            places = [
-                each.place
-                for twin in twins
-                for each in twin.guard
-                if self._is_possible(was_enabled, is_blocked, -self._in_design.holds(each.expr))
+            locations = [
+                condition.place
+                for design_step in design_steps
+                for condition in design_step.guard
+                if self._is_possible(was_enabled, is_blocked, -self._in_design.holds(condition.expr))
             ]
-            yield from (Difference(step.action, BLOCKS, place) for place in places or [None])
-        effects = [each for twin in twins for each in self._effects(twin, step)]
-        if effects and self._is_ignored(step, twins):
+            yield from (Difference(step.action, BLOCKS, location) for location in locations or [None])
+        effects = [effect for design_step in design_steps for effect in self._effects(design_step, step)]
+        if effects and self._is_ignored(step, design_steps):
             yield Difference(step.action, BLOCKS)
         yield from effects
 
     def _is_ignored(self, step: Step, twins: list[Step]) -> bool:
-        """Whether the twins can run and do nothing, where the step did something. That is as good as blocking it."""
+        """Return whether the design steps can run and do nothing where the step did something. That amounts to
+        blocking it.
+        """
         design = self._in_design
         base = self._in_base
 
-        def acts(twin: Step) -> Literal:
-            """Return the literal that says that the twin runs, and changes one of the base's variables."""
-            after = design.after(each for each in twin.updates if each.cell in self._shared.values())
-            return self._circuit.all_of((design.holds(twin.enabled), -design.same_state(after)))
+        def has_effect(design_step: Step) -> Literal:
+            """Return the literal that says that the design step runs, and changes one of the base's variables."""
+            after = design.after(update for update in design_step.updates if update.cell in self._shared.values())
+            return self._circuit.all_of((design.holds(design_step.enabled), -design.same_state(after)))
 
-        is_taken = self._circuit.any_of(design.holds(each.enabled) for each in twins)
+        is_taken = self._circuit.any_of(design.holds(design_step.enabled) for design_step in twins)
         used_to_act = base.holds(step.enabled), -base.same_state(base.after(step.updates))
-        return self._is_possible(*used_to_act, is_taken, *(-acts(each) for each in twins))
+        return self._is_possible(*used_to_act, is_taken, *(-has_effect(design_step) for design_step in twins))
 
-    def _stands_in(self, new: Step, step: Step) -> Literal:
+    def _stands_in(self, new_step: Step, step: Step) -> Literal:
         """Return the literal that says that a step of a new action runs, and does just what the removed one did."""
-        usual = self._in_base.after(step.updates).values
-        own = self._in_design.after(new.updates).values
-        same = (self._circuit.equal(usual[a], own[b]) for a, b in self._shared.items() if usual[a] != own[b])
-        return self._circuit.all_of((self._in_design.holds(new.enabled), *same))
+        base_values = self._in_base.after(step.updates).values
+        design_values = self._in_design.after(new_step.updates).values
+        equalities = (
+            self._circuit.equal(base_values[a], design_values[b])
+            for a, b in self._shared.items()
+            if base_values[a] != design_values[b]
+        )
+        return self._circuit.all_of((self._in_design.holds(new_step.enabled), *equalities))
 
-    def _effects(self, twin: Step, step: Step) -> Iterator[Difference]:
+    def _effects(self, design_step: Step, step: Step) -> Iterator[Difference]:
         """Yield a change for each cell in which the two can differ, and a restriction if that can lose behaviour."""
         circuit = self._circuit
-        usual_values = self._in_base.after(step.updates).values
-        own_values = self._in_design.after(twin.updates).values
-        # A model error is signalled in the cells that it depends on, and the check reports it.
-        works = (-self._in_design.holds(error) for each in twin.updates for error, _ in each.errors)
-        both_run = circuit.all_of((self._in_base.holds(step.enabled), self._in_design.holds(twin.enabled), *works))
+        base_values = self._in_base.after(step.updates).values
+        design_values = self._in_design.after(design_step.updates).values
+        # Leave out states in which the design step has an error, since the check itself reports those.
+        has_no_error = (-self._in_design.holds(error) for update in design_step.updates for error, _ in update.errors)
+        both_run = circuit.all_of(
+            (self._in_base.holds(step.enabled), self._in_design.holds(design_step.enabled), *has_no_error)
+        )
         for base_cell, design_cell in self._shared.items():
-            usual = usual_values[base_cell]
-            own = own_values[design_cell]
-            if usual == own:  # by construction
+            base_value = base_values[base_cell]
+            design_value = design_values[design_cell]
+            if base_value == design_value:  # by construction
                 continue
-            differs = -circuit.equal(usual, own)
+            differs = -circuit.equal(base_value, design_value)
             if not self._is_possible(both_run, differs):
                 continue
             cell = self._base.cells[base_cell]
-            line = _users_assignment(twin, design_cell)
+            line = _users_assignment(design_step, design_cell)
             # For each word of `bookkeeping`, the condition that the change is of that sort.
-            harms = {
-                "raised": circuit.at_most(usual, own),
-                "lowered": circuit.at_most(own, usual),
-                "cleared": circuit.equal(own, constant(cell.domain.low)),
+            change_conditions = {
+                "raised": circuit.at_most(base_value, design_value),
+                "lowered": circuit.at_most(design_value, base_value),
+                "cleared": circuit.equal(design_value, constant(cell.domain.low)),
                 "assigned": TRUE if line else FALSE,
             }
             fields = re.sub(r"\[.*?\]", "", str(cell.path)).split(".")  # `replicas[A].up` gives `replicas`, `up`
             name = ".".join(fields[:2])
-            harm = next((harms[self._bookkeeping[each]] for each in fields if each in self._bookkeeping), FALSE)
-            if self._is_possible(both_run, differs, harm):
+            hides_behaviour = next(
+                (change_conditions[self._bookkeeping[field]] for field in fields if field in self._bookkeeping), FALSE
+            )
+            if self._is_possible(both_run, differs, hides_behaviour):
                 yield Difference(step.action, WEAKENS, line, name)
             yield Difference(step.action, CHANGES, None, name)
 
@@ -175,5 +191,12 @@ class _Pair:
 
 def _users_assignment(step: Step, cell: int) -> SourceLocation | None:
     """Return the first of the user's lines that assigns the cell in this step, even if a later line overwrites that."""
-    assignments = (*step._overwritten, *((each.cell, each.place) for each in step.updates))
-    return next((place for at, place in assignments if at == cell and place and not place.is_ours), None)
+    assignments = (*step._overwritten, *((update.cell, update.place) for update in step.updates))
+    return next(
+        (
+            location
+            for assigned_cell, location in assignments
+            if assigned_cell == cell and location and not location.is_ours
+        ),
+        None,
+    )

@@ -1,11 +1,12 @@
-"""What was proved of a protocol's reductions, and the reduced protocol that follows from it.
+"""Records which state-space reductions of a protocol were proved sound.
 
-A *reduction* makes a search smaller, and changes no verdict. A model declares them, each with a `Kind`:
+A reduction makes a search smaller, and changes no verdict. `stage.py` issues the certificate that a reduced search
+demands, and reports print its results. A model declares these kinds:
 
-    late steps   steps that could as well have come earlier, and are skipped (`late_steps.py`)
-    normaliser   resets values that nothing will read (`normalisers.py`)
-    refund       gives back an unused unit of a bound (`refunds.py`)
-    lemma        an invariant that those proofs assume
+    late steps   partial-order reduction: skips steps that could as well have come earlier
+    normaliser   dead-variable reduction: resets values that nothing will read
+    refund       gives back an unused unit of a bound, for example by closing a gap between epochs
+    lemma        an invariant that the proofs of reductions assume
     renaming     a change of the state that no step can notice, which the proof of late steps may use
 """
 
@@ -26,15 +27,16 @@ from tidegauge.model.language.reductions import Declared
 
 Kind: TypeAlias = Literal["lemma", "late steps", "renaming", "normaliser", "refund"]
 
+# The name of the one result that covers all late steps.
 LATE_STEPS: Final = "late_steps"
 
 
 @dataclass(frozen=True, slots=True)
 class ReductionResult:
-    """One declaration, and the result of its proof.
+    """One declared reduction, and the result of its proof (`finding`): proved, refuted or unknown.
 
-    `about` names the action or property whose obligation failed, and `place` is a line of the user's own code in that
-    action.
+    After a failure, `about` names the action or property whose obligation failed, and `place` is a line of the user's
+    own code in that action.
     """
 
     name: str
@@ -50,9 +52,9 @@ class ReductionResult:
         return self.finding is Finding.PROVED and self.kind not in ("lemma", "renaming")
 
     def to_json(self) -> dict[str, Any]:
-        advice = {"place": self.place, "suggestion": self.suggestion and asdict(self.suggestion)}
-        found = {"name": self.name, "kind": self.kind, "finding": self.finding.value, "about": self.about}
-        return found | {key: value for key, value in advice.items() if value}
+        optional_fields = {"place": self.place, "suggestion": self.suggestion and asdict(self.suggestion)}
+        fields = {"name": self.name, "kind": self.kind, "finding": self.finding.value, "about": self.about}
+        return fields | {key: value for key, value in optional_fields.items() if value}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> ReductionResult:
@@ -68,7 +70,10 @@ class ReductionResult:
 
 @dataclass(frozen=True)
 class ReductionCertificate:
-    """Permission to search the protocol with this content hash in place of the original, up to `group`."""
+    """Permission to search the reduced protocol with this content hash, under the symmetry `group`.
+
+    `issuer` must be a token that only the prover has.
+    """
 
     model_hash: str
     group: Group
@@ -89,8 +94,8 @@ def timely_steps(protocol: Protocol, declared: Declared) -> tuple[Step, ...]:
     """Return the steps, each disabled where it is late."""
     steps = []
     for step in protocol.steps:
-        late = declared.is_late(step)
-        if late is not ex.FALSE:
-            step = replace(step, guard=(*step.guard, Condition(ex.negate(late), None)))
+        is_late = declared.is_late(step)
+        if is_late is not ex.FALSE:
+            step = replace(step, guard=(*step.guard, Condition(ex.negate(is_late), None)))
         steps.append(step)
     return tuple(steps)

@@ -1,17 +1,16 @@
-"""The proof that late steps can be skipped.
+"""Proves a partial-order reduction sound: that a search may skip late steps. `selection.py` runs the proof.
 
-A model declares where a step is *late*: where it could as well have come before the previous step. A step is *timely*
-where it is enabled and not late. A *target* is the violation of an invariant, or a witness.
-
-A *renaming* is a declared change of the state that no step can notice. It is staged as *passes*: guarded updates, one
-for each choice of its parameters.
+A model declares where a step is late, which means that it could as well have come before the previous step. An enabled
+step that is not late is timely. The search must still find every target: each violation of an invariant, and each
+condition that some run is required to reach.
 
 Take a shortest run to a target, and its first late step. No step is late in an initial state, so a timely step comes
-before it. The two can be swapped, and the timely one stays timely. Repeating this moves the late step earlier until it
+before it. The two can be swapped, and the timely step stays timely. Repeating this moves the late step earlier until it
 is no longer late, and finally leaves a run of the same length without late steps.
 
-The swap may change the resulting state by a renaming. A renaming commutes with every later step, so the rest of the run
-is still possible. Each target either cannot tell renamed states apart, or is already met right after the swap.
+The swap may change the resulting state by a renaming, which is a declared change of the state that no step can notice.
+A renaming commutes with every later step, so the rest of the run is still possible. Each target either cannot tell
+renamed states apart, or is already met right after the swap.
 """
 
 from __future__ import annotations
@@ -31,9 +30,10 @@ from tidegauge.model.language.reductions import Declared
 
 @dataclass(frozen=True, slots=True)
 class _Renaming:
-    """One pass of a renaming, which is proved to commute with every step.
+    """One guarded update of a renaming, which is proved to commute with every step.
 
-    `noticed_by` is the conjunction of the targets that can tell a state from its renamed copy."""
+    `noticed_by` is the conjunction of the targets that can tell a state from its renamed copy.
+    """
 
     step: Step
     noticed_by: ex.Expr
@@ -57,18 +57,18 @@ class LateSteps:
         """Prove that skipping late steps loses no target. Raises `NotProved`."""
         prover = self._prover
         any_late = ex.disjunction(self._taken_late)
-        for start in prover.protocol.initial:
-            if evaluate(any_late, start):
-                raise NotProved("the initial states", start)
+        for initial_state in prover.protocol.initial:
+            if evaluate(any_late, initial_state):
+                raise NotProved("the initial states", initial_state)
         self._prove_symmetric()
-        with prover.assuming(self._invariant) as claims:
+        with prover.assuming(self._invariant) as solver:
             may_be_late = [
-                step for step in prover.protocol.steps if not claims.holds(-self._is_late(prover.state, step))
+                step for step in prover.protocol.steps if not solver.holds(-self._is_late(prover.state, step))
             ]
             # By symmetry, one step of each orbit is enough for the first of a pair, but then not for the second.
             for first in prover.representatives:
                 for second in may_be_late:
-                    self._prove_swap(claims, first, second)
+                    self._prove_swap(solver, first, second)
 
     def _is_late(self, state: Symbolic, step: Step) -> Literal:
         return state.holds(self._taken_late[step.number])
@@ -80,42 +80,44 @@ class LateSteps:
     def _prove_symmetric(self) -> None:
         """Prove that a step is late exactly if the permuted step is late in the permuted state."""
         prover = self._prover
-        with prover.assuming(prover.normal_form) as claims:
+        with prover.assuming(prover.normal_form) as solver:
             for swap, updates in prover.swaps.items():  # here, a swap is of two replicas
                 permuted = prover.state.after(updates)
                 for step in prover.protocol.steps:
-                    if (twin := prover.protocol.permuted_step(step, swap)) is not None:
-                        here = prover.state.holds(self._late[step.number])
-                        there = permuted.holds(self._late[twin.number])
-                        claims.require("symmetry", prover.circuit.iff(here, there))
+                    if (permuted_step := prover.protocol.permuted_step(step, swap)) is not None:
+                        is_late = prover.state.holds(self._late[step.number])
+                        is_late_permuted = permuted.holds(self._late[permuted_step.number])
+                        solver.require("symmetry", prover.circuit.iff(is_late, is_late_permuted))
 
-    def _prove_swap(self, claims: Claims, first: Step, second: Step) -> None:
+    def _prove_swap(self, solver: Claims, first: Step, second: Step) -> None:
         """Prove that a timely step and a late step that follows it can be taken in the other order."""
         prover = self._prover
-        given = [self._is_timely(prover.state, first), self._is_late(prover.after(first), second)]
-        if FALSE in given:
+        premises = [self._is_timely(prover.state, first), self._is_late(prover.after(first), second)]
+        if FALSE in premises:
             return
         about = f"{second.action} after {first.action}"
-        claims.require(about, prover.state.holds(prover.enabled[second.number]), given)
-        claims.require(about, self._is_timely(prover.after(second), first), given)
-        result = prover.after(first).after(second.updates)
+        solver.require(about, prover.state.holds(prover.enabled[second.number]), premises)
+        solver.require(about, self._is_timely(prover.after(second), first), premises)
+        in_order = prover.after(first).after(second.updates)
         swapped = prover.after(second).after(first.updates)
-        same = result.same_state(swapped)
-        if not claims.holds(same, given):  # renamings are proved only if some pair needs them
-            claims.require(about, prover.circuit.any_of((same, *self._renamed(result, swapped))), given)
+        is_same_state = in_order.same_state(swapped)
+        if not solver.holds(is_same_state, premises):  # renamings are proved only if some pair needs them
+            solver.require(about, prover.circuit.any_of((is_same_state, *self._renamed(in_order, swapped))), premises)
 
-    def _renamed(self, result: Symbolic, swapped: Symbolic) -> Iterator[Literal]:
-        """Yield, for each renaming, the claim that it turns `result` into `swapped` and loses no target.
+    def _renamed(self, in_order: Symbolic, swapped: Symbolic) -> Iterator[Literal]:
+        """Yield, for each renaming, the claim that it turns the state `in_order` into `swapped` and loses no target.
 
         A target that notices the renaming might be lost later in the run, so `swapped` must meet it already.
         """
-        for each in self._renamings:
-            same = result.after(each.step.updates).same_state(swapped)
-            yield result.circuit.all_of((result.holds(each.step.enabled), same, swapped.holds(each.noticed_by)))
+        for renaming in self._renamings:
+            is_same_state = in_order.after(renaming.step.updates).same_state(swapped)
+            yield in_order.circuit.all_of(
+                (in_order.holds(renaming.step.enabled), is_same_state, swapped.holds(renaming.noticed_by))
+            )
 
     @cached_property
     def _renamings(self) -> list[_Renaming]:
-        """The passes of the renamings that are proved."""
+        """The guarded updates (`passes`) of each proved renaming. There is one for each choice of its parameters."""
         proved = []
         for renaming in self._declared.renamings:
             try:
@@ -131,18 +133,18 @@ class LateSteps:
         state = prover.state
         applies = renaming.enabled
         renamed = state.after(renaming.updates)
-        with prover.assuming(self._invariant, applies) as claims:
-            claims.require("the domains", prover.well_typed(renamed))
+        with prover.assuming(self._invariant, applies) as solver:
+            solver.require("the domains", prover.well_typed(renamed))
             for step in prover.protocol.steps:
                 enabled = prover.enabled[step.number]
                 after = prover.after(step)
-                claims.require(step.action, prover.agree(state, renamed, enabled))
+                solver.require(step.action, prover.agree(state, renamed, enabled))
                 commutes = after.after(renaming.updates).same_state(renamed.after(step.updates))
                 is_as_late = prover.agree(state, renamed, self._late[step.number])
                 still_applies = after.holds(applies)
                 for claim in (is_as_late, still_applies, commutes):
-                    claims.require(step.action, claim, [state.holds(enabled)])
-            noticing = [
-                each for each in prover.targets.values() if not claims.holds(prover.agree(state, renamed, each))
+                    solver.require(step.action, claim, [state.holds(enabled)])
+            noticing_targets = [
+                target for target in prover.targets.values() if not solver.holds(prover.agree(state, renamed, target))
             ]
-        return _Renaming(renaming, ex.conjunction(noticing))
+        return _Renaming(renaming, ex.conjunction(noticing_targets))

@@ -1,11 +1,14 @@
-"""The proof that normalisers reset only dead values, which are those that nothing will read.
+"""Proves a dead-variable reduction sound: that normalisers reset only values that nothing will read.
 
-Let N apply them all, and let s be any state that satisfies the lemmas. The same steps are enabled in s and in N(s), and
-N(step(s)) = N(step(N(s))). So the reduced search finds exactly the images of the reachable states, each at its least
-depth. A target that N(s) meets is met by s, and N does not hide a target in the first state of a run that meets it.
+A normaliser is a list of guarded updates (its `passes`) that the search applies to each new state, so that states which
+differ only in dead values are stored once. `selection.py` calls this to learn which normalisers may be used.
 
-A *target* is what the search looks for: the violation of an invariant, or a witness. The *image* of s is N(s). A
-normaliser is staged as *passes*: guarded updates, which are applied in turn.
+Let N apply all normalisers, and let s be any state that satisfies the lemmas. The proof shows that the same steps are
+enabled in s and in its image N(s), and that N(step(s)) = N(step(N(s))). So the reduced search finds exactly the images
+of the reachable states, each at its least depth.
+
+A target is what the search looks for, such as the violation of an invariant. The proof also shows that a target that
+N(s) meets is met by s, and that N does not hide a target in the first state of a run that meets it.
 """
 
 from __future__ import annotations
@@ -28,37 +31,37 @@ def sound_normalisers(
 
     `guards` has the guard of each step, as the search will use it.
     """
-    kept = []
+    survivors = []
     dropped = {}
-    for each in candidates:
+    for normaliser in candidates:
         try:
-            prove_well_formed(prover, each.passes)
-            kept.append(each)
+            prove_well_formed(prover, normaliser.passes)
+            survivors.append(normaliser)
         except NotProved as failure:
-            dropped[each.name] = failure
+            dropped[normaliser.name] = failure
     # The obligations are about all normalisers together, so they are proved again after each one that is dropped.
-    while kept:
-        blamed = _Composition(prover, kept, guards).first_failure(invariant)
+    while survivors:
+        blamed = _Composition(prover, survivors, guards).first_failure(invariant)
         if blamed is None:
             break
         culprit, reason = blamed
         dropped[culprit.name] = reason
-        kept.remove(culprit)
-    return kept, dropped
+        survivors.remove(culprit)
+    return survivors, dropped
 
 
 class _View:
-    """A state and its successors, each with its image under the passes `forget`.
+    """A state and its successors, each with its image under the `applied_passes`.
 
-    `finish` has the passes of all normalisers, under which successors are compared. In a proof, the two are the same.
-    `forget` is shorter only while the normaliser at fault is sought.
+    Successors are compared under `all_passes`. In a proof, the two lists are the same. The first is shorter only while
+    the normaliser at fault is sought.
     """
 
-    def __init__(self, state: Symbolic, forget: Sequence[Step], finish: Sequence[Step]) -> None:
+    def __init__(self, state: Symbolic, applied_passes: Sequence[Step], all_passes: Sequence[Step]) -> None:
         self.state = state
-        self.normal = rewritten(state, forget)
-        self.forget = forget
-        self.finish = finish
+        self.normal = rewritten(state, applied_passes)
+        self.forget = applied_passes
+        self.finish = all_passes
         self._successors: dict[int, tuple[Symbolic, Symbolic]] = {}
 
     def successor(self, step: Step) -> tuple[Symbolic, Symbolic]:
@@ -66,16 +69,16 @@ class _View:
         if step.number not in self._successors:
             after = self.state.after(step.updates)
             image = rewritten(after, self.forget)
-            # Derived from `normal`, so that conditions on cells that the step leaves alone are lowered once.
+            # Derived from `normalised`, so that conditions on variables that the step leaves alone are encoded once.
             self._successors[step.number] = after, self.normal.with_values(dict(enumerate(image.values)))
         return self._successors[step.number]
 
 
 class _Composition:
-    """The obligations of one list of normalisers.
+    """The proof obligations of one list of normalisers.
 
-    Each is a function of a view, so that a refuted one can be evaluated again with fewer normalisers, to find the one
-    at fault.
+    Each obligation is a function of a view. So a refuted obligation can be evaluated again with fewer normalisers, to
+    find the normaliser at fault.
     """
 
     def __init__(self, prover: Prover, kept: Sequence[Rewrite], guards: Sequence[ex.Expr]) -> None:
@@ -83,26 +86,27 @@ class _Composition:
         self._circuit = prover.circuit
         self._kept = kept
         self._guards = guards
-        self._passes = [step for each in kept for step in each.passes]
+        self._passes = [step for normaliser in kept for step in normaliser.passes]
 
     def first_failure(self, invariant: ex.Expr) -> tuple[Rewrite, NotProved] | None:
         """Prove each obligation. Return the normaliser to blame for the first that fails, with the failure."""
         view = _View(self._prover.state, self._passes, self._passes)
-        with self._prover.assuming(invariant) as claims:
-            for about, obligation in self._obligations(claims, view):
+        with self._prover.assuming(invariant) as solver:
+            for about, obligation in self._obligations(solver, view):
                 try:
-                    claims.require(about, obligation(view))
+                    solver.require(about, obligation(view))
                 except NotProved as failure:
                     return self._culprit(obligation, failure.state), failure
         return None
 
-    def _obligations(self, claims: Claims, view: _View) -> Iterator[tuple[str, Callable[[_View], Literal]]]:
+    def _obligations(self, solver: Claims, view: _View) -> Iterator[tuple[str, Callable[[_View], Literal]]]:
         """Yield each obligation, with the name of the action or target that it is about."""
-        steps = self._prover.representatives  # enough, since `prove_well_formed` has shown that N is symmetric
+        # One step of each symmetry class is enough, since `prove_well_formed` has shown that N is symmetric.
+        steps = self._prover.representatives
         for step in steps:
             yield step.action, partial(self._same_guard, step)
         for name, target in self._prover.targets.items():
-            if claims.holds(self._prover.agree(view.state, view.normal, target)):
+            if solver.holds(self._prover.agree(view.state, view.normal, target)):
                 continue  # N never changes its truth, which implies the three obligations below
             yield name, partial(self._not_invented, target)
             yield name, partial(self._seen_initially, target)
@@ -132,17 +136,17 @@ class _Composition:
     def _seen_initially(self, target: ex.Expr, view: _View) -> Literal:
         """If an initial state meets the target, so does its image."""
         starts = map(self._fixed, self._prover.protocol.initial)
-        meeting = (start for start in starts if start.holds(target) == TRUE)
-        return self._circuit.all_of(rewritten(start, view.forget).holds(target) for start in meeting)
+        starts_on_target = (start for start in starts if start.holds(target) == TRUE)
+        return self._circuit.all_of(rewritten(start, view.forget).holds(target) for start in starts_on_target)
 
     def _seen_first(self, target: ex.Expr, step: Step, view: _View) -> Literal:
         """If the step makes the target true, the image of its successor meets it too."""
         after, image = view.successor(step)
         is_enabled = view.state.holds(self._guards[step.number])
-        is_first = self._circuit.all_of((is_enabled, -view.state.holds(target), after.holds(target)))
-        if is_first == FALSE:  # the target need not be lowered in the image
+        is_newly_met = self._circuit.all_of((is_enabled, -view.state.holds(target), after.holds(target)))
+        if is_newly_met == FALSE:  # the target need not be encoded in the image
             return TRUE
-        return self._circuit.implies(is_first, image.holds(target))
+        return self._circuit.implies(is_newly_met, image.holds(target))
 
     def _fixed(self, state: State) -> Symbolic:
         """Return a concrete state as a symbolic one, in which every literal is `TRUE` or `FALSE`."""
@@ -154,8 +158,8 @@ class _Composition:
         A wrong guess only costs states, because the remaining normalisers are proved again.
         """
         passes: list[Step] = []
-        for each in self._kept:
-            passes += each.passes
+        for normaliser in self._kept:
+            passes += normaliser.passes
             if state is not None and obligation(_View(self._fixed(state), passes, self._passes)) != TRUE:
-                return each
+                return normaliser
         return self._kept[-1]

@@ -1,9 +1,11 @@
-"""What the proofs of all reductions share: claims about an arbitrary state, and a solver that assumes the lemmas.
+"""The SAT machinery that the soundness proofs of all state-space reductions share.
 
-A *claim* is a literal of a SAT circuit. Some reductions rewrite a state: a normaliser resets values that nothing will
-read, for example. Each such rewrite is staged as *passes*: guarded updates, one for each choice of its parameters.
+`late_steps.py`, `normalisers.py` and `refunds.py` each build claims about one arbitrary state, as literals of a
+circuit, and `require` them of a solver that assumes the lemmas. A claim that fails raises `NotProved`, and the
+reduction is then not used.
 
-A *swap* exchanges two replicas, and the *orbit* of a step is the steps that swaps turn it into.
+Some reductions rewrite each state, for example to reset values that nothing will read. Such a rewrite is a list of
+`passes`: guarded updates of the state's cells (scalar variables), which have the same form as steps.
 """
 
 from __future__ import annotations
@@ -40,11 +42,12 @@ class Prover:
         self.budget = budget
         self.state = state or arbitrary(protocol.cells)
         self.circuit = self.state.circuit
+        # The condition that unused slots of sequences hold the lowest value
         self.normal_form = normal_form(protocol.cells)
         self.enabled = [step.enabled for step in protocol.steps]
-        #: What the search looks for, by name: the violation of an invariant, or a witness.
-        self.targets = {each.name: ex.negate(each.expr) for each in protocol.invariants}
-        self.targets |= {each.name: each.expr for each in protocol.witnesses}
+        #: What the search looks for, by name: each invariant's violation, and each condition that a run must reach.
+        self.targets = {invariant.name: ex.negate(invariant.expr) for invariant in protocol.invariants}
+        self.targets |= {witness.name: witness.expr for witness in protocol.witnesses}
         self._after: dict[int, Symbolic] = {}
 
     def after(self, step: Step) -> Symbolic:
@@ -55,36 +58,36 @@ class Prover:
 
     @cached_property
     def representatives(self) -> tuple[Step, ...]:
-        """One step of each orbit. They stand for all steps only in claims that are proved symmetric."""
+        """One step of each orbit under the symmetry group. They stand for all steps only in claims proved symmetric."""
         seen: set[int] = set()
-        chosen = []
+        first_steps = []
         swaps = self.group.transpositions()
         for step in self.protocol.steps:
             if step.number not in seen:
-                chosen.append(step)
+                first_steps.append(step)
             orbit: list[Step | None] = [step]
             while orbit:
-                each = orbit.pop()
-                if each is not None and each.number not in seen:
-                    seen.add(each.number)
-                    orbit += [self.protocol.permuted_step(each, swap) for swap in swaps]
-        return tuple(chosen)
+                image = orbit.pop()
+                if image is not None and image.number not in seen:
+                    seen.add(image.number)
+                    orbit += [self.protocol.permuted_step(image, swap) for swap in swaps]
+        return tuple(first_steps)
 
     @cached_property
     def swaps(self) -> dict[Permutation, dict[int, ex.Expr]]:
-        """The generators of the group, each as simultaneous updates."""
+        """The exchanges of two replicas that generate the symmetry group, each as simultaneous updates."""
         return {swap: dict(self._permuting(swap)) for swap in self.group.transpositions()}
 
     def _permuting(self, swap: Permutation) -> Iterator[tuple[int, ex.Expr]]:
         """Yield, for each cell, the cell that the swap moves it to, and its renamed value."""
         for cell, target in zip(self.protocol.cells, self.protocol.moved_cells(swap), strict=True):
-            old = cell.read()
-            value = old
+            old_value = cell.read()
+            value = old_value
             for code in cell.domain.codes():
                 image = swap.code(cell.domain, code)
                 if image != code:
-                    has_code = ex.equal(old, ex.constant(code, old.sort))
-                    value = ex.choose(has_code, ex.constant(image, old.sort), value)
+                    has_code = ex.equal(old_value, ex.constant(code, old_value.sort))
+                    value = ex.choose(has_code, ex.constant(image, old_value.sort), value)
             yield target, value
 
     def well_typed(self, state: Symbolic) -> Literal:
@@ -131,11 +134,11 @@ def _rewritten_once(state: Symbolic, step: Step) -> Symbolic:
     applies = state.holds(step.enabled)
     if applies == FALSE:
         return state
-    changed = {
+    new_values = {
         update.cell: state.circuit.choose(applies, state.value(update.value), state.values[update.cell])
         for update in step.updates
     }
-    return state.with_values(changed)
+    return state.with_values(new_values)
 
 
 def prove_well_formed(prover: Prover, passes: Sequence[Step]) -> None:
@@ -144,10 +147,10 @@ def prove_well_formed(prover: Prover, passes: Sequence[Step]) -> None:
     Raises `NotProved`.
     """
     state = prover.state
-    with prover.assuming(prover.normal_form) as claims:
+    with prover.assuming(prover.normal_form) as solver:
         for step in passes:
-            claims.require("the domains", prover.well_typed(state.after(step.updates)), [state.holds(step.enabled)])
-        result = rewritten(state, passes)
+            solver.require("the domains", prover.well_typed(state.after(step.updates)), [state.holds(step.enabled)])
+        rewritten_state = rewritten(state, passes)
         for swap in prover.swaps.values():
             swapped_first = rewritten(state.after(swap), passes)
-            claims.require("symmetry", swapped_first.same_state(result.after(swap)))
+            solver.require("symmetry", swapped_first.same_state(rewritten_state.after(swap)))

@@ -1,13 +1,12 @@
-"""The proof that part of a bound can be given back, which is what makes an unbounded search finite.
+"""Proves that unused units of a bound can be given back, so that a finite search covers any value of that bound.
 
-A refund frees one unit: it closes one gap between epochs, say. While no lifted bound is used up, it commutes with every
-step and every normaliser, and no target notices it. So a state and its refunded copy have the same future.
 For example, if a state uses only epochs 0 and 2, a refund renames 2 to 1, and one more election fits. A step's epoch
-parameter is renamed in the same way, which gives its *twin*.
+parameter is renamed in the same way. The search then stays in a finite range of epochs, the window. A `Budget` has the
+refunds of one bound, as guarded updates (`passes`).
 
-A *lifted* bound is one for which any number is to be covered, and a `Budget` has its refunds. The *window* is the
-finite range in which the search keeps such a bound. A *target* is the violation of an invariant, or a witness. A
-*normaliser* resets values that nothing will read, and the search applies those before the refunds.
+`selection.py` runs the proof. It shows that, while no such bound is used up, a refund commutes with every step and with
+the normalisers, which reset dead values before the refunds apply. It also shows that a refund changes the truth of
+nothing that the search looks for (the targets). So a state and its refunded copy have the same future.
 """
 
 from __future__ import annotations
@@ -22,9 +21,9 @@ from tidegauge.model.language.reductions import Budget
 
 
 def room(budgets: Sequence[Budget], units: int) -> ex.Expr:
-    """Return the condition that every lifted bound has this many units left.
+    """Return the condition that each of these bounds has this many units left.
 
-    Stored states need two, so that their successors still have one.
+    Stored states need two units, so that their successors still have one.
     """
     return ex.conjunction(budget.has(units) for budget in budgets)
 
@@ -48,43 +47,47 @@ class Refunds:
         """
         prover = self._prover
         state = prover.state
-        normal = rewritten(state, self._normalisers)
-        # A refund only ever meets states with room: normalisers use none, and a step uses at most one unit.
-        with prover.assuming(invariant, self._room) as claims:
-            claims.require("the window", normal.holds(self._room))
+        normalised = rewritten(state, self._normalisers)
+        # A refund only meets states with a unit left: normalisers use none, and a step uses at most one.
+        with prover.assuming(invariant, self._room) as solver:
+            solver.require("the window", normalised.holds(self._room))
             for step in prover.protocol.steps:
-                given = [state.holds(self._spare), state.holds(self._guards[step.number])]
-                claims.require("the window", prover.after(step).holds(self._room), given)
+                premises = [state.holds(self._spare), state.holds(self._guards[step.number])]
+                solver.require("the window", prover.after(step).holds(self._room), premises)
         for refund in budget.passes:
             prove_well_formed(prover, [refund])
             refunded = state.after(refund.updates)
-            with prover.assuming(invariant, self._room, refund.enabled) as claims:
-                claims.require("the window", refunded.holds(self._room))
-                self._prove_steps(claims, budget, refund, refunded)
-                _commutes(claims, "the normalisers", refund, normal, rewritten(refunded, self._normalisers))
+            with prover.assuming(invariant, self._room, refund.enabled) as solver:
+                solver.require("the window", refunded.holds(self._room))
+                self._prove_steps(solver, budget, refund, refunded)
+                _commutes(solver, "the normalisers", refund, normalised, rewritten(refunded, self._normalisers))
                 for name, target in prover.targets.items():
-                    claims.require(name, prover.agree(state, refunded, target))
+                    solver.require(name, prover.agree(state, refunded, target))
 
-    def _prove_steps(self, claims: Claims, budget: Budget, refund: Step, refunded: Symbolic) -> None:
+    def _prove_steps(self, solver: Claims, budget: Budget, refund: Step, refunded: Symbolic) -> None:
         """Prove that the state and its `refunded` copy enable corresponding steps, which commute with the refund."""
         prover = self._prover
         for step in prover.representatives:
-            twin, origin = _counterparts(prover.protocol, step, budget.parameter, refund)
-            taken = prover.state.holds(self._guards[step.number])
-            if origin is None:  # no step of the state corresponds to it, so the copy must not have it
-                claims.require(step.action, -refunded.holds(self._guards[step.number]))
-            if twin is None:  # no step of the copy corresponds to it, so the state must not have it
-                claims.require(step.action, -taken)
+            renamed_step, preimage_step = _counterparts(prover.protocol, step, budget.parameter, refund)
+            is_enabled = prover.state.holds(self._guards[step.number])
+            if preimage_step is None:  # no step of the state corresponds to it, so the copy must not have it
+                solver.require(step.action, -refunded.holds(self._guards[step.number]))
+            if renamed_step is None:  # no step of the copy corresponds to it, so the state must not have it
+                solver.require(step.action, -is_enabled)
                 continue
-            claims.require(step.action, prover.circuit.iff(taken, refunded.holds(self._guards[twin.number])))
-            if not claims.holds(-taken):
-                _commutes(claims, step.action, refund, prover.after(step), refunded.after(twin.updates), taken)
+            solver.require(
+                step.action, prover.circuit.iff(is_enabled, refunded.holds(self._guards[renamed_step.number]))
+            )
+            if not solver.holds(-is_enabled):
+                _commutes(
+                    solver, step.action, refund, prover.after(step), refunded.after(renamed_step.updates), is_enabled
+                )
 
 
-def _commutes(claims: Claims, about: str, refund: Step, plain: Symbolic, refunded: Symbolic, *given: int) -> None:
-    """Require that the refund applies to `plain`, and turns it into `refunded`."""
-    claims.require(about, plain.holds(refund.enabled), given)
-    claims.require(about, plain.after(refund.updates).same_state(refunded), given)
+def _commutes(solver: Claims, about: str, refund: Step, plain: Symbolic, refunded: Symbolic, *premises: int) -> None:
+    """Require that the refund applies to `unrefunded`, and turns it into `refunded`."""
+    solver.require(about, plain.holds(refund.enabled), premises)
+    solver.require(about, plain.after(refund.updates).same_state(refunded), premises)
 
 
 def _counterparts(protocol: Protocol, step: Step, parameter: str, refund: Step) -> tuple[Step | None, Step | None]:
@@ -92,20 +95,20 @@ def _counterparts(protocol: Protocol, step: Step, parameter: str, refund: Step) 
 
     The refund removes one value of the `parameter`, and the values above it move down by one.
     """
-    names = [each.name for each in protocol.action_named[step.action].parameters]
+    names = [declared.name for declared in protocol.action_named[step.action].parameters]
     if parameter not in names:
         return step, step
-    at = names.index(parameter)
+    position = names.index(parameter)
 
     def with_argument(argument: int) -> Step | None:
-        arguments = (*step.arguments[:at], argument, *step.arguments[at + 1 :])
+        arguments = (*step.arguments[:position], argument, *step.arguments[position + 1 :])
         number = protocol.step_numbers.get((step.action, arguments))
         return None if number is None else protocol.steps[number]
 
-    value = step.arguments[at]
-    freed = refund.arguments[0]
-    if value < freed:
+    value = step.arguments[position]
+    freed_value = refund.arguments[0]
+    if value < freed_value:
         return with_argument(value), with_argument(value)
-    if value == freed:
+    if value == freed_value:
         return None, with_argument(value + 1)
     return with_argument(value - 1), with_argument(value + 1)

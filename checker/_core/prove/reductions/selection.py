@@ -1,11 +1,15 @@
-"""Proves a protocol's reductions in order: lemmas, late steps, normalisers, refunds. What fails is dropped.
+"""Tries to prove each state-space reduction that a model declares, so that `stage.py` can apply those that are sound.
 
-A reduced search skips *late* steps, and takes the *timely* others. It then rewrites each new state: a *normaliser*
-resets values that nothing will read, and a *refund* gives back an unused unit of a bound. Both are staged as *passes*,
-which are guarded updates. A `Budget` has the refunds of one bound.
+The proofs run in this order:
 
-The order matters, since each proof is about the search that the earlier ones leave: a normaliser must preserve which
-steps are late, and a refund must commute with the normalisers.
+1. Lemmas, which the other proofs assume.
+2. Late steps (partial-order reduction), which the search skips because they could as well have come earlier.
+3. Normalisers (dead-variable reduction), which reset values that nothing will read.
+4. Refunds, which give back an unused unit of a bound, such as an epoch. `declared.budgets` has them for each bound.
+
+The order matters, since each proof is about the search that the earlier reductions leave: a normaliser must preserve
+which steps are late, and a refund must commute with the normalisers. Normalisers and refunds are lists of guarded
+updates (`passes`), which have the same form as steps.
 """
 
 from __future__ import annotations
@@ -45,41 +49,47 @@ def _results(
     protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
 ) -> Iterator[ReductionResult]:
     """Yield the results in order. Each proof assumes only the lemmas and reductions that were proved before it."""
-    # Refunds count as steps, or a lemma could rest on the very bound that they lift.
-    refunds = [step for each in declared.budgets for step in each.passes]
+    # Refunds count as steps, or a lemma could rest on the very bound that they remove.
+    refunds = [step for budget in declared.budgets for step in budget.passes]
     symmetry = not (group.is_trivial or refunds)  # a refund belongs to no action, so no permutation maps it to another
     lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache)
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
-    for each in lemmas.dropped:
-        finding = Finding.UNKNOWN if each.reason is Reason.UNKNOWN else Finding.REFUTED
-        about = "the initial states" if each.step is None else (*protocol.steps, *refunds)[each.step].action
-        yield ReductionResult(each.name, "lemma", finding, about)
-    if not (lemmas.in_domains and lemmas.normal_form):  # a reduction could hide the model error
+    for lemma in lemmas.dropped:
+        finding = Finding.UNKNOWN if lemma.reason is Reason.UNKNOWN else Finding.REFUTED
+        about = "the initial states" if lemma.step is None else (*protocol.steps, *refunds)[lemma.step].action
+        yield ReductionResult(lemma.name, "lemma", finding, about)
+    # Every later proof assumes well-formed states. Without that, a reduction could hide the model's error.
+    if not (lemmas.in_domains and lemmas.normal_form):
         yield from _none_proved(declared, "a value that may leave its domain")
         return
 
+    # `_now` is the SAT encoding of a state that the lemmas' proof has built already.
     prover = Prover(protocol, group, conflicts, lemmas._now)
-    late = list(_late_steps(prover, declared, lemmas.invariant))
-    yield from late
-    skips = any(each.is_used for each in late)
+    late_results = list(_late_steps(prover, declared, lemmas.invariant))
+    yield from late_results
+    skips_late_steps = any(result.is_used for result in late_results)
     # Where late steps are skipped, normalisers and refunds must also preserve what is late.
-    timely = replace(protocol, steps=timely_steps(protocol, declared)) if skips else protocol
-    guards = [step.enabled for step in timely.steps]
+    searched_protocol = replace(protocol, steps=timely_steps(protocol, declared)) if skips_late_steps else protocol
+    guards = [step.enabled for step in searched_protocol.steps]
 
     # A normaliser may be declared only for a search that takes late steps, or only for one that skips them.
-    excluded = "taken" if skips else "skipped"
-    candidates = [each for each in declared.normalisers if each.passes and each.late_steps != excluded]
-    kept, dropped = sound_normalisers(prover, candidates, guards, lemmas.invariant)
-    yield from (_result(each.name, "normaliser", dropped.get(each.name)) for each in candidates)
+    other_mode = "taken" if skips_late_steps else "skipped"
+    candidates = [
+        normaliser for normaliser in declared.normalisers if normaliser.passes and normaliser.late_steps != other_mode
+    ]
+    proved_normalisers, failures = sound_normalisers(prover, candidates, guards, lemmas.invariant)
+    yield from (_result(normaliser.name, "normaliser", failures.get(normaliser.name)) for normaliser in candidates)
 
     if declared.budgets:
-        passes = [step for each in kept for step in each.passes]
+        passes = [step for normaliser in proved_normalisers for step in normaliser.passes]
         # Refunds apply to normalised states, of which fewer lemmas hold.
-        remaining = prove_inductive(_extended(timely, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache)
+        remaining_lemmas = prove_inductive(
+            _extended(searched_protocol, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache
+        )
         proof = Refunds(prover, declared.budgets, guards, passes)
         for budget in declared.budgets:
             try:
-                proof.prove(budget, remaining.invariant)
+                proof.prove(budget, remaining_lemmas.invariant)
                 yield _result(budget.name, "refund", None)
             except NotProved as failure:
                 yield _result(budget.name, "refund", failure)
@@ -100,8 +110,8 @@ def _late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Itera
 
 def _extended(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
     """Return the protocol with these passes as further steps."""
-    more = [replace(step, number=number) for number, step in enumerate(passes, start=len(protocol.steps))]
-    return replace(protocol, steps=(*protocol.steps, *more)) if more else protocol
+    extra_steps = [replace(step, number=number) for number, step in enumerate(passes, start=len(protocol.steps))]
+    return replace(protocol, steps=(*protocol.steps, *extra_steps)) if extra_steps else protocol
 
 
 def _result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
@@ -117,5 +127,5 @@ def _none_proved(declared: Declared, about: str) -> Iterator[ReductionResult]:
     failure = NotProved(about, None)
     if declared.late:
         yield _result(LATE_STEPS, "late steps", failure)
-    yield from (_result(each.name, "normaliser", failure) for each in declared.normalisers)
-    yield from (_result(each.name, "refund", failure) for each in declared.budgets)
+    yield from (_result(normaliser.name, "normaliser", failure) for normaliser in declared.normalisers)
+    yield from (_result(budget.name, "refund", failure) for budget in declared.budgets)

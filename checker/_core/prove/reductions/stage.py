@@ -1,11 +1,16 @@
-"""Turns a staged protocol into a reduced one with its certificate, before it is compiled.
+"""Applies a model's state-space reductions to a protocol, so that breadth-first search has fewer states to visit.
 
-`selection.py` proves the declared reductions, and this applies those that are proved. A late step gets a further
-condition in its guard. Normalisers, which reset values that nothing will read, and refunds become the protocol's
-`rewrites`. The search applies their *passes*, which are guarded updates, to each state before it stores it.
+No declared reduction is trusted. `selection.py` tries to prove each by SAT, and `reduce_protocol` applies those that
+are proved. The reduced search (`_core/reduced/`) calls it before it compiles the protocol. There are three kinds:
 
-A `Budget` has the refunds of one bound. If they are proved, the bound is *lifted*: the search covers any value of it.
-The integer `budget` is the solver's.
+- Late steps are a partial-order reduction. A further guard skips a step where it could as well have come earlier.
+- A normaliser is a dead-variable reduction. It resets values that nothing will read.
+- A refund gives back an unused unit of a bound. If a state mentions only epochs 0 and 2, it renames 2 to 1, which makes
+  room for one more election. A finite search can then cover any number of epochs. A `Budget` has the refunds of one
+  bound.
+
+Normalisers and refunds are lists of guarded updates (`passes`). They become `protocol.rewrites`, which the search
+applies to each state before it stores it.
 """
 
 from __future__ import annotations
@@ -27,10 +32,11 @@ from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.reductions import Budget, Declared
 
-#: Solver conflicts for one obligation. One that needs more counts as not proved, on every machine.
+#: The SAT conflicts allowed for one obligation. If it needs more, it counts as not proved, on every computer.
 BUDGET: Final = 200_000
 
-#: The last invariant of a protocol with refunds. It is violated when a lifted bound is about to block a step.
+#: The name of the last invariant of a protocol with refunds. It is violated when the refunds do not keep up, and a
+#: bound that should be unlimited is about to block a step.
 WINDOW: Final = "the window has room"
 
 _CACHE_KIND: Final = "reductions"
@@ -38,7 +44,7 @@ _CACHE_KIND: Final = "reductions"
 
 @dataclass(frozen=True, slots=True)
 class Reduced:
-    """The protocol to search, with the same cells and step numbers as the original, and the bounds that it lifts."""
+    """The protocol to search, with its variables and step numbers unchanged, and the refunds that were applied."""
 
     protocol: Protocol
     certificate: ReductionCertificate
@@ -54,9 +60,11 @@ def reduce_protocol(
     cache: Cache = NO_CACHE,
     budget: int = BUDGET,
 ) -> Reduced:
-    """Apply every declared reduction that is proved to preserve the invariants and witnesses not `settled`.
+    """Apply every declared reduction that is proved to preserve the invariants and witnesses.
 
-    The bounds named in `unbounded` are lifted if all their refunds are proved. Liveness properties are left out.
+    A witness is a condition that some run must reach. The properties named in `settled` are decided already, so they
+    are removed first, as are liveness properties. `unbounded` names the bounds for which any value is to be covered.
+    Refunds are applied only if each of those bounds has a proved refund.
     """
     if symmetry is not None:
         symmetry.require_for(protocol)
@@ -64,29 +72,35 @@ def reduce_protocol(
     declared = _declared(protocol, unbounded)
     protocol = replace(
         protocol,
-        invariants=tuple(each for each in protocol.invariants if each.name not in settled),
-        witnesses=tuple(each for each in protocol.witnesses if each.name not in settled),
+        invariants=tuple(invariant for invariant in protocol.invariants if invariant.name not in settled),
+        witnesses=tuple(witness for witness in protocol.witnesses if witness.name not in settled),
         progress=(),
     )
     results = _results(protocol, declared, group, cache, budget)
+    # Add source lines and suggestions to the failures.
     results = tuple(advised(protocol, declared, group, budget, results))
 
-    used = {(each.kind, each.name) for each in results if each.is_used}
-    if any(kind == "late steps" for kind, _ in used):
+    proved = {(result.kind, result.name) for result in results if result.is_used}
+    if any(kind == "late steps" for kind, _ in proved):
         protocol = replace(protocol, steps=timely_steps(protocol, declared))
-    rewrites = [step for each in declared.normalisers if ("normaliser", each.name) in used for step in each.passes]
-    budgets = tuple(each for each in declared.budgets if ("refund", each.name) in used)
-    if budgets and {each.bound for each in budgets} == set(unbounded):
-        rewrites += [step for each in budgets for step in each.passes]
+    rewrites = [
+        step
+        for normaliser in declared.normalisers
+        if ("normaliser", normaliser.name) in proved
+        for step in normaliser.passes
+    ]
+    refunds = tuple(refund for refund in declared.budgets if ("refund", refund.name) in proved)
+    if refunds and {refund.bound for refund in refunds} == set(unbounded):
+        rewrites += [step for refund in refunds for step in refund.passes]
         # A stored state needs two units of each bound, so that its successors still have one.
-        window = _predicate(WINDOW, ex.conjunction(each.has(2) for each in budgets))
-        protocol = replace(protocol, invariants=(*protocol.invariants, window))
-    else:  # no bound is lifted, so no refund may be reported as used
-        results = tuple(each for each in results if not (each.kind == "refund" and each.is_used))
-        budgets = ()
+        headroom = _predicate(WINDOW, ex.conjunction(refund.has(2) for refund in refunds))
+        protocol = replace(protocol, invariants=(*protocol.invariants, headroom))
+    else:  # no refund is applied, so none may be reported as used
+        results = tuple(result for result in results if not (result.kind == "refund" and result.is_used))
+        refunds = ()
     reduced = replace(protocol, rewrites=tuple(rewrites), reductions=None)
     certificate = ReductionCertificate(reduced.content_hash, group, results, REDUCTION_SEAL)
-    return Reduced(reduced, certificate, budgets)
+    return Reduced(reduced, certificate, refunds)
 
 
 def declarations_key(protocol: Protocol) -> str:
@@ -95,10 +109,10 @@ def declarations_key(protocol: Protocol) -> str:
 
 
 def _declared(protocol: Protocol, unbounded: Collection[str]) -> Declared:
-    """Stage the protocol's reductions, and keep only the refunds of the `unbounded` bounds."""
+    """Return the protocol's reductions, with only the refunds of the `unbounded` bounds."""
     declared = protocol.reductions() if protocol.reductions else Declared()
-    budgets = tuple(each for each in declared.budgets if each.bound in unbounded)
-    return replace(declared, lemmas=declared.lemmas or protocol.lemmas, budgets=budgets)
+    refunds = tuple(refund for refund in declared.budgets if refund.bound in unbounded)
+    return replace(declared, lemmas=declared.lemmas or protocol.lemmas, budgets=refunds)
 
 
 def _results(
@@ -106,13 +120,13 @@ def _results(
 ) -> tuple[ReductionResult, ...]:
     """Return the result of each declaration, from the cache or else by proving it."""
     key = key_of(code_hash(__name__), version_of("python-sat"), repr(group), str(budget), *_content(protocol, declared))
-    if (stored := cache.load(_CACHE_KIND, key)) is not None:
+    if (cached := cache.load(_CACHE_KIND, key)) is not None:
         with suppress(KeyError, TypeError, ValueError):
-            return tuple(map(ReductionResult.from_json, json.loads(stored)))
+            return tuple(map(ReductionResult.from_json, json.loads(cached)))
     from tidegauge.checker._core.prove.reductions.selection import prove_reductions
 
     results = prove_reductions(protocol, declared, group, budget, cache)
-    cache.store(_CACHE_KIND, key, json.dumps([each.to_json() for each in results]).encode())
+    cache.store(_CACHE_KIND, key, json.dumps([result.to_json() for result in results]).encode())
     return results
 
 
@@ -121,14 +135,15 @@ def _content(protocol: Protocol, declared: Declared) -> Iterator[str]:
 
     The declarations are added to the protocol as witnesses and rewrites, so that its content hash covers them.
     """
-    passes = [each.passes for each in (*declared.normalisers, *declared.renamings)]
-    passes += [each.passes for each in declared.budgets]
-    conditions = [_predicate(f"late {key}", late) for key, late in declared.late.items()]
-    conditions += [_predicate(f"left {each.bound} {each.parameter}", each.left) for each in declared.budgets]
-    conditions += [_predicate(f"lemma {each.name}", each.expr) for each in declared.lemmas]
-    rewrites = tuple(step for each in passes for step in each)
+    passes = [rewrite.passes for rewrite in (*declared.normalisers, *declared.renamings)]
+    passes += [refund.passes for refund in declared.budgets]
+    conditions = [_predicate(f"late {key}", is_late) for key, is_late in declared.late.items()]
+    conditions += [_predicate(f"left {refund.bound} {refund.parameter}", refund.left) for refund in declared.budgets]
+    conditions += [_predicate(f"lemma {lemma.name}", lemma.expr) for lemma in declared.lemmas]
+    rewrites = tuple(step for steps in passes for step in steps)
     yield replace(protocol, witnesses=(*protocol.witnesses, *conditions), rewrites=rewrites).content_hash
-    yield repr([(each.name, each.late_steps) for each in declared.normalisers])
+    # The hash misses whether a normaliser applies only with late steps skipped, or only with them taken.
+    yield repr([(normaliser.name, normaliser.late_steps) for normaliser in declared.normalisers])
 
 
 def _predicate(name: str, condition: ex.Expr) -> Predicate:
