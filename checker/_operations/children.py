@@ -59,7 +59,8 @@ class Workspace:
 def temporary_folder(prefix: str, parent: Path | str | None = None) -> Iterator[Workspace]:
     """Every process that writes to the folder must inherit the lease, so that removal begins after the last has exited.
     Leaving the block waits until the folder is gone."""
-    command, pipe = [*_PYTHON, _CLEANER, prefix, str(parent or "")], subprocess.PIPE
+    command = [*_PYTHON, _CLEANER, prefix, str(parent or "")]
+    pipe = subprocess.PIPE
     with subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=subprocess.DEVNULL, start_new_session=True) as child:
         assert child.stdin is not None
         assert child.stdout is not None

@@ -112,7 +112,8 @@ def as_kafka_reads(content: bytes, file: str, relevant: Collection[str]) -> str:
 
     Utils.loadProps reads ISO-8859-1, in which a byte order mark is the start of the first key.
     """
-    text, (mark, encoding) = decode_text(content, file, fallback="latin-1"), encoding_of(content)
+    text = decode_text(content, file, fallback="latin-1")
+    mark, encoding = encoding_of(content)
     instead = "If Kafka has these same bytes, that is a fault to fix there. Save the file as UTF-8 without the mark"
     if encoding != "UTF-8":
         what = f"Kafka sees no setting in this file: it is {encoding}, with a byte order mark"

@@ -97,7 +97,8 @@ def _signs(text: str, entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
         return
     if re.match(r'\s*(?://.*\n\s*)?(?:\{\s*(?:["}]|\w+:)|\[\s*[{\["\]])', text):
         yield JSON, entries[0].line
-    structure, is_node = min(_yaml(entries), default=None), any(each.key in NODE_KEYS for each in entries)
+    structure = min(_yaml(entries), default=None)
+    is_node = any(each.key in NODE_KEYS for each in entries)
     for each in entries:
         if (structure or each.start.lstrip().startswith("{{")) and _HELM.search(each.start):
             yield "a Helm template", each.line
@@ -123,7 +124,8 @@ def _yaml(entries: Sequence[Entry]) -> Iterator[int]:
     if entries[0].start.startswith(("---", "%YAML", "- ")) and any(_YAML_KEY.search(e.start) for e in entries[:2]):
         yield entries[0].line
     for entry, following in pairwise(entries):
-        parent, child = entry.start.lstrip(), following.start.lstrip()
+        parent = entry.start.lstrip()
+        child = following.start.lstrip()
         if parent.startswith("apiVersion:") or (parent.rstrip() == "---" and _YAML_KEY.match(child)):
             yield entry.line
         elif found := _YAML_PARENT.fullmatch(parent):

@@ -22,7 +22,8 @@ def _letters(key: str) -> str:
 
 def ignored_lines(text: str, file: str, names: Collection[str]) -> Iterator[tuple[SourceLocation, str]]:
     """Each line about one of `names` that has no effect, with the cause. No text of the file is quoted."""
-    lines, spellings = text.split("\n"), {_letters(name): name for name in names}
+    lines = text.split("\n")
+    spellings = {_letters(name): name for name in names}
     earlier: dict[str, Entry] = {}
     for entry in entries_of(text, file):
         where = SourceLocation(file, entry.line)

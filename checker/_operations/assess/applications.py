@@ -80,7 +80,8 @@ def has_old_producer(image: str, shown: str) -> bool:
 
 def is_plain_variable(name: str, text: str) -> bool:
     """Of an unknown image, which may have any name for a setting. `check_client` judges the usual names."""
-    name, text = re.sub(r"\W", "_", name.upper()), re.sub(r"\$\{\w++(?::?-)?([^{}]*)\}", r"\1", text)
+    name = re.sub(r"\W", "_", name.upper())
+    text = re.sub(r"\$\{\w++(?::?-)?([^{}]*)\}", r"\1", text)  # ${NAME:-default} becomes its default
     if SETTING.search(name) or _ADDRESSES.fullmatch(text) or (name.endswith("_OPTS") and are_usual_options(text)):
         return True
     if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAMES.fullmatch(text):

@@ -354,7 +354,9 @@ class _Asker:
     def _agreeing(self, cells: dict[str, Cell]) -> dict[str, Cell]:
         """A group has one min ISR: of those that its fixes name, the lowest with which each of these has a fix."""
         values = sorted({int(cell.fix.changes[MIN_ISR]) for cell in cells.values() if cell.fix})
-        for value in values if values[1:] else ():
+        if len(values) < 2:
+            return {}
+        for value in values:
             fixed = {name: replace(cell, fix=self._fix(cell.scenario, None, value)) for name, cell in cells.items()}
             if all(cell.fix and cell.fix.answer for cell in fixed.values()):
                 return {name: self.announced(cell) for name, cell in fixed.items()}

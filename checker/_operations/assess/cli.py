@@ -11,7 +11,7 @@ from pathlib import Path
 import click
 
 from tidegauge.checker._base.files import write_text
-from tidegauge.checker._base.text import Style, line
+from tidegauge.checker._base.text import Line, Style, line
 from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.compare import reuse_text
 from tidegauge.checker._commands.report.console import live_progress, warn
@@ -39,7 +39,8 @@ def _release(_context: click.Context, _option: click.Parameter, version: str | N
 
 
 def _named(version: str) -> Release:
-    found, patch = release(version), version.split(".")[2:]
+    found = release(version)
+    patch = version.split(".")[2:]
     if patch and int(patch[0]) < int(found.checked.split(".")[2]):
         warn(f"the known bugs are those of Kafka {found.checked}; {version} may have more.")
     return found
@@ -98,7 +99,8 @@ def command(
     note_other_versions(inputs, kafka)
     groups = grouped(inputs, overrides_of(settings), kafka)
     spec_files = _spec_files(spec, len(groups))
-    _require_outputs([*spec_files, *([Path(json_file)] if json_file else [])], files)
+    json_files = [Path(json_file)] if json_file else []
+    _require_outputs([*spec_files, *json_files], files)
     require_writable(output, json_file)
     if report is not None:
         require_reportable(report)
@@ -112,9 +114,12 @@ def command(
         found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released, _reuses=True)
     found = replace(found, not_modelled=tuple(sorted(inputs.not_modelled)))
     stored = _stored(found, output)
-    more = [] if report is None else stored.add_report(report, assess_pages(found))
+    more: list[Line] = []
+    if report is not None:
+        more += stored.add_report(report, assess_pages(found))
     more += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
-    more += [line(text, Style.FAINT)] if (text := reuse_text([each._is_cached for each in _answers(found)])) else []
+    if text := reuse_text([each._is_cached for each in _answers(found)]):
+        more.append(line(text, Style.FAINT))
     document = assess_document(found, stored.paths)
     emit(
         lambda width: (*assess_report(found, stored.paths, width, _verbose=verbose), *more), document, json_file, quiet

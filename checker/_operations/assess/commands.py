@@ -33,7 +33,9 @@ _ANY_ARGUMENTS: Final = re.compile(
     r"|mkdir|chown|chmod|ss|netstat|ps|pgrep"
     r"|kafka-(?:acls|broker-api-versions|console-consumer|consumer-groups|get-offsets|log-dirs)"
 )
-_VALUE, _FACTOR, _ASSIGNMENT = r"[^-\s*?[{]\S*", "--replication-factor", "--replica-assignment"
+_VALUE = r"[^-\s*?[{]\S*"
+_FACTOR = "--replication-factor"
+_ASSIGNMENT = "--replica-assignment"
 _CONNECT: Final = rf"--?(?:bootstrap-server|bootstrap-controller|command-config|topic) {_VALUE}"
 _PAIR: Final = r"(?!confluent)[\w.-]++(?:=(?>\[[^\]\s]*\]|[^\s,=]*))?"
 #: What the arguments of each program may be made of. A variable may stand for a value, but not for a name.
@@ -86,7 +88,9 @@ class Commands:
         words = list(dropwhile(self._is_prefix, words))
         if not words or re.fullmatch(START, " ".join(words)):
             return True
-        program, arguments = (found[1] or found[2]) if (found := _PROGRAM.fullmatch(words[0])) else "", words[1:]
+        found = _PROGRAM.fullmatch(words[0])
+        program = (found[1] or found[2]) if found else ""
+        arguments = words[1:]
         if self.has_mounts and re.match(r"[.$]", words[0]):
             return False
         if program == "timeout" and re.fullmatch(r"\d+[sm]?", "".join(arguments[:1])):
@@ -124,7 +128,8 @@ class Commands:
     def _split(self, script: str) -> Iterator[list[str]]:
         """Simple commands. What could hide an effect comes as the unknown command `?`."""
         words: list[str] = []
-        redirect, targets = "", _OUTPUT if self.has_files else _NO_PROGRAM
+        redirect = ""
+        targets = _OUTPUT if self.has_files else _NO_PROGRAM
         for token in _TOKEN.finditer(_PROBE.sub(r"\1>/dev/null", script) + "\n"):
             word = "".join(shlex.split(re.sub(r"(\\.)|\\\n", r"\1", token["word"] or ""))).strip()
             if token["stray"] or (">" in redirect and word and not re.match(targets, word)):
@@ -132,7 +137,8 @@ class Commands:
             if token["end"]:
                 yield words
                 words = []
-            words += [word] if word and not redirect else []
+            if word and not redirect:
+                words.append(word)
             redirect = token["redirect"] or ""
 
     def _is_prefix(self, word: str) -> bool:
@@ -141,7 +147,8 @@ class Commands:
         return word in (*_WRAPPERS, *_KEYWORDS) or bool(is_plain)
 
     def _create(self, words: list[str]) -> None:
-        inputs, where = self.inputs, self.where
+        inputs = self.inputs
+        where = self.where
         given = [(REPLICATION, each) for each in _values(words, _FACTOR) if each != "-1"]
         given += [each.partition("=")[::2] for pairs in _values(words, "--config") for each in pairs.split(",")]
         values: dict[str, Setting] = {}

@@ -56,8 +56,10 @@ _SERVICE_KEYS: Final = """
     sysctls tty ulimits user userns_mode uts working_dir"""
 _OWN_KEYS: Final = "image container_name hostname networks ports profiles"
 _DEFAULT_FILES: Final = ("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")  # by preference
-_KAFKA_LOG, _SAMPLE_LOG = "/tmp/kafka-logs", "/tmp/kraft-combined-logs"
-_CONFLUENT_LOG, _BITNAMI_LOG = "/var/lib/kafka/data", "/bitnami/kafka/data"
+_KAFKA_LOG = "/tmp/kafka-logs"
+_SAMPLE_LOG = "/tmp/kraft-combined-logs"
+_CONFLUENT_LOG = "/var/lib/kafka/data"
+_BITNAMI_LOG = "/bitnami/kafka/data"
 _DEFAULT_LOGS: Final = (_KAFKA_LOG, _SAMPLE_LOG, _CONFLUENT_LOG, _BITNAMI_LOG)
 
 
@@ -85,7 +87,8 @@ class _Service:
         for each in self.every(key):
             for name, where in (each.places or {}).items():
                 yield where, f"{name}={' '.join([*(each[name].pairs or ()), *each[name].words()])}"
-            yield from () if each.text is None else ((each.where, each.text),)
+            if each.text is not None:
+                yield each.where, each.text
 
     def aliases(self) -> Iterator[str]:
         networks = [each[name] for each in self.every("networks") for name in each.pairs or ()]
@@ -143,7 +146,9 @@ class Project:
         """Raises `UsageError`."""
         if document["include"]:
             raise UsageError("the included files may define brokers", where=document["include"].where, instead=_RENDER)
-        inputs, tree, volumes = self._inputs, _services(document), document["volumes"]
+        inputs = self._inputs
+        tree = _services(document)
+        volumes = document["volumes"]
         self._check_file(document, tree)
         names = [name for name in tree.mapping() if tree is not document or not name.startswith("x-")]
         services = [self._service(name, tree) for name in names]
@@ -193,7 +198,8 @@ class Project:
         for other in (file.with_name(name) for name in names if mounting.is_file(document.where, name)):
             if not other.samefile(file):
                 self._inputs.unclear(SourceLocation(str(other), 1), "Compose reads this file too, or instead")
-        text = self._inputs._unasked(dotenv := file.with_name(".env"))
+        dotenv = file.with_name(".env")
+        text = self._inputs._unasked(dotenv)
         for found in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
             if found[1].strip().removeprefix("./") != file.name and (is_default or file.name in found[1]):
                 where = SourceLocation(str(dotenv), text.count("\n", 0, found.start()) + 1)
@@ -241,7 +247,8 @@ class Project:
             remark = self._inputs.unclear if _is_likely(service) else self._inputs.note
             remark(reference.where, "this env file was not found")
             return {}
-        path, is_raw = _existing(reference), options["format"].text == "raw"
+        path = _existing(reference)
+        is_raw = options["format"].text == "raw"
         parsed = self.env_files.setdefault(path.resolve(), {})
         if is_raw not in parsed:
             text = read_text(path, limit=SIZE_LIMIT, fallback="latin-1")
@@ -250,9 +257,11 @@ class Project:
 
     def _node(self, service: _Service, mounts: Sequence[Mount], shared: Collection[str]) -> list[Mount]:
         """Gives the mounts that hold its log."""
-        inputs, (image, tag) = self._inputs, service.image()
+        inputs = self._inputs
+        image, tag = service.image()
         found = env.properties(inputs, service.variables, image)
-        node, where = env.node_of(inputs, found), service.get("image").where
+        node = env.node_of(inputs, found)
+        where = service.get("image").where
         env.check_node(inputs, service.variables)
         _check_start(inputs, service, image)
         harmless.check_grace(inputs, service.get("stop_grace_period"))
@@ -263,8 +272,10 @@ class Project:
         inputs.static.append(node)
         syntax = Syntax.COMPOSE_MAPPING if service.get("environment").items is None else Syntax.COMPOSE_LIST
         inputs._origins.append(Origin(syntax, service.layers[0].where, env.prefix(service.variables, image)))
-        inputs.versions += (versions := list(_version(image, tag, where)))
-        inputs._without_version += [] if versions else [where]
+        versions = list(_version(image, tag, where))
+        inputs.versions += versions
+        if not versions:
+            inputs._without_version.append(where)
         note_image(inputs, service.get("image").text or "", where)
         if image is None:
             inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
@@ -391,9 +402,13 @@ def _shown(service: _Service) -> str:
 
 def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool) -> None:
     """A tool must be understood in full. An application may run its own code, but get no orders that are not read."""
-    image, where, start = service.reference(), service.layers[0].where, service.command()
-    kind, is_of_kafka = applications.kind(image), service.image()[0] is not None
-    is_connected = names_kafka(shown := _shown(service), hosts)
+    image = service.reference()
+    where = service.layers[0].where
+    start = service.command()
+    kind = applications.kind(image)
+    is_of_kafka = service.image()[0] is not None
+    shown = _shown(service)
+    is_connected = names_kafka(shown, hosts)
     sets_up = is_connected and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}"))
     is_tool = has_a_log or service.get("volumes_from") or (kind is Kind.UNKNOWN and sets_up)
     more = "develop devices gpus runtime stop_signal" + (" pid" if kind is Kind.PASSIVE else "")

@@ -153,7 +153,9 @@ class Decider:
         return answer
 
     def _replayed(self, spec: Spec) -> Answer | None:
-        clock, runs, replicas = self._options.clock(self._observer), self._runs(), spec.bounds.replicas
+        clock = self._options.clock(self._observer)
+        runs = self._runs()
+        replicas = spec.bounds.replicas
         with clock.phase("staging"):
             if self._needs_traces:  # a trace file has the content hash of every step
                 protocol = spec.full_protocol()
@@ -214,10 +216,12 @@ def _is_unprovable(spec: Spec) -> bool:
 
 def _includes(wide: Spec, narrow: Spec) -> bool:
     """Whether `wide` has every run of `narrow`, because crashes, elections and operations are optional."""
-    had, wanted = wide.all_bounds(), narrow.all_bounds()
+    had = wide.all_bounds()
+    wanted = narrow.all_bounds()
     if had != {**wanted, **{name: max(had[name], wanted[name]) for name in _BUDGETS}}:
         return False
-    rules, own = wide.all_features(), narrow.all_features()
+    rules = wide.all_features()
+    own = narrow.all_features()
     unused = {name for feature, off, others in _OPTIONAL if own[feature] == off for name in (feature, *others)}
     if (own["shutdown"], own["restart"], rules["restart"]) == ("none", "leaves-isr-and-elr", "as-stopped"):
         unused.add("restart")  # without a clean stop, every restart is unclean

@@ -136,7 +136,8 @@ class Inputs:
 
     def unclear(self, where: SourceLocation, text: str) -> None:
         """A note on something that could change a modelled setting. No required scenario passes with one."""
-        self._unclear.add(text := f"not understood: {text}")
+        text = f"not understood: {text}"
+        self._unclear.add(text)
         self.note(where, text)
 
     def _unasked(self, file: Path) -> str:

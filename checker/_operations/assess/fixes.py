@@ -140,12 +140,17 @@ def _altered_topics(topics: Sequence[str], configs: Mapping[str, str], most: int
 
 def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) -> Iterator[Instruction]:
     if scope.resources:
-        lines = [f"replicas: {factor}"] if factor else []
-        lines += ["config:", *(f"  {name}: {value}" for name, value in configs.items())] if configs else []
+        lines = []
+        if factor:
+            lines.append(f"replicas: {factor}")
+        if configs:
+            lines += ["config:", *(f"  {name}: {value}" for name, value in configs.items())]
         needs = " (changing the replicas of an existing topic needs Cruise Control)" if factor else ""
         yield Instruction(f"Under spec of the KafkaTopic at {_some(scope.resources)}{needs}:", tuple(lines))
     if scope.commands:
-        lines = [f"--replication-factor {factor}"] if factor else []
+        lines = []
+        if factor:
+            lines.append(f"--replication-factor {factor}")
         lines += [f"--config {name}={value}" for name, value in configs.items()]
         text = f"In kafka-topics --create at {_some(scope.commands)}, which leaves an existing topic as it is:"
         yield Instruction(text, tuple(lines))

@@ -71,7 +71,8 @@ def overrides_of(texts: Iterable[str]) -> Values:
         given, equals, value = (part.strip() for part in text.partition("="))
         if not equals:
             raise UsageError("--set takes NAME=VALUE", instead=f"Write --set {MIN_ISR}=2")
-        name, known = _ALIASES.get(given, given), [*_DEFAULTS, ELR]
+        name = _ALIASES.get(given, given)
+        known = [*_DEFAULTS, ELR]
         if name not in known:
             raise UsageError(f"assess does not model the setting {given!r}", instead=nearest(given, known))
         setting = Setting(given, value)
@@ -85,7 +86,8 @@ def overrides_of(texts: Iterable[str]) -> Values:
 def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) -> list[Group]:
     """The largest group first. Raises `UsageError` where the inputs disagree on a value that matters."""
     _require_valid(inputs)
-    resolver, shared = _Resolver(inputs, overrides, release), set(inputs.notes())
+    resolver = _Resolver(inputs, overrides, release)
+    shared = set(inputs.notes())
     if {file.roles for file in inputs.static} == {"broker"}:
         shared.add(_NO_CONTROLLER)
     groups: dict[Durability, Group] = {}
@@ -101,7 +103,8 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
             group = groups.setdefault(each.settings, Group(each.settings, notes=set(shared), _scope=_scope(inputs)))
             _place(group._scope, name, topic, is_managed=name in managed)
             group._scope.capped += each._scope.capped
-            group.topics += [name] if name and group.topics[-1:] != [name] else []
+            if name and group.topics[-1:] != [name]:
+                group.topics.append(name)
             group.assumed |= each.assumed
             group.notes |= each.notes
     return sorted(groups.values(), key=lambda group: -len(group.topics))
@@ -127,7 +130,9 @@ class _Resolver:
     """Finds the settings of one topic after another."""
 
     def __init__(self, inputs: Inputs, overrides: Mapping[str, Setting], release: Release) -> None:
-        self._inputs, self._overrides, self._release = inputs, overrides, release
+        self._inputs = inputs
+        self._overrides = overrides
+        self._release = release
         self._inherited = cache(partial(_inherited, inputs))
         self._resolved = cache(partial(_resolved, inputs))
         versions = (*inputs.metadata_versions, *inputs.versions)
@@ -195,7 +200,8 @@ def _is_stated(setting: Setting) -> bool:
 def _require_alike(name: str, topic: Topic, group: Group, other: Topic, others: Sequence[Group]) -> None:
     """Two files ask for the same topic, or one does and the tools describe it."""
     if all(each.settings != group.settings for each in others):
-        here, there = group.settings.as_kafka(), others[0].settings.as_kafka()
+        here = group.settings.as_kafka()
+        there = others[0].settings.as_kafka()
         key = next(key for key in here | there if here.get(key) != there.get(key))
         place = other.declared or next((each.where for each in other.factors.values()), None)
         raise UsageError(
@@ -210,7 +216,8 @@ def _require_alike(name: str, topic: Topic, group: Group, other: Topic, others: 
 def _apply_partitions(group: Group, name: str, topic: Topic) -> None:
     """The controller caps min ISR at the replicas of partition 0, for all partitions, and keeps the ELR by that value
     (ReplicationControlManager.getTopicEffectiveMinIsr, 4.3.1, read). Leaders cap it at their own. The lower counts."""
-    settings, first = group.settings, topic.first_factor
+    settings = group.settings
+    first = topic.first_factor
     if settings.replicas in topic.moving:
         group.notes.add("A partition under reassignment is assessed before it and at its target, but not in between.")
     if settings.elr and first and first < settings.min_isr and settings.replicas in topic.other_factors:
@@ -271,7 +278,8 @@ def _of_topic(topic: Topic, name: str, resolved: Callable[[str], _Resolved], not
     shown = _stated(topic.descriptions, name)
     if topic.is_own.get(name):
         return shown
-    nodes, is_election = resolved(name), name == UNCLEAN_ELECTION
+    nodes = resolved(name)
+    is_election = name == UNCLEAN_ELECTION
     if shown is None:
         if is_election or topic.declared or not topic.factors:
             return _agreed(nodes.everywhere)
@@ -299,7 +307,8 @@ def _resolved(inputs: Inputs, name: str) -> _Resolved:
         for sections in (inputs.cluster, inputs.fragments)
     )
     files = [Node(each) for each in inputs.producers] if name == ACKS else list(inputs.static)
-    files += [Node({})] if shared or not files else []
+    if shared or not files:
+        files.append(Node({}))
     everywhere: dict[str, Setting | None] = {}
     brokers: dict[str, Setting | None] = {}
     for node, file in _paired(inputs.nodes, files):

@@ -44,7 +44,9 @@ __all__ = ["OUTPUT_LIMIT", "Inputs", "Node", "Topic", "Values", "read_inputs"]
 OUTPUT_LIMIT: Final = 256 * 2**20
 
 _ELSEWHERE: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's has these
-_ROLES, _ZOOKEEPER, _SHUTDOWN = "process.roles", "zookeeper.connect", "controlled.shutdown.enable"
+_ROLES = "process.roles"
+_ZOOKEEPER = "zookeeper.connect"
+_SHUTDOWN = "controlled.shutdown.enable"
 _OF_NODES: Final = (_ROLES, _ZOOKEEPER, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
 _OF_CLIENTS: Final = ("bootstrap.servers", "key.serializer", "value.serializer", "client.id", "linger.ms")
 #: What Connect, Streams, Spring and librdkafka call acks. Each has its own precedence.
@@ -70,7 +72,9 @@ _IS_OUTPUT: Final = re.compile(r"(?m)^[ \t]*(?:Topic:|Feature: |(?:Dynamic|All|D
 def read_inputs(files: Sequence[Path]) -> Inputs:
     """Each file is recognised by its content. Raises `UsageError` with file and line."""
     inputs = Inputs()
-    project, resources, env_files = compose.Project(inputs), [], {}
+    project = compose.Project(inputs)
+    resources = []
+    env_files = {}  # read last, since a Compose file may include them
     for file in dict.fromkeys(files):
         content = read_bytes(file, limit=OUTPUT_LIMIT)
         text = decode_text(content, str(file), fallback="latin-1")
@@ -135,16 +139,24 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     is_node = any(name in found for name in _OF_NODES)
     has_defaults = is_node or any(name in found for name in NODE_SETTINGS)
     for entry in (each for each in entries_of(text, file) if each.key != "export"):  # a shell's line has no effect
-        check_setting(inputs, entry.key, entry.value, where := SourceLocation(file, entry.line), has_defaults)
+        where = SourceLocation(file, entry.line)
+        check_setting(inputs, entry.key, entry.value, where, has_defaults)
         if entry.key in LOG_SETTINGS and any(re.match(r"/tmp(?:/|$)", normal(each)) for each in entry.value.split(",")):
             inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
     if other := next((found[name] for name in _OTHER_ACKS if name in found), None):
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
         raise UsageError(f"assess reads {ACKS}, but not {other.name}", where=other.where, instead=instead)
     is_client = not is_node and any(name in found for name in _OF_CLIENTS)
-    for name in (*_ELSEWHERE, *((ACKS,) if is_node else NODE_SETTINGS if is_client else ())):
+    misplaced_keys: tuple[str, ...] = ()
+    owner = "broker or producer"
+    if is_node:
+        misplaced_keys = (ACKS,)
+        owner = "a broker's"
+    elif is_client:
+        misplaced_keys = NODE_SETTINGS
+        owner = "a producer's"
+    for name in (*_ELSEWHERE, *misplaced_keys):
         if name in found:
-            owner = "a broker's" if is_node else "a producer's" if is_client else "broker or producer"
             instead = f"Remove it; if the value is in effect by other means, pass --set {name}=VALUE"
             raise UsageError(f"{name} has no effect in {owner} properties", where=found[name].where, instead=instead)
     if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _text(found, ACKS)):
@@ -174,7 +186,9 @@ def _text(values: Values, name: str) -> str:
 
 def _read_output(inputs: Inputs, text: str, file: str) -> None:
     section: Values | None = None
-    topic, broker, is_dynamic = None, "", False
+    topic = None
+    broker = ""
+    is_dynamic = False
     counts: dict[str, tuple[int, SourceLocation]] = {}
     listed: defaultdict[str, set[str]] = defaultdict(set)
     for line, where in _lines(text, file):
@@ -185,10 +199,12 @@ def _read_output(inputs: Inputs, text: str, file: str) -> None:
             listed[found[1]].add(found[2])
         elif found := _TOPIC.fullmatch(line):
             _topic(inputs, found, where)
-            section, counts[found[1]] = None, (int(found[2]), where)
+            section = None
+            counts[found[1]] = (int(found[2]), where)
         elif found := _SECTION.fullmatch(line):
             section = _section(inputs, found[1] or found[3], found[2], where)
-            topic, is_dynamic = inputs.topics[found[2]] if found[1] == "topic" else None, line.startswith("Dynamic")
+            topic = inputs.topics[found[2]] if found[1] == "topic" else None
+            is_dynamic = line.startswith("Dynamic")
             broker = found[2] if found[1] in ("broker", "brokers") else ""
         elif found := _FEATURE.fullmatch(line):
             inputs.features.append({found[1]: Setting(found[1], found[2], where)})
@@ -217,7 +233,8 @@ def _lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]]:
 
 
 def _topic(inputs: Inputs, found: re.Match[str], where: SourceLocation) -> None:
-    topic, factor = inputs.topics.setdefault(found[1], Topic()), Setting(REPLICATION, found[3], where)
+    topic = inputs.topics.setdefault(found[1], Topic())
+    factor = Setting(REPLICATION, found[3], where)
     topic.factors.setdefault(factor.integer(), factor)
     topic.descriptions.append({})
     for pair in found[4].partition("MarkedForDeletion:")[0].split(","):
@@ -230,11 +247,15 @@ def _partition(inputs: Inputs, found: re.Match[str], where: SourceLocation) -> N
     if found[1] not in inputs.topics:
         instead = "Run kafka-topics --describe without a filter such as --under-replicated-partitions"
         raise UsageError("this partition comes without its topic's settings", where=where, instead=instead)
-    topic, replicas = inputs.topics[found[1]], set(found[3].split(",")) - {""}
-    before, target = (
-        len(replicas - set(ids[1].split(",") if (ids := re.search(rf"{word} Replicas: ?{_IDS}", found[4])) else ()))
-        for word in ("Adding", "Removing")
-    )
+    topic = inputs.topics[found[1]]
+    replicas = set(found[3].split(",")) - {""}
+
+    def count_without(word: str) -> int:
+        ids = re.search(rf"{word} Replicas: ?{_IDS}", found[4])
+        return len(replicas - set(ids[1].split(","))) if ids else len(replicas)
+
+    before = count_without("Adding")
+    target = count_without("Removing")
     for count in (before, target):
         topic.factors.setdefault(count, Setting(REPLICATION, str(count), where))
     if min(before, target) < len(replicas):

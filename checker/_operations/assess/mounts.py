@@ -56,9 +56,13 @@ def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
         text = re.sub(r"\$\{(\w*+)[^{}]*\}", r"$\1", text)
         parts = text.split(":")
         source, target = parts[:2] if key == "volumes" and parts[1:] else ("", parts[0])
-        kind = "tmpfs" if key == "tmpfs" else "volume" if re.fullmatch(r"(?:\w[\w.-]*)?", source) else "bind"
+        if key == "tmpfs":
+            kind = "tmpfs"
+        else:
+            kind = "volume" if re.fullmatch(r"(?:\w[\w.-]*)?", source) else "bind"
     if key in ("configs", "secrets"):
-        kind, target = "", str(PurePosixPath("/run/secrets" if key == "secrets" else "/", target or source))
+        kind = ""
+        target = str(PurePosixPath("/run/secrets" if key == "secrets" else "/", target or source))
     external = volumes[source]["external"]
     name = (external if external.pairs else volumes[source])["name"].text or (source if external.text == "true" else "")
     if kind == "volume":
@@ -66,7 +70,10 @@ def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
     if kind == "bind":  # many hosts keep /tmp in memory, or empty it when they start
         source = normal(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
         is_unknown = MEMORY.match(source) or re.match(r"(?:/|/private/|(?:\.\./)+)tmp\b|.*\$", source)
-        kind = "tmpfs" if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", source) else "" if is_unknown else kind
+        if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", source):
+            kind = "tmpfs"
+        elif is_unknown:
+            kind = ""
     is_new = kind == "volume" and (not name or name.endswith(f"_{source}"))
     kind = kind if kind in ("volume", "bind", "tmpfs") else ""
     return Mount(kind, source, normal(target), entry.where, is_new, name)

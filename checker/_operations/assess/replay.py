@@ -54,7 +54,8 @@ def steps_of(runs: Iterable[Run], replicas: int) -> set[str]:
 
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:
     """A counterexample of the first invariant that has one at the end of a run, without needless steps."""
-    replayer, actions = Replayer(protocol), {_NEEDED + step.action for step in protocol.steps}
+    replayer = Replayer(protocol)
+    actions = {_NEEDED + step.action for step in protocol.steps}
     usable = [run for run in runs if all(text.partition("(")[0] in actions for text in run if text[0] == _NEEDED)]
     for invariant in protocol.invariants:
         ends = ([*replayer.follow(each, skips=True)][-1] for run in usable for each in _recast(run, replicas))

@@ -56,7 +56,8 @@ _GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INC
 def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bool = True) -> Iterator[Line]:
     """The whole report. The short one has the same notes and conclusions."""
     notes = [each for text in _input_notes(found) for each in wrapped(text, width, Style.WARNING)]
-    yield from (*notes, BLANK) if notes else ()
+    if notes:
+        yield from (*notes, BLANK)
     yield from plan_lines(found, width, is_whole=_verbose)
     yield BLANK
     yield from (_details if _verbose else _summary)(found, stored, width)
@@ -74,7 +75,8 @@ def _summary(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
     for text in bug_texts(found):
         yield from hanging("- ", text, width)
     yield from wrapped(ASSUMPTIONS, width)
-    where = f" Counterexamples are in {_folder(lost)}." if (lost := _lost(found, stored)) else ""
+    lost = _lost(found, stored)
+    where = f" Counterexamples are in {_folder(lost)}." if lost else ""
     yield from wrapped(f"--verbose adds commands and evidence.{where}", width, Style.FAINT)
 
 
@@ -148,8 +150,10 @@ def _unmodelled(found: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
 
 def _heading(result: GroupResult) -> str:
     topics = result.group.topics
-    more = [f"{len(topics) - TOPICS_NAMED:,} more"] if len(topics) > TOPICS_NAMED else []
-    named = f"{count_text(len(topics), 'topics')} ({listed([*topics[:TOPICS_NAMED], *more])})"
+    names = topics[:TOPICS_NAMED]
+    if len(topics) > TOPICS_NAMED:
+        names = [*names, f"{len(topics) - TOPICS_NAMED:,} more"]
+    named = f"{count_text(len(topics), 'topics')} ({listed(names)})"
     default = "a topic without settings of its own"
     also = f", and {default}" if result.group._scope.defaults else ""
     return f"Group {result.number}: {named + also if topics else default}"

@@ -58,7 +58,8 @@ def _changes(found: Assessment) -> Iterator[tuple[int, Step]]:
             elif cell.answer._loss and not cell.fix:
                 alike.setdefault(("Run without --quick for the settings to change", ""), []).append(cell)
         for (action, cost), cells in alike.items():
-            least, names = min(each.scenario.crashes for each in cells), tuple(each.scenario.name for each in cells)
+            least = min(cell.scenario.crashes for cell in cells)
+            names = tuple(cell.scenario.name for cell in cells)
             groups.setdefault((least, action, cost, names), []).append(result.number)
     silent = [each.number for each in found.groups if each.group.settings.acks == "0"]
     if silent and ACKS not in _changed(found):  # the model may show no loss, and so no fix
@@ -87,8 +88,10 @@ def _at_least(values: set[int]) -> str:
 
 def _kept(found: Assessment) -> Iterator[Step]:
     """What protects every group, and is not to be changed."""
-    every, changed = [each.group.settings for each in found.groups], _changed(found)
-    replicas, min_isr = {each.replicas for each in every}, {each.min_isr for each in every}
+    every = [result.group.settings for result in found.groups]
+    changed = _changed(found)
+    replicas = {each.replicas for each in every}
+    min_isr = {each.min_isr for each in every}
     protects = {
         f"{ACKS}=all": all(each.acks == "all" for each in every),
         f"{_at_least(replicas)} replicas": 1 not in replicas and REPLICATION not in changed,

@@ -56,7 +56,8 @@ def label_of(result: GroupResult) -> tuple[str, str]:
 
 def table_lines(found: Assessment, width: int) -> Iterator[Line]:
     """As many groups side by side as fit, and the others below."""
-    names, results = scenario_names(found), worst_first(found)
+    names = scenario_names(found)
+    results = worst_first(found)
     room = width - max(map(len, ("scenario", *names)))
     across = max(1, room // (_PAIR_WIDTH + len(_GAP)))
     for start in range(0, len(results), across):
@@ -79,5 +80,6 @@ def _band(names: Sequence[str], results: Sequence[GroupResult], room: int) -> It
 
 
 def _label(result: GroupResult, width: int) -> str:
-    number, (name, more) = f"{result.number} ", label_of(result)
+    number = f"{result.number} "
+    name, more = label_of(result)
     return number + cut(name, max(width - len(number + more), 1)) + more

@@ -54,7 +54,10 @@ def verdict_text(answer: Answer) -> str:
 def finding_text(found: Finding) -> str:
     """One result, while the others are still open."""
     cell = found.cell
-    rules = "as released" if found.as_released else f"with {found.bug.name}" if found.bug else "if bugs were fixed"
+    if found.as_released:
+        rules = "as released"
+    else:
+        rules = f"with {found.bug.name}" if found.bug else "if bugs were fixed"
     text = _fix_text(cell.fix) if cell.fix else verdict_text(cell.answer)
     return f"group {found.group}, {cell.scenario.name} {rules}: {text}"
 
@@ -94,7 +97,9 @@ def sections(release: Release, result: GroupResult) -> list[Section]:
     """The release as it is comes first."""
     checked = {cell.scenario for cell in result._released}
     unchecked = [cell.scenario.name for cell in result.cells if cell.scenario not in checked]
-    skipped = [f"not checked with --quick, unless --as-released is given: {', '.join(unchecked)}"] if unchecked else []
+    skipped = []
+    if unchecked:
+        skipped.append(f"not checked with --quick, unless --as-released is given: {', '.join(unchecked)}")
     return [
         Section(f"Kafka {release.version} as released", list(_released_rows(result)), skipped),
         Section("Its known bugs, each alone", list(_bug_rows(result)), list(_bug_notes(result))),

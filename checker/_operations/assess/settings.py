@@ -84,11 +84,15 @@ class Scenario:
     _operations: tuple[str, ...] = field(default=(), kw_only=True)
 
 
-_STOP, _REASSIGN, _CHANGE_MIN_ISR, _REPLACE, _DROP = "stop", "reassign", "change min ISR", "replaced", "dropped"
+_STOP = "stop"
+_REASSIGN = "reassign"
+_CHANGE_MIN_ISR = "change min ISR"
+_REPLACE = "replaced"
+_DROP = "dropped"
 
 SCENARIOS: Final = {
-    each.name: each
-    for each in (
+    scenario.name: scenario
+    for scenario in (
         Scenario("elections", "elections only", 0, 0),
         Scenario("process-crash", "two process crashes", 2, 0),
         Scenario("power-loss", "one power loss", 1, 1),
@@ -145,7 +149,9 @@ def scenario_spec(
 
 def _bounds(settings: Durability, scenario: Scenario) -> Bounds:
     """A small partition gets a further broker to move to, and a min ISR of 1 a higher value to change to."""
-    replicas, min_isr, crashes = settings.replicas, settings.min_isr, scenario.crashes
+    replicas = settings.replicas
+    min_isr = settings.min_isr
+    crashes = scenario.crashes
     if _REASSIGN in scenario._operations and replicas < USUAL_REPLICATION:
         replicas += 1
     if _CHANGE_MIN_ISR in scenario._operations:

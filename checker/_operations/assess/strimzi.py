@@ -58,7 +58,8 @@ def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
     """Those of one file. Checks the kustomizations beside or above it that list it. Raises `UsageError`."""
     found = [each for document in documents for each in _flattened(document)]
     for each in found:
-        kind, is_strimzi = each["kind"].text, (each["apiVersion"].text or "").startswith("kafka.strimzi.io/")
+        kind = each["kind"].text
+        is_strimzi = (each["apiVersion"].text or "").startswith("kafka.strimzi.io/")
         if not kind:
             raise UsageError("this document has no kind", where=each.where, instead="Add it, or remove the document")
         if kind in (*_KINDS, "Topic", "KafkaCluster") and not is_strimzi:
@@ -67,12 +68,16 @@ def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
         if is_strimzi and kind not in _KINDS and meant(kind, _KINDS):
             instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
             raise UsageError("this kind of Strimzi resource is not known", where=each["kind"].where, instead=instead)
-    listed = {file := Path(documents[0].where.file)}  # and the folder of each kustomization that includes it
+    file = Path(documents[0].where.file)
+    listed = {file}  # and the folder of each kustomization that includes it
     for up, name in product(range(_FOLDERS_ABOVE + 1), _KUSTOMIZATIONS):
         other = Path(normpath(file.parent / ("../" * up) / name))
-        text, entries = inputs._unasked(other), {relpath(each, other.parent) for each in listed} - {"."}
+        text = inputs._unasked(other)
+        entries = {relpath(path, other.parent) for path in listed} - {"."}
+        if not any(entry in text for entry in entries):
+            continue
         try:
-            for tree in yaml_tree.documents(text, str(other)) if any(each in text for each in entries) else ():
+            for tree in yaml_tree.documents(text, str(other)):
                 if not entries.isdisjoint(map(normpath, tree.words())):
                     strimzi_harmless.check_other(inputs, tree)
                     listed.add(other.parent)
@@ -145,7 +150,8 @@ def _belongs(resource: Tree, kafka: Tree) -> bool:
 
 
 def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
-    spec, status = resource["spec"]["kafka"], resource["status"]
+    spec = resource["spec"]["kafka"]
+    status = resource["status"]
     if resource["spec"]["zookeeper"] and resource["metadata"]["annotations"]["strimzi.io/kraft"].text != "enabled":
         raise in_zookeeper_mode(resource["spec"]["zookeeper"].where)
     if not spec:
@@ -227,7 +233,8 @@ def _topic(inputs: Inputs, resource: Tree) -> None:
 def _require_in_config(*parents: Tree) -> None:
     for parent in parents:
         for key in (key for key in _MODELLED if parent[key]):
-            what, instead = f"{key} is outside config, where Strimzi does not take it", "Indent it under config"
+            what = f"{key} is outside config, where Strimzi does not take it"
+            instead = "Indent it under config"
             raise UsageError(what, where=parent[key].where, instead=instead)
 
 

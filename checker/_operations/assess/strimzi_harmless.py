@@ -47,7 +47,7 @@ _FIELDS: Final = {
         dnsConfig topologySpreadConstraints priorityClassName schedulerName hostAliases enableServiceLinks
         tmpDirSizeLimit volumes hostUsers""",
     **dict.fromkeys(("podSet", "persistentVolumeClaim"), "metadata"),
-    **{f"{each}Container": _CONTAINER for each in ("kafka", "init", "topicOperator", "userOperator", "cruiseControl")},
+    **{f"{role}Container": _CONTAINER for role in ("kafka", "init", "topicOperator", "userOperator", "cruiseControl")},
     "status": """conditions observedGeneration listeners kafkaNodePools clusterId operatorLastSuccessfulVersion
         kafkaVersion kafkaMetadataVersion kafkaMetadataState registeredNodeIds autoRebalance clusterSecurity nodeIds
         roles replicas labelSelector topicName topicId""",
@@ -89,7 +89,9 @@ _CLIENT_KINDS: Final = ("KafkaBridge", "KafkaConnect", "KafkaConnector")
 
 def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequence[Tree]) -> None:
     """A Kafka, KafkaNodePool or KafkaTopic."""
-    kind, metadata, status = resource["kind"].text or "", resource["metadata"], resource["status"]
+    kind = resource["kind"].text or ""
+    metadata = resource["metadata"]
+    status = resource["status"]
     _check_fields(inputs, resource, "apiVersion kind metadata spec status", kind)
     template = (resource["spec"]["kafka"] if kind == "Kafka" else resource["spec"])["template"]
     pods = [each["pod"] for each in (template, resource["spec"]["entityOperator"]["template"])]
@@ -116,7 +118,9 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
 def _check_values(inputs: Inputs, spec: Tree) -> None:
     """Strimzi copies many values into the properties, and gives every image that it starts full rights."""
     for key, (part, *_) in (*spec.mapping().items(), *spec["kafka"].mapping().items()):
-        for name, leaf in () if key in ("kafka", "config") else _leaves(part, key):
+        if key in ("kafka", "config"):
+            continue
+        for name, leaf in _leaves(part, key):
             text = (leaf.text or "").strip()
             if name in ("image", "brokerRackInitImage"):
                 note_image(inputs, text, leaf.where)
@@ -154,7 +158,8 @@ def check_other(inputs: Inputs, resource: Tree) -> None:
 
 
 def _leaves(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
-    yield from () if tree.text is None else ((name, tree),)
+    if tree.text is not None:
+        yield name, tree
     for key, values in (tree.pairs or {name: tree.items or []}).items():
         yield from (leaf for each in values for leaf in _leaves(each, key))
 
@@ -182,17 +187,22 @@ def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str, parent: str
 
 def _not_in_effect(resource: Tree) -> Iterator[Tree]:
     """A manifest has no status. A resource from the API server needs a current one. A pool is never called ready."""
-    kind, metadata, status = resource["kind"].text, resource["metadata"], resource["status"]
-    config, is_ready = resource["spec"]["kafka"]["config"], kind == "KafkaNodePool"
+    kind = resource["kind"].text
+    metadata = resource["metadata"]
+    status = resource["status"]
+    config = resource["spec"]["kafka"]["config"]
+    is_ready = kind == "KafkaNodePool"  # Strimzi never marks a pool as ready
     harmless = [*_WARNINGS, *(reason for reason, name in _IF_UNSET.items() if not config[name])]
-    harmless += ["KafkaMetadataVersion"] if status["kafkaMetadataVersion"] else []
+    if status["kafkaMetadataVersion"]:
+        harmless.append("KafkaMetadataVersion")
     for each in status["conditions"].sequence():
         if (each["type"].text, each["status"].text) == ("Ready", "True"):
             is_ready = True
         elif each["type"].text != "Warning" or each["reason"].text not in harmless:
             yield each
     yield from (each for each in [status["kafkaMetadataState"]] if each.text not in (None, "KRaft"))
-    seen, latest = status["observedGeneration"], metadata["generation"]
+    seen = status["observedGeneration"]
+    latest = metadata["generation"]
     if latest and seen.text != latest.text:
         yield seen or latest
     elif not is_ready and (sign := latest or metadata["uid"] or seen or status["conditions"]):
@@ -200,7 +210,8 @@ def _not_in_effect(resource: Tree) -> Iterator[Tree]:
 
 
 def _is_watched(resource: Tree, kafkas: Sequence[Tree]) -> bool:
-    metadata, is_topic = resource["metadata"], resource["kind"].text == "KafkaTopic"
+    metadata = resource["metadata"]
+    is_topic = resource["kind"].text == "KafkaTopic"
     label = metadata["labels"]["strimzi.io/cluster"].text
     for kafka in (each for each in kafkas if each["metadata"]["name"].text == label):
         watched = is_topic and kafka["spec"]["entityOperator"]["topicOperator"]["watchedNamespace"].text

@@ -77,9 +77,12 @@ def parse_env(text: str, file: str, is_raw: bool = False) -> Values:
     """By the rules of Compose; with `is_raw`, quotes and comments are part of a value. Raises `UsageError`."""
     if len(text) > SIZE_LIMIT:
         raise UsageError("an env file may have at most 1 MiB", where=SourceLocation(file, 0))
-    variables, position, line = [], 0, 1
+    variables = []
+    position = 0
+    line = 1
     while position < len(text):
-        found, where = _ASSIGNMENT.match(text, position), SourceLocation(file, line)
+        found = _ASSIGNMENT.match(text, position)
+        where = SourceLocation(file, line)
         if found is None:
             raise UsageError("this line of an env file is not NAME=VALUE", where=where, instead="Check its quotes")
         value = found["single"] if found["double"] is None else re.sub(r"\\[nr]", "\n", found["double"])
@@ -87,7 +90,8 @@ def parse_env(text: str, file: str, is_raw: bool = False) -> Values:
             value = found["bare"].partition(" #")[0].strip(" \t")
         if found["name"]:
             variables.append(variable(found["name"], found[0].partition("=")[2] if is_raw else value, where))
-        position, line = found.end(), line + found[0].count("\n")
+        position = found.end()
+        line += found[0].count("\n")
     return by_name(variables)
 
 
@@ -127,7 +131,8 @@ def properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | 
     is_bitnami = prefix(named, image) == _BITNAMI_PREFIX
     found: Values = {}
     for name, key in named.items():
-        setting, is_cfg = replace(variables[name], name=key), name.startswith(_BITNAMI_PREFIX)
+        setting = replace(variables[name], name=key)
+        is_cfg = name.startswith(_BITNAMI_PREFIX)
         where = setting.where or SourceLocation("", 0)
         if is_cfg != is_bitnami and not (is_bitnami and key in _BITNAMI_ALIASES):
             if key in NODE_SETTINGS and image is None:

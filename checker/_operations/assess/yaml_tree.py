@@ -66,7 +66,8 @@ class Tree:
 
     def words(self) -> Iterator[str]:
         """Every scalar value within."""
-        yield from () if self.text is None else (self.text,)
+        if self.text is not None:
+            yield self.text
         for child in self.items or (each for values in (self.pairs or {}).values() for each in values):
             yield from child.words()
 
@@ -108,7 +109,8 @@ class _Builder:
 
     def __init__(self, file: str, as_kubectl: bool) -> None:
         self.open: list[tuple[Tree, str | None]] = [(Tree(SourceLocation(file, 1), items=[]), None)]
-        self._file, self._as_kubectl = file, as_kubectl
+        self._file = file
+        self._as_kubectl = as_kubectl
         self._anchors: dict[str, tuple[Tree, int]] = {}
         self._depths = [0]
         self._count = 0
@@ -163,13 +165,15 @@ def _paired(tree: Tree, as_kubectl: bool) -> Tree:
             return Tree(tree.where, "{{}}")
         if (name := key.text or "") != "<<" or not key.is_plain:
             if name in merged or name not in pairs:
-                pairs[name], places[name] = [], key.where
+                pairs[name] = []
+                places[name] = key.where
                 merged.discard(name)
             pairs[name].append(value)
             continue
         kept = set() if as_kubectl else set(pairs)
         for other in reversed(value.items or [value]):
             for name in (each for each in other.mapping() if each not in kept):
-                pairs[name], places[name] = other.mapping()[name], (other.places or {})[name]
+                pairs[name] = other.mapping()[name]
+                places[name] = (other.places or {})[name]
                 merged.add(name)
     return Tree(tree.where, pairs=pairs, is_tagged=tree.is_tagged, size=tree.size, places=places)
