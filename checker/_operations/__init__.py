@@ -1,1 +1,1 @@
-"""The tools for real Kafka: its files, its classes and its clusters. Each has its command in `cli`, and a `report`."""
+"""The tools that work on real Kafka: its files, its Java classes and its clusters. Each subpackage is one command."""

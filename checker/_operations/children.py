@@ -1,6 +1,7 @@
-"""Child processes and temporary directories that do not outlive tidegauge, even if it is killed.
+"""Child processes and temporary directories that do not outlive tidegauge, even if tidegauge is killed.
 
-Each has a guard: a separate process that acts when its standard input, a pipe from tidegauge, closes.
+The commands `lab` and `conform` use them to run JVMs. A killed process runs no `finally` block, so a separate guard
+process cleans up. The guard acts when its standard input, a pipe from tidegauge, closes.
 """
 
 from __future__ import annotations
@@ -57,23 +58,27 @@ class Workspace:
 
 @contextlib.contextmanager
 def temporary_folder(prefix: str, parent: Path | str | None = None) -> Iterator[Workspace]:
-    """Every process that writes to the folder must inherit the lease, so that removal begins after the last has exited.
-    Leaving the block waits until the folder is gone."""
+    """Create a folder for the duration of the block, and wait at the end until the folder is gone.
+
+    Every process that writes there must inherit the lease, so that removal begins after the last writer has exited.
+    """
     command = [*_PYTHON, _CLEANER, prefix, str(parent or "")]
     pipe = subprocess.PIPE
-    with subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=subprocess.DEVNULL, start_new_session=True) as child:
-        assert child.stdin is not None
-        assert child.stdout is not None
+    with subprocess.Popen(
+        command, stdin=pipe, stdout=pipe, stderr=subprocess.DEVNULL, start_new_session=True
+    ) as cleaner:
+        assert cleaner.stdin is not None
+        assert cleaner.stdout is not None
         try:
-            name = os.fsdecode(child.stdout.read())
+            name = os.fsdecode(cleaner.stdout.read())
             if not name and parent:
                 raise OutputError(f"cannot create a temporary directory in {parent}")
             if not name:
                 raise OutputError("cannot create a temporary directory", instead="Set TMPDIR to a writable one")
-            yield Workspace(Path(name), child.stdin.fileno())
+            yield Workspace(Path(name), cleaner.stdin.fileno())
         finally:
-            child.stdin.close()
-            child.wait()
+            cleaner.stdin.close()
+            cleaner.wait()
 
 
 def run_guarded(
@@ -81,15 +86,15 @@ def run_guarded(
 ) -> tuple[int, str]:
     """Run a program in the workspace, and return its exit status and its output from both streams. It and its children
     are killed when this call ends, for any reason. Raises `subprocess.TimeoutExpired`."""
-    theirs, ours = os.pipe()
+    read_end, write_end = os.pipe()
     with (
-        os.fdopen(theirs, "rb") as watched,
-        os.fdopen(ours, "wb") as lifeline,
+        os.fdopen(read_end, "rb") as supervisor_input,
+        os.fdopen(write_end, "wb") as lifeline,
         subprocess.Popen(
             [*_PYTHON, _SUPERVISOR, *command],
             cwd=space.folder,
             env=environment,
-            stdin=watched,
+            stdin=supervisor_input,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             pass_fds=[space.lease],

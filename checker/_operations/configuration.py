@@ -1,9 +1,10 @@
-"""Kafka's configuration: properties files, synonyms and precedence. The only importer of javaproperties.
+"""Reads Kafka's properties files for `assess` and `disk`, and resolves settings by Kafka's synonyms and precedence.
 
 These files hold passwords, so only the settings that the caller names are kept. Errors never quote the file: after a
 stray backslash, even the value of a harmless setting contains the next line.
 
-Source: KafkaConfigSchema.resolveEffectiveTopicConfig, ServerTopicConfigSynonyms, ConfigDef.parseType (3.9, read).
+The rules were read in Kafka 3.9: KafkaConfigSchema.resolveEffectiveTopicConfig, ServerTopicConfigSynonyms and
+ConfigDef.parseType. No other module imports javaproperties.
 """
 
 from __future__ import annotations
@@ -61,22 +62,22 @@ class Setting:
         return self.choice(("true", "false")) == "true"
 
     def integer(self, minimum: int = 1) -> int:
-        found = re.fullmatch(r"([+-]?)0*([0-9]{1,19})", self.text.strip(_BLANKS))
-        if not found or (number := int(found[1] + found[2])) < minimum:
+        match = re.fullmatch(r"([+-]?)0*([0-9]{1,19})", self.text.strip(_BLANKS))
+        if not match or (number := int(match[1] + match[2])) < minimum:
             raise self._invalid(f"a whole number of at least {minimum}")
         if number >= (limit := 2 ** (63 if self.name in _LONGS else 31)):
             raise self._invalid(f"a whole number below {limit:,}")
         return number
 
     def choice(self, allowed: Collection[str]) -> str:
-        """One of the lower-case words `allowed`, written in any case."""
+        """Return the value in lower case, which must be among the `allowed` words."""
         word = self.text.strip(_BLANKS).lower()
         if word not in allowed:
             raise self._invalid(" or ".join(allowed))
         return word
 
     def choices(self, allowed: Collection[str]) -> frozenset[str]:
-        """A comma-separated list of such words."""
+        """Return the words of a comma-separated list, which must all be `allowed`."""
         return frozenset(replace(self, text=word).choice(allowed) for word in self.text.split(",") if word.strip())
 
     def _invalid(self, expected: str) -> UsageError:
@@ -89,7 +90,7 @@ class Setting:
 
 
 def is_placeholder(text: str) -> bool:
-    """Of a shell, Compose, a template engine or one of Kafka's configuration providers."""
+    """Whether a shell, Compose, a template engine or a configuration provider of Kafka has yet to fill in the text."""
     return bool(re.search(r"\$[{(\w$]|\{\{|<%|%\{", text))
 
 
@@ -97,38 +98,37 @@ Settings = Mapping[str, Setting]
 
 
 def node_names(*names: str) -> tuple[str, ...]:
-    """The names that these topic settings have in a node's configuration."""
+    """Return the names that these topic settings have in a node's configuration."""
     return tuple(synonym for name in names for synonym in SYNONYMS.get(name, (name,)))
 
 
 def read_properties(file: Path, wanted: Collection[str]) -> dict[str, Setting]:
-    """The `wanted` settings of a Java properties file. As in Kafka, the last duplicate wins. Raises `UsageError`."""
+    """Read the named settings from a properties file. As in Kafka, the last duplicate wins. Raises `UsageError`."""
     content = read_bytes(file, limit=SIZE_LIMIT)
     return parse_properties(as_kafka_reads(content, str(file), wanted), str(file), wanted)
 
 
-def as_kafka_reads(content: bytes, file: str, relevant: Collection[str]) -> str:
+def as_kafka_reads(content: bytes, file: str, relevant_keys: Collection[str]) -> str:
     """The text of a properties file. Raises `UsageError` if its encoding hides a relevant setting from Kafka.
 
     Utils.loadProps reads ISO-8859-1, in which a byte order mark is the start of the first key.
     """
     text = decode_text(content, file, fallback="latin-1")
-    mark, encoding = encoding_of(content)
+    bom, encoding = encoding_of(content)
     instead = "If Kafka has these same bytes, that is a fault to fix there. Save the file as UTF-8 without the mark"
     if encoding != "UTF-8":
-        what = f"Kafka sees no setting in this file: it is {encoding}, with a byte order mark"
-        raise UsageError(what, where=SourceLocation(file, 1), instead=instead)
-    first = next(entries_of(text, file), None) if mark else None
-    if first and first.line == 1 and first.key in relevant:
-        what = f"Kafka never sees {first.key}: the byte order mark before it becomes part of the key"
-        raise UsageError(what, where=SourceLocation(file, 1), instead=instead)
-    return mark.decode("latin-1") + text
+        message = f"Kafka sees no setting in this file: it is {encoding}, with a byte order mark"
+        raise UsageError(message, where=SourceLocation(file, 1), instead=instead)
+    first_entry = next(entries_of(text, file), None) if bom else None
+    if first_entry and first_entry.line == 1 and first_entry.key in relevant_keys:
+        message = f"Kafka never sees {first_entry.key}: the byte order mark before it becomes part of the key"
+        raise UsageError(message, where=SourceLocation(file, 1), instead=instead)
+    return bom.decode("latin-1") + text
 
 
 def parse_properties(text: str, file: str, wanted: Collection[str]) -> dict[str, Setting]:
-    """As `read_properties`, for text that is already read."""
-    entries = (each for each in entries_of(text, file) if each.key in wanted)
-    return {each.key: Setting(each.key, each.value, SourceLocation(file, each.line)) for each in entries}
+    entries = (entry for entry in entries_of(text, file) if entry.key in wanted)
+    return {entry.key: Setting(entry.key, entry.value, SourceLocation(file, entry.line)) for entry in entries}
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -176,7 +176,7 @@ def resolve(
     cluster: Settings | None = None,
     static: Settings | None = None,
 ) -> Setting | None:
-    """The effective value of the topic setting `name`, with its level; none if Kafka's default applies."""
+    """Return the effective value of a topic setting, with its level, or None if Kafka's default applies."""
     for level, settings in zip(Level, (topic, node, cluster, static), strict=True):
         for key in (name,) if level is Level.TOPIC else node_names(name):
             if settings and key in settings:
@@ -185,5 +185,5 @@ def resolve(
 
 
 def effective_min_isr(configured: int, replication_factor: int) -> int:
-    """ReplicationControlManager.getTopicEffectiveMinIsr (3.9 and 4.3.1, read)."""
+    """Cap min ISR as ReplicationControlManager.getTopicEffectiveMinIsr does (read in 3.9 and 4.3.1)."""
     return min(configured, replication_factor)

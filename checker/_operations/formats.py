@@ -1,4 +1,4 @@
-"""Distinguish Java properties from the other formats that Kafka settings are kept in.
+"""Tells Java properties from other formats, so that `assess` and `disk` can refuse a file or choose another reader.
 
 Any text is valid Java properties, so a parser finds `min.insync.replicas: 2` in a YAML file and misses what surrounds
 it. Other formats are therefore recognised by their structure, and other programs' properties by their keys.
@@ -27,7 +27,7 @@ _SPRING: Final = "a Spring application's configuration"
 #: Keys that only a broker or a controller has. Kafka Connect and others have `listeners` too.
 NODE_KEYS: Final = ("process.roles", "node.id", "broker.id", "log.dirs", "log.dir", "zookeeper.connect")
 
-#: How a line starts, or ends, that no properties file has.
+#: For each format, a pattern for a line that no properties file has.
 _SYNTAX: Final = {
     "a template": r"\{\{|\{%|<%|%\{",
     "Markdown": r"```",
@@ -48,7 +48,7 @@ _PROGRAMS: Final = {
     "a ksqlDB configuration": r"ksql\..*",
     "a Quarkus or MicroProfile configuration": r"(?:quarkus|mp\.messaging)\..*",
 }
-#: The same for keys at the top level of a YAML or JSON file.
+#: The keys by which the top level of a YAML or JSON file shows its program.
 _DOCUMENTS: Final = {
     _SPRING: r"spring(?:\..*)?",
     "a Kafka Connect configuration": r"connector\.class",
@@ -65,7 +65,7 @@ _WITHOUT_DOT: Final = ("acks", "retries", "listeners")
 
 @dataclass(frozen=True, slots=True)
 class Format:
-    """What a file is, as a noun phrase, and the first line that shows it. `is_tree` for any YAML or JSON."""
+    """A file's format as a noun phrase, and the first line that shows it. `is_tree` is true for any YAML or JSON."""
 
     name: str
     where: SourceLocation
@@ -76,72 +76,80 @@ class Format:
 
 
 def other_format(text: str, file: str) -> Format | None:
-    """None for the properties of a Kafka node or client, and for text without any sign of a format."""
+    """Return the format, or None for the properties of a Kafka node or client and for text that shows no format."""
     # Other formats need not have valid \u escapes.
     entries = list(entries_of(text.replace("\\u", "\\U"), file))
     name, line = next(_signs(text, entries), ("", 0))
     if name not in (YAML, JSON):
         return Format(name, SourceLocation(file, line)) if name else None
-    top = [each.key for each in entries if not each.start[0].isspace()]
-    keys = re.findall(r'"([\w.]{1,40})"\s*:', text) if name == JSON else top
-    name = next((name for name, key in _DOCUMENTS.items() if any(re.fullmatch(key, each) for each in keys)), name)
-    is_values = name == YAML and "values" in re.split(r"[._-]", PurePath(file).name)
-    return Format(_HELM_VALUES if is_values else name, SourceLocation(file, line), is_tree=True)
+    top_level_keys = [entry.key for entry in entries if not entry.start[0].isspace()]
+    keys = re.findall(r'"([\w.]{1,40})"\s*:', text) if name == JSON else top_level_keys
+    name = next(
+        (name for name, pattern in _DOCUMENTS.items() if any(re.fullmatch(pattern, file_key) for file_key in keys)),
+        name,
+    )
+    is_helm_values = name == YAML and "values" in re.split(r"[._-]", PurePath(file).name)
+    return Format(_HELM_VALUES if is_helm_values else name, SourceLocation(file, line), is_tree=True)
 
 
 def _signs(text: str, entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
-    """The most telling sign first."""
+    """Yield each format that the text shows, with the number of the line, the most telling sign first."""
     if re.match(r"#! ?/", text):
         yield "a script", 1
     if not entries:
         return
     if re.match(r'\s*(?://.*\n\s*)?(?:\{\s*(?:["}]|\w+:)|\[\s*[{\["\]])', text):
         yield JSON, entries[0].line
-    structure = min(_yaml(entries), default=None)
-    is_node = any(each.key in NODE_KEYS for each in entries)
-    for each in entries:
-        if (structure or each.start.lstrip().startswith("{{")) and _HELM.search(each.start):
-            yield "a Helm template", each.line
+    yaml_line = min(_yaml(entries), default=None)
+    is_node = any(entry.key in NODE_KEYS for entry in entries)
+    for entry in entries:
+        if (yaml_line or entry.start.lstrip().startswith("{{")) and _HELM.search(entry.start):
+            yield "a Helm template", entry.line
     for name, pattern in _SYNTAX.items():
-        starts = re.compile(pattern).match
-        lines = [each.line for each in entries if starts(each.start.lstrip())]
+        match_start = re.compile(pattern).match
+        lines = [entry.line for entry in entries if match_start(entry.start.lstrip())]
         if name == _INI and len(lines) == 1 and is_node:  # Kafka ignores a heading, and one hides nothing
             continue
-        if lines and (structure is None or lines[0] < structure):  # YAML may embed any other syntax
+        if lines and (yaml_line is None or lines[0] < yaml_line):  # YAML may embed any other syntax
             yield name, lines[0]
-    if structure:
-        yield YAML, structure
-    variables = [each.line for each in entries if _VARIABLE.match(each.start.lstrip())]
-    settings = [each.key for each in entries if "." in each.key or each.key in _WITHOUT_DOT]
-    if len(variables) > 2 * len(settings) and not any(key in NODE_KEYS or _KAFKA_KEY.match(key) for key in settings):
-        yield ENV, variables[0]
+    if yaml_line:
+        yield YAML, yaml_line
+    variable_lines = [entry.line for entry in entries if _VARIABLE.match(entry.start.lstrip())]
+    settings = [entry.key for entry in entries if "." in entry.key or entry.key in _WITHOUT_DOT]
+    if len(variable_lines) > 2 * len(settings) and not any(
+        key in NODE_KEYS or _KAFKA_KEY.match(key) for key in settings
+    ):
+        yield ENV, variable_lines[0]
     if not is_node:
         yield from _not_of_a_node(entries)
 
 
 def _yaml(entries: Sequence[Entry]) -> Iterator[int]:
-    """Lines that open a document, or a nested mapping, list or text."""
-    if entries[0].start.startswith(("---", "%YAML", "- ")) and any(_YAML_KEY.search(e.start) for e in entries[:2]):
+    """Yield the numbers of the lines that open a YAML document, or a nested mapping, list or text."""
+    if entries[0].start.startswith(("---", "%YAML", "- ")) and any(
+        _YAML_KEY.search(opening_entry.start) for opening_entry in entries[:2]
+    ):
         yield entries[0].line
-    for entry, following in pairwise(entries):
+    for entry, next_entry in pairwise(entries):
         parent = entry.start.lstrip()
-        child = following.start.lstrip()
+        child = next_entry.start.lstrip()
         if parent.startswith("apiVersion:") or (parent.rstrip() == "---" and _YAML_KEY.match(child)):
             yield entry.line
-        elif found := _YAML_PARENT.fullmatch(parent):
-            is_deeper = len(following.start) - len(child) > len(entry.start) - len(parent)
-            if child.startswith("- ") or (is_deeper and (found["block"] or _YAML_KEY.match(child))):
+        elif match := _YAML_PARENT.fullmatch(parent):
+            is_deeper = len(next_entry.start) - len(child) > len(entry.start) - len(parent)
+            if child.startswith("- ") or (is_deeper and (match["block"] or _YAML_KEY.match(child))):
                 yield entry.line
 
 
 def _not_of_a_node(entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
-    for name, key in _PROGRAMS.items():
-        yield from ((name, each.line) for each in entries if re.fullmatch(key, each.key))
-    keys = {each.key for each in entries}
+    """Yield the weaker signs, which count only in a file without any key of a broker or controller."""
+    for name, pattern in _PROGRAMS.items():
+        yield from ((name, entry.line) for entry in entries if re.fullmatch(pattern, entry.key))
+    keys = {entry.key for entry in entries}
     if {"listeners", "bootstrap.servers"} <= keys:
         yield "the configuration of a service that is a client of Kafka", entries[0].line
-    if all(_YAML_KEY.match(each.start) for each in entries) and "bootstrap.servers" not in keys:
-        yield from ((YAML, each.line) for each in entries if "." not in each.key and each.key not in _WITHOUT_DOT)
-    odd = [each.line for each in entries if not _SETTING.match(each.start.lstrip())]
-    if 2 * len(odd) > len(entries):
-        yield UNKNOWN, odd[0]
+    if all(_YAML_KEY.match(entry.start) for entry in entries) and "bootstrap.servers" not in keys:
+        yield from ((YAML, entry.line) for entry in entries if "." not in entry.key and entry.key not in _WITHOUT_DOT)
+    non_setting_lines = [entry.line for entry in entries if not _SETTING.match(entry.start.lstrip())]
+    if 2 * len(non_setting_lines) > len(entries):
+        yield UNKNOWN, non_setting_lines[0]

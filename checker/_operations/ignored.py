@@ -1,4 +1,7 @@
-"""Lines of a properties file that look like a setting, and that Kafka does not take for one."""
+"""Finds the lines of a properties file that look like a setting, but that Kafka ignores.
+
+An example is `min_insync_replicas=2`. `assess` and `disk` point such lines out, since their author relies on them.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from tidegauge.model.errors import SourceLocation
 
 
 def meant(key: str, names: Collection[str]) -> str | None:
-    """The name that `key` spells, apart from case, punctuation and invisible characters."""
+    """Return the name that `key` spells, apart from case, punctuation and invisible characters."""
     letters = _letters(key)
     return next((name for name in names if _letters(name) == letters), None)
 
@@ -21,16 +24,19 @@ def _letters(key: str) -> str:
 
 
 def ignored_lines(text: str, file: str, names: Collection[str]) -> Iterator[tuple[SourceLocation, str]]:
-    """Each line about one of `names` that has no effect, with the cause. No text of the file is quoted."""
+    """Yield each line about one of `names` that has no effect, with the cause. No text of the file is quoted."""
     lines = text.split("\n")
     spellings = {_letters(name): name for name in names}
-    earlier: dict[str, Entry] = {}
+    entries_by_key: dict[str, Entry] = {}
     for entry in entries_of(text, file):
         where = SourceLocation(file, entry.line)
         if entry.key in names:
-            if (other := earlier.get(entry.key)) and other.value.strip() != entry.value.strip():
-                yield SourceLocation(file, other.line), f"Kafka ignores this {entry.key}: line {entry.line} replaces it"
-            earlier[entry.key] = entry
+            if (previous := entries_by_key.get(entry.key)) and previous.value.strip() != entry.value.strip():
+                yield (
+                    SourceLocation(file, previous.line),
+                    f"Kafka ignores this {entry.key}: line {entry.line} replaces it",
+                )
+            entries_by_key[entry.key] = entry
         elif name := spellings.get(_letters(_key(entry.start))):
             yield where, f"Kafka ignores this line: its key is not exactly {name}"
         for number in range(entry.line + 1, entry.last_line + 1):
@@ -39,6 +45,6 @@ def ignored_lines(text: str, file: str, names: Collection[str]) -> Iterator[tupl
 
 
 def _key(line: str) -> str:
-    """What its writer took for the key."""
+    """Return what the line's author took for the key, allowing for shell syntax and a full-width = or colon."""
     key = re.split(r"[=:\uff1d\uff1a]|(?<=\w)\s+(?=[\w-]+\s*$)", line[:200].strip().removeprefix("export "))[0].strip()
     return "" if key.startswith((";", "//")) else re.sub(r"^KAFKA_(?:CFG_)?", "_", key)

@@ -1,4 +1,4 @@
-"""The options that every JVM takes from the environment, and the reason why one failed."""
+"""Prepares the environment of the JVMs that `lab` and `conform` start, and extracts the reason why a JVM failed."""
 
 from __future__ import annotations
 
@@ -24,13 +24,14 @@ _NOISE: Final = ("SLF4J", "Picked up ", "NOTE: Picked up ", *_NOT_STARTED)
 
 
 def jvm_environment() -> dict[str, str]:
-    """The environment for javac and for the JVMs that run Kafka, without the user's options that would clash with
-    tidegauge's. The others stay, since a JVM may need them on this machine."""
+    """Return the environment for javac and Kafka's JVMs, without the user's options that would clash with
+    tidegauge's. The other options stay, since a JVM may need them on this computer.
+    """
     environment = dict(os.environ)
     for name in _VARIABLES:
         options = _OPTION.findall(environment.pop(name, ""))
-        if kept := [option for option in options if not _CLASHING.match(option)]:
-            environment[name] = " ".join(kept)
+        if compatible_options := [option for option in options if not _CLASHING.match(option)]:
+            environment[name] = " ".join(compatible_options)
     return environment
 
 
@@ -40,7 +41,7 @@ def failed_to_start(output: str) -> bool:
 
 
 def failure_reason(output: str) -> str:
-    """The first line of a failed JVM's output that is not a notice, and the variables from which it took options."""
-    first = next((line for line in output.splitlines() if line.strip() and not line.startswith(_NOISE)), "")
-    used = ", ".join(name for name in _VARIABLES if f"Picked up {name}:" in output)
-    return first.strip()[:200] + (f" (with options from {used})" if used and first else "")
+    """Return the first line of a failed JVM's output that is no notice, and the variables that gave it options."""
+    first_line = next((line for line in output.splitlines() if line.strip() and not line.startswith(_NOISE)), "")
+    variables = ", ".join(name for name in _VARIABLES if f"Picked up {name}:" in output)
+    return first_line.strip()[:200] + (f" (with options from {variables})" if variables and first_line else "")

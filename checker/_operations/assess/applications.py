@@ -1,6 +1,8 @@
-"""What a Compose file may show of a service that is no Kafka node. Its code is no input, but its orders are.
+"""Decides whether the parts of a Compose service that is no Kafka node are harmless to the assessed settings.
 
-Any service can reach the brokers, so each part of every one must be listed here. Signs of Kafka only narrow the lists.
+Any service can reach the brokers, and could create a topic with one replica or produce with acks=1. Its code cannot be
+inspected, but its variables, command, labels and mounts can. `compose.py` reports each part that matches no allowlist
+here as not understood. The lists are stricter for a service that `mentions_kafka`.
 """
 
 from __future__ import annotations
@@ -15,7 +17,9 @@ from tidegauge.checker._operations.assess.mounts import Mount
 
 
 class Kind(enum.Enum):
-    """Of an image. Each value names products: a word such as `console` may be in any application's name."""
+    """What an image does to Kafka. Each value is a pattern of whole product names, since a word such as `console`
+    may be in any application's name.
+    """
 
     #: Whatever its configuration, it neither writes to users' topics nor creates them unasked.
     PASSIVE = (
@@ -44,7 +48,7 @@ _VARIABLE: Final = re.compile(
 )
 _CONCERNS_TOPICS: Final = re.compile(r"(?i)topic|producer|(?<![a-z])(?:rf|isr|replicas|replication)(?![a-z])")
 _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
-#: Without a digit on its own, as in `orders:6:1`, and without pairs.
+#: Names only: no NAME=VALUE, and no single digit after a colon, which in `orders:6:1` is a replication factor.
 _NAMES: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
 _ARGUMENTS: Final = re.compile(
     r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
@@ -62,7 +66,7 @@ _FOLDER: Final = re.compile(r"(?i)[\w-]*(?:secrets|certs|ssl|tls|jaas|logs|data|
 def kind(image: str) -> Kind:
     name = image.partition("@")[0].rpartition("/")[2].partition(":")[0]
     name = name.removeprefix("cp-").removeprefix("enterprise-")
-    return next((each for each in Kind if re.fullmatch(each.value, name)), Kind.UNKNOWN)
+    return next((image_kind for image_kind in Kind if re.fullmatch(image_kind.value, name)), Kind.UNKNOWN)
 
 
 def names_kafka(text: str, hosts: Collection[str] = ()) -> bool:
@@ -70,16 +74,24 @@ def names_kafka(text: str, hosts: Collection[str] = ()) -> bool:
     return bool(_OF_KAFKA.search(text) or SETTING.search(text)) or not words.isdisjoint(hosts)
 
 
-def has_old_producer(image: str, shown: str) -> bool:
-    """The default was acks=1 in ProducerConfig before 3.0, and in ConsoleProducer last in 3.1.0 (read). Connect sets
-    its own. Confluent Platform 7 is Kafka 3."""
-    if "console-producer" in shown:
+def has_old_producer(image: str, service_text: str) -> bool:
+    """Whether the image's producer may default to acks=1.
+
+    That was the default of ProducerConfig before 3.0, and of ConsoleProducer up to 3.1.0 (read in the source). Connect
+    sets acks itself. Confluent Platform 7 is Kafka 3.
+    """
+    if "console-producer" in service_text:
         return bool(re.search(r"cp-[\w-]+:(?:[3-6]|7\.[01])\.|kafka:(?:.*-)?(?:[0-2]\.\d+|3\.[01])(?:\.\d+)*$", image))
-    return bool(re.search(r"cp-(?:kafka-rest|ksql(?:db)?-server):[3-6]\.", image)) and "PRODUCER_ACKS=" not in shown
+    return (
+        bool(re.search(r"cp-(?:kafka-rest|ksql(?:db)?-server):[3-6]\.", image)) and "PRODUCER_ACKS=" not in service_text
+    )
 
 
 def is_plain_variable(name: str, text: str) -> bool:
-    """Of an unknown image, which may have any name for a setting. `check_client` judges the usual names."""
+    """Judge a variable of an unknown image, which may have any name for a setting.
+
+    The usual names of the modelled settings pass here, because `check_client` checks their values.
+    """
     name = re.sub(r"\W", "_", name.upper())
     text = re.sub(r"\$\{\w++(?::?-)?([^{}]*)\}", r"\1", text)  # ${NAME:-default} becomes its default
     if SETTING.search(name) or _ADDRESSES.fullmatch(text) or (name.endswith("_OPTS") and are_usual_options(text)):
@@ -92,25 +104,27 @@ def is_plain_variable(name: str, text: str) -> bool:
     return bool(is_topic or _VARIABLE.search(name) or not ("KAFKA" in name or _CONCERNS_TOPICS.search(name)))
 
 
-def is_plain_command(command: str, image: str, hosts: Collection[str], is_connected: bool) -> bool:
-    """Whether it only starts the service's own code. One that is built here has no `image`, and has its scripts."""
-    own = re.escape(image.rpartition("/")[2][:5]) if kind(image) is Kind.PASSIVE else "-"
-    if kind(image) is not Kind.UNKNOWN and re.match(rf"-|(?!kafka-){own}[\w-]*(?: |$)", command):
+def is_plain_command(command: str, image: str, hosts: Collection[str], uses_kafka: bool) -> bool:
+    """Whether the command only starts the service's own code. `image` is empty if the project builds the service,
+    whose scripts then count as its code unless it uses Kafka.
+    """
+    program_prefix = re.escape(image.rpartition("/")[2][:5]) if kind(image) is Kind.PASSIVE else "-"
+    if kind(image) is not Kind.UNKNOWN and re.match(rf"-|(?!kafka-){program_prefix}[\w-]*(?: |$)", command):
         return not SETTING.search(command)
-    is_plain = _ARGUMENTS.fullmatch(command) if is_connected else _WORDS.fullmatch(_OPTION_VALUE.sub(" ", command))
-    return bool(is_plain) and not (names_kafka(command, hosts) or (_SCRIPT.search(command) and (is_connected or image)))
+    is_allowed = _ARGUMENTS.fullmatch(command) if uses_kafka else _WORDS.fullmatch(_OPTION_VALUE.sub(" ", command))
+    return bool(is_allowed) and not (names_kafka(command, hosts) or (_SCRIPT.search(command) and (uses_kafka or image)))
 
 
 def is_plain_label(label: str) -> bool:
-    """Schedulers run commands from labels."""
-    is_plain = _LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
-    return bool(is_plain) and not (SETTING.search(label) or _SCRIPT.search(label))
+    """Whether the label holds no command, which a scheduler might run."""
+    is_allowed = _LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
+    return bool(is_allowed) and not (SETTING.search(label) or _SCRIPT.search(label))
 
 
-def is_plain_mount(mount: Mount, is_built: bool, is_connected: bool) -> bool:
-    """Whether it holds data, keys or the project's own code, and so no configuration."""
-    names = [each.rpartition("/")[2] for each in (mount.source, mount.target)]
-    if mount.kind in ("volume", "tmpfs") or (mount.name and not is_connected):
+def is_plain_mount(mount: Mount, is_built: bool, uses_kafka: bool) -> bool:
+    """Whether the mount holds data, keys or the project's own code, and so no configuration."""
+    names = [path.rpartition("/")[2] for path in (mount.source, mount.target)]
+    if mount.kind in ("volume", "tmpfs") or (mount.name and not uses_kafka):
         return True
     if any(map(_CONFIGURATION.search, names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", names[0]):
         return False

@@ -1,4 +1,11 @@
-"""For each group of topics: what the release loses, what the settings allow, and what prevents each loss."""
+"""Model-checks each group of topics in each failure scenario, and finds the settings that prevent each loss.
+
+The command calls `assess`. A scenario is checked for Kafka as released, and again with the known bugs fixed, which
+shows what the settings alone allow. Then the bugs are switched on one at a time. The results form a table of `Cell`s.
+
+A `Decider` answers each question. `_without_search` asks it for a cheap answer only: from earlier evidence, a replay
+or, if allowed, a proof. `Answer._loss` is the counterexample, if any. ELR is eligible leader replicas (KIP-966).
+"""
 
 from __future__ import annotations
 
@@ -32,7 +39,7 @@ from tidegauge.model.errors import ExitCode
 from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
 from tidegauge.model.kafka.releases import KnownBug, Release
 
-#: The most failures first: one proof then serves for the scenarios with fewer.
+#: The scenarios with the most failures come first, since their proofs also cover those with fewer failures.
 _ORDER: Final = (
     *("power-loss-and-stop", "dropped-directory", "replaced-disk", "power-loss", "process-crash"),
     *("rolling-restart", "reassignment", "min-isr-change", "elections"),
@@ -64,7 +71,9 @@ class Cell:
 
 @dataclass(frozen=True, slots=True)
 class BugResult:
-    """`cells` are the otherwise safe scenarios, up to the first with a loss. Without any, see `reason`."""
+    """The effect of one bug alone. `cells` cover the scenarios that are safe without the bug, up to the first loss.
+    If there are no cells, `reason` says why the bug was not checked.
+    """
 
     bug: KnownBug
     cells: tuple[Cell, ...] = ()
@@ -73,20 +82,21 @@ class BugResult:
     @property
     def _protection(self) -> str:
         """Which settings avoid the bug in the checked scenarios; `docs/result.schema.json` lists the values."""
-        cell = self.cells[0] if self.cells else None
-        if cell and all(each.answer.verdict is Verdict.HOLDS for each in self.cells):
+        first_cell = self.cells[0] if self.cells else None
+        if first_cell and all(bug_cell.answer.verdict is Verdict.HOLDS for bug_cell in self.cells):
             return "current-settings"
         if self.bug.needs_elr:
             return "no-elr"
-        if cell and cell.fix and (cell.fix.answer or cell.fix.is_conclusive):
-            return "stricter-settings" if cell.fix.answer else "none"
+        if first_cell and first_cell.fix and (first_cell.fix.answer or first_cell.fix.is_conclusive):
+            return "stricter-settings" if first_cell.fix.answer else "none"
         return "unknown"
 
 
 @dataclass(frozen=True, slots=True)
 class GroupResult:
-    """`cells` assume that the modelled bugs are fixed. `_released` have them, and leave out a scenario that was not
-    checked. Groups are numbered from 1."""
+    """The results of one group of topics, numbered from 1. `cells` assume that the modelled bugs are fixed.
+    `_released` has the cells for Kafka with those bugs, and omits any scenario that was not checked.
+    """
 
     number: int
     group: Group
@@ -117,14 +127,16 @@ class Assessment:
     @property
     def _unclear(self) -> list[str]:
         """The notes on what could change a modelled setting and was not understood."""
-        return list(dict.fromkeys(note for each in self.groups for note in each.group._scope.unclear))
+        return list(dict.fromkeys(note for result in self.groups for note in result.group._scope.unclear))
 
     def verdict(self, scenario: str) -> Verdict:
-        """The worst among all groups. A required scenario holds only if all of the inputs was understood."""
-        cells = (cell for each in self.groups for cell in self._counted(each))
-        found = {cell.answer.verdict for cell in cells if cell.scenario.name == scenario}
-        found |= {Verdict.INCONCLUSIVE} if self._unclear and scenario in self.required else set()
-        return next(each for each in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if each in found)
+        """Return the worst verdict of all groups. A required scenario holds only if all input was understood."""
+        cells = (cell for result in self.groups for cell in self._counted(result))
+        verdicts = {cell.answer.verdict for cell in cells if cell.scenario.name == scenario}
+        verdicts |= {Verdict.INCONCLUSIVE} if self._unclear and scenario in self.required else set()
+        return next(
+            verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts
+        )
 
     @property
     def exit_code(self) -> ExitCode:
@@ -136,7 +148,7 @@ class Assessment:
             if self._unclear:
                 return ExitCode.MISTAKE
         else:
-            verdicts = {cell.answer.verdict for each in self.groups for cell in each.all_cells}
+            verdicts = {cell.answer.verdict for result in self.groups for cell in result.all_cells}
         is_open = Verdict.INCONCLUSIVE in verdicts or (self.stopped and not self.required)
         return ExitCode.INCONCLUSIVE if is_open else ExitCode.PASSED
 
@@ -163,49 +175,58 @@ def assess(
     _as_released: bool = False,
     _reuses: bool = False,
 ) -> Assessment:
-    """The most important answers come first, so that a time limit costs the least: required scenarios, a loss as
-    released, the other scenarios, single bugs, fixes. With `quick` there are neither single bugs nor fixes, only the
-    required scenarios if any are, and no search of the rules as released unless `_as_released` makes them count."""
+    """Assess every group, and pass each result to the callback `_decided` as soon as it is known.
+
+    The most important answers come first, so that a time limit costs the least: required scenarios, a loss as released,
+    the other scenarios, single bugs, fixes. `quick` skips single bugs and fixes, and also the other scenarios if any is
+    required. It searches the rules as released only if `_as_released` makes them count.
+    """
     decider = Decider(options, observer, _reuses=_reuses)
-    asked = [each for name, each in SCENARIOS.items() if name in required or not (quick and required)]
-    askers = [
-        _Asker(number, len(groups), each, release, asked, decider, observer, _decided)
-        for number, each in enumerate(groups, 1)
+    scenarios = [scenario for name, scenario in SCENARIOS.items() if name in required or not (quick and required)]
+    assessors = [
+        _Asker(number, len(groups), group, release, scenarios, decider, observer, _decided)
+        for number, group in enumerate(groups, 1)
     ]
-    ordered = sorted(asked, key=lambda each: _ORDER.index(each.name))
-    first, later = ([each for each in ordered if (each.name in required) == wanted] for wanted in (True, False))
-    for scenario, asker in product(first, askers):
+    sorted_scenarios = sorted(scenarios, key=lambda scenario: _ORDER.index(scenario.name))
+    required_scenarios, other_scenarios = (
+        [scenario for scenario in sorted_scenarios if (scenario.name in required) == is_required]
+        for is_required in (True, False)
+    )
+    for scenario, assessor in product(required_scenarios, assessors):
         if _as_released:
-            asker.released(scenario, searches=True)
+            assessor.released(scenario, searches=True)
         else:
-            asker.with_fixed_bugs(scenario)
-    for asker in askers:
-        asker.released_elections()
-    for scenario, asker in product((*first, *later), askers):
-        asker.with_fixed_bugs(scenario)
-    for scenario, asker in product(ordered, askers):
-        asker.released(scenario, searches=_as_released or not quick)
-    results = [asker.result(quick) for asker in askers]
+            assessor.with_fixed_bugs(scenario)
+    for assessor in assessors:
+        assessor.released_elections()
+    for scenario, assessor in product((*required_scenarios, *other_scenarios), assessors):
+        assessor.with_fixed_bugs(scenario)
+    for scenario, assessor in product(sorted_scenarios, assessors):
+        assessor.released(scenario, searches=_as_released or not quick)
+    results = [assessor.result(quick) for assessor in assessors]
     if not quick:
-        decider._needs_traces = False  # of a change that does not prevent a loss, no trace is shown
-        results = [asker.with_fixes(result) for asker, result in zip(askers, results, strict=True)]
+        decider._needs_traces = False  # the report shows no trace for a rejected fix
+        results = [assessor.with_fixes(result) for assessor, result in zip(assessors, results, strict=True)]
         results = [with_warnings(result, release) for result in results]
     required = tuple(dict.fromkeys(required))
     return Assessment(release, tuple(results), required, decider.stopped, _as_released=_as_released)
 
 
 def with_warnings(result: GroupResult, release: Release) -> GroupResult:
-    """Fixes are checked without other bugs and with settings that never change. A group without ELR does not list the
-    bugs that ELR would bring."""
+    """Add notes on the bugs to which the advised fixes would expose the group.
+
+    No result shows these bugs: fixes are checked without other bugs and with settings that never change, and a group
+    without ELR does not list the bugs that ELR would bring.
+    """
     return replace(result, group=replace(result.group, notes=result.group.notes | warnings_of(result, release)))
 
 
 def warnings_of(result: GroupResult, release: Release) -> set[str]:
-    changed = {name for cell in result.all_cells if cell.fix for name in cell.fix.changes}
+    changed_settings = {name for cell in result.all_cells if cell.fix for name in cell.fix.changes}
     notes = set()
-    if ELR in changed and (names := ", ".join(bug.name for bug in bugs_of(release) if bug.needs_elr)):
+    if ELR in changed_settings and (names := ", ".join(bug.name for bug in bugs_of(release) if bug.needs_elr)):
         notes.add(f"The fix {ELR}=1 exposes known bugs: {names}.")
-    if MIN_ISR in changed and result.group.settings.elr and RAISED_MIN_ISR in release.bugs:
+    if MIN_ISR in changed_settings and result.group.settings.elr and RAISED_MIN_ISR in release.bugs:
         notes.add(RAISING)
     return notes
 
@@ -240,27 +261,32 @@ class _Asker:
         if scenario not in self.cells:
             self.cells[scenario] = self.announced(self.cell(scenario))
 
-    def cell(self, scenario: Scenario, bug: KnownBug | None = None, changed: Durability | None = None) -> Cell:
-        settings = changed or self.group.settings
+    def cell(self, scenario: Scenario, bug: KnownBug | None = None, trial_settings: Durability | None = None) -> Cell:
+        settings = trial_settings or self.group.settings
         name = f"{bug.name}-bug-{scenario.name}" if bug else scenario.name
-        spec = self._named(spec_for(self.release, settings, scenario, bug), name, ", trying a fix" if changed else "")
-        shared = None if self.decider._knows(spec) else self._shared(settings, scenario, bug)
-        answer = self.decider._without_search(replace(shared, name=spec.name), proves=True) if shared else None
-        if not (bug and answer and answer.verdict is Verdict.HOLDS):  # the decider sees what a scenario's proof covers
+        spec = self._named(
+            spec_for(self.release, settings, scenario, bug), name, ", trying a fix" if trial_settings else ""
+        )
+        covering_spec = None if self.decider._knows(spec) else self._shared(settings, scenario, bug)
+        answer = (
+            self.decider._without_search(replace(covering_spec, name=spec.name), proves=True) if covering_spec else None
+        )
+        # The decider reuses the proof of a combined scenario by itself, but not a proof with several bugs.
+        if not (bug and answer and answer.verdict is Verdict.HOLDS):
             answer = self.decider.decide(spec)
         return _judged(scenario, settings, answer, spec)
 
     def _shared(self, settings: Durability, scenario: Scenario, bug: KnownBug | None) -> Spec | None:
-        """Rules that answer this question and others with one proof, where one is to be expected."""
+        """Return a wider spec whose proof would answer this question and others, if that proof is likely to succeed."""
         if bug is None:
-            is_hopeful = settings.replicas == 1 or (settings.acks == "all" and not settings.unclean)
-            combined = combined_scenario(settings, scenario, self.asked) if is_hopeful else None
+            is_likely_safe = settings.replicas == 1 or (settings.acks == "all" and not settings.unclean)
+            combined = combined_scenario(settings, scenario, self.asked) if is_likely_safe else None
             return spec_for(self.release, settings, combined) if combined else None
         if bug in EXPANSIONS and settings.min_isr == settings.replicas:
-            both = {name: rule for each in EXPANSIONS for name, rule in each.features.items()}
-            return scenario_spec(self.release, settings, scenario, both, "with the bugs of ISR expansions")
+            bug_features = {name: rule for expansion_bug in EXPANSIONS for name, rule in expansion_bug.features.items()}
+            return scenario_spec(self.release, settings, scenario, bug_features, "with the bugs of ISR expansions")
         if bug.needs_reassignment and settings.min_isr == 1:
-            epochs = max(each.more_epochs for each in TRIGGERS.values())
+            epochs = max(trigger.more_epochs for trigger in TRIGGERS.values())
             return scenario_spec(
                 self.release, settings, scenario, TRIGGERS[bug].features, "with the bugs of the ELR", epochs
             )
@@ -272,7 +298,7 @@ class _Asker:
         return self._named(released_spec(self.release, self.group.settings, scenario), f"as-released-{scenario.name}")
 
     def released_elections(self) -> Answer | None:
-        """The loss that elections alone cause, if it is known or a stored run shows it."""
+        """Return the loss that elections alone cause as released, if it is known or a stored run shows it."""
         answer = self.decider._without_search(self._released_spec(_ELECTIONS), proves=False)
         if answer is None or answer._loss is None:
             return None
@@ -281,11 +307,11 @@ class _Asker:
         return answer
 
     def released(self, scenario: Scenario, *, searches: bool) -> None:
-        lost = self.released_elections()
+        election_loss = self.released_elections()
         if scenario in self.released_cells:
             return
-        if lost:
-            self.released_cells[scenario] = Cell(scenario, lost, _by_elections=True)
+        if election_loss:
+            self.released_cells[scenario] = Cell(scenario, election_loss, _by_elections=True)
             return
         spec = self._released_spec(scenario)
         answer = self.decider.decide(spec) if searches else self.decider._without_search(spec, proves=True)
@@ -300,22 +326,30 @@ class _Asker:
         return GroupResult(
             self.number,
             self.group,
-            tuple(self.cells[each] for each in self.asked),
+            tuple(self.cells[scenario] for scenario in self.asked),
             tuple(self._bug(bug, quick) for bug in bugs),
-            _released=tuple(self.released_cells[each] for each in self.asked if each in self.released_cells),
+            _released=tuple(
+                self.released_cells[scenario] for scenario in self.asked if scenario in self.released_cells
+            ),
         )
 
     def _bug(self, bug: KnownBug, quick: bool) -> BugResult:
         if bug not in TRIGGERS or quick:
             return BugResult(bug, reason="--quick was given" if bug in TRIGGERS else "assess does not model it")
-        needed = SCENARIOS[TRIGGERS[bug].scenario]
-        safe = [each for each in self.asked if self.cells[each].answer.verdict is Verdict.HOLDS]
-        if needed not in safe:
-            return BugResult(bug, reason=f"{needed.name} is not known to be safe without it")
-        return BugResult(bug, tuple(self._until_spoiled(bug, safe if needed is _ELECTIONS else [needed])))
+        trigger_scenario = SCENARIOS[TRIGGERS[bug].scenario]
+        safe_scenarios = [scenario for scenario in self.asked if self.cells[scenario].answer.verdict is Verdict.HOLDS]
+        if trigger_scenario not in safe_scenarios:
+            return BugResult(bug, reason=f"{trigger_scenario.name} is not known to be safe without it")
+        return BugResult(
+            bug,
+            tuple(self._until_spoiled(bug, safe_scenarios if trigger_scenario is _ELECTIONS else [trigger_scenario])),
+        )
 
     def _until_spoiled(self, bug: KnownBug, scenarios: Sequence[Scenario]) -> Iterator[Cell]:
-        """Beyond the first scenario, only what the rules as released or a stored run show."""
+        """Yield the bug's cells, up to the first that is not safe.
+
+        A scenario that is safe as released needs no check. Of the others, only `scenarios[0]` gets more than a replay.
+        """
         for scenario in scenarios:
             cell = self.released_cells[scenario]
             if cell.answer.verdict is Verdict.HOLDS:
@@ -323,10 +357,10 @@ class _Asker:
                 continue
             if scenario is scenarios[0]:
                 cell = self.cell(scenario, bug)
-            elif cell._by_elections or not (lost := self._replayed(scenario, bug)):
+            elif cell._by_elections or not (loss_cell := self._replayed(scenario, bug)):
                 continue
             else:
-                cell = lost
+                cell = loss_cell
             yield self.announced(cell, bug)
             if cell.answer.verdict is not Verdict.HOLDS:
                 return
@@ -339,27 +373,32 @@ class _Asker:
         return _judged(scenario, self.group.settings, answer, spec) if answer else None
 
     def with_fixes(self, result: GroupResult) -> GroupResult:
-        """The table says how to avoid a bug that needs ELR."""
+        """Look for a fix for each loss. A bug that needs ELR gets none, since turning ELR off is known to avoid it."""
 
-        def fixed(cell: Cell, bug: KnownBug | None = None) -> Cell:
+        def add_fix(cell: Cell, bug: KnownBug | None = None) -> Cell:
             if not cell.answer._loss or (bug and (bug.needs_elr or cell.scenario.name != TRIGGERS[bug].scenario)):
                 return cell
             return self.announced(replace(cell, fix=self._fix(cell.scenario, bug)), bug)
 
-        cells = {name: fixed(self.cells[SCENARIOS[name]]) for name in _ORDER}
+        cells = {name: add_fix(self.cells[SCENARIOS[name]]) for name in _ORDER}
         cells |= self._agreeing({key: cell for key, cell in cells.items() if cell.fix and MIN_ISR in cell.fix.changes})
-        bugs = tuple(replace(each, cells=tuple(fixed(cell, each.bug) for cell in each.cells)) for each in result.bugs)
-        return replace(result, cells=tuple(cells[each.name] for each in self.asked), bugs=bugs)
+        bugs = tuple(
+            replace(bug_result, cells=tuple(add_fix(cell, bug_result.bug) for cell in bug_result.cells))
+            for bug_result in result.bugs
+        )
+        return replace(result, cells=tuple(cells[scenario.name] for scenario in self.asked), bugs=bugs)
 
     def _agreeing(self, cells: dict[str, Cell]) -> dict[str, Cell]:
-        """A group has one min ISR: of those that its fixes name, the lowest with which each of these has a fix."""
-        values = sorted({int(cell.fix.changes[MIN_ISR]) for cell in cells.values() if cell.fix})
-        if len(values) < 2:
+        """Redo the fixes with the lowest of their min ISR values that works for all, since a group has one min ISR."""
+        proposed_values = sorted({int(cell.fix.changes[MIN_ISR]) for cell in cells.values() if cell.fix})
+        if len(proposed_values) < 2:
             return {}
-        for value in values:
-            fixed = {name: replace(cell, fix=self._fix(cell.scenario, None, value)) for name, cell in cells.items()}
-            if all(cell.fix and cell.fix.answer for cell in fixed.values()):
-                return {name: self.announced(cell) for name, cell in fixed.items()}
+        for min_isr in proposed_values:
+            fixed_cells = {
+                name: replace(cell, fix=self._fix(cell.scenario, None, min_isr)) for name, cell in cells.items()
+            }
+            if all(cell.fix and cell.fix.answer for cell in fixed_cells.values()):
+                return {name: self.announced(cell) for name, cell in fixed_cells.items()}
         return {}
 
     def _fix(self, scenario: Scenario, bug: KnownBug | None, min_isr: int | None = None) -> Fix:
@@ -382,7 +421,7 @@ class _Asker:
 
 
 def _judged(scenario: Scenario, settings: Durability, answer: Answer, spec: Spec) -> Cell:
-    """Where the model differs from the settings or the scenario, only one of the two verdicts carries over."""
+    """Wrap the answer, and make it inconclusive where the model's verdict does not carry over to the real case."""
     if settings.acks == "0" and answer.verdict is Verdict.HOLDS:
         answer = Answer(Verdict.INCONCLUSIVE, spec, reason="with acks=0 a record may never reach a broker")
     if scenario.wipes_disk and answer._loss and not _only_wipes(answer._loss.run):
@@ -391,5 +430,5 @@ def _judged(scenario: Scenario, settings: Durability, answer: Answer, spec: Spec
 
 
 def _only_wipes(run: Run) -> bool:
-    """A replaced disk is the power loss that keeps nothing: safety carries over, a counterexample may not."""
+    """Whether every power loss in the run keeps no record. Only then does the run show a replaced disk."""
     return all(re.search(r"\bkept=0\b", step) for step in run if step.startswith("lose_power("))

@@ -1,4 +1,8 @@
-"""How `assess` treats each loss of the release table: as a bug, as ordinary behaviour, or not at all."""
+"""Sorts the known ways in which a Kafka release loses data by how `assess` treats them.
+
+A bug in `TRIGGERS` is modelled, and `settings.py` switches it on or off in a spec. Some losses count as ordinary
+behaviour, and reports list the rest as not assessed. A feature is a switch of the model that selects a rule of Kafka.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +14,11 @@ from tidegauge.model.kafka.releases import KnownBug, Release
 
 
 class Trigger(NamedTuple):
-    """The scenario that a bug needs, and the rules that switch it on there. `route` closes the way of another bug with
-    the same rules. Its loss takes `more_epochs` than the scenario has."""
+    """The failure scenario that a bug needs, and the features that switch the bug on there.
+
+    `isolating_features` block another bug that the same features allow. The loss takes `more_epochs` leader epochs
+    beyond the scenario's bound.
+    """
 
     scenario: str
     features: Mapping[str, str]
@@ -36,19 +43,24 @@ EXPANSIONS: Final = (_bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
 
 
 def bugs_of(release: Release) -> tuple[KnownBug, ...]:
-    """Without its ordinary behaviour; the modelled ones first."""
-    modelled = (bug for bug in TRIGGERS if bug in release.bugs)
-    return (*modelled, *not_assessed(release))
+    """Return the release's bugs, the modelled bugs first, and without its ordinary behaviour."""
+    modelled_bugs = (bug for bug in TRIGGERS if bug in release.bugs)
+    return (*modelled_bugs, *not_assessed(release))
 
 
 def not_assessed(release: Release) -> tuple[KnownBug, ...]:
-    """The presets delay fetch requests and `assess` does not, so it lacks one of their bugs too."""
+    """Return the bugs that `assess` does not model. One is in the shipped specs of the releases, but needs delayed
+    fetch requests, which `assess` leaves out.
+    """
     return _bugs.by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY)
 
 
 def assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, scenario: str) -> list[str]:
-    """The bugs of this scenario that these rules have switched off. Without ELR no loss is known to need the fix for a
-    raised min ISR, but the proof uses it."""
+    """Name the bugs of this scenario that these features switch off.
+
+    The bug of a raised min ISR counts even without ELR (eligible leader replicas), since the proof uses its fix,
+    although no loss is known there.
+    """
     return [
         bug.name
         for bug, trigger in TRIGGERS.items()

@@ -1,4 +1,8 @@
-"""`tidegauge assess`."""
+"""The command `tidegauge assess`, which tells from a cluster's settings whether it can lose acknowledged data.
+
+It reads the files, groups the topics by their settings, checks each group, and writes the reports. A group's result has
+a cell for each failure scenario, whose `answer._loss` is the counterexample, if there is any.
+"""
 
 from __future__ import annotations
 
@@ -39,11 +43,12 @@ def _release(_context: click.Context, _option: click.Parameter, version: str | N
 
 
 def _named(version: str) -> Release:
-    found = release(version)
+    """Return the release, and warn if `version` is older than the patch level whose bugs are known."""
+    kafka = release(version)
     patch = version.split(".")[2:]
-    if patch and int(patch[0]) < int(found.checked.split(".")[2]):
-        warn(f"the known bugs are those of Kafka {found.checked}; {version} may have more.")
-    return found
+    if patch and int(patch[0]) < int(kafka.checked.split(".")[2]):
+        warn(f"the known bugs are those of Kafka {kafka.checked}; {version} may have more.")
+    return kafka
 
 
 @click.command()
@@ -111,67 +116,76 @@ def command(
                 with observer._hidden():
                     print_note(finding_text(finding))
 
-        found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released, _reuses=True)
-    found = replace(found, not_modelled=tuple(sorted(inputs.not_modelled)))
-    stored = _stored(found, output)
-    more: list[Line] = []
+        assessment = assess(
+            groups, kafka, require, options, observer, quick, show, _as_released=as_released, _reuses=True
+        )
+    assessment = replace(assessment, not_modelled=tuple(sorted(inputs.not_modelled)))
+    traces = _stored(assessment, output)
+    closing_lines: list[Line] = []
     if report is not None:
-        more += stored.add_report(report, assess_pages(found))
-    more += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
-    if text := reuse_text([each._is_cached for each in _answers(found)]):
-        more.append(line(text, Style.FAINT))
-    document = assess_document(found, stored.paths)
+        closing_lines += traces.add_report(report, assess_pages(assessment))
+    closing_lines += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
+    if text := reuse_text([answer._is_cached for answer in _answers(assessment)]):
+        closing_lines.append(line(text, Style.FAINT))
+    document = assess_document(assessment, traces.paths)
     emit(
-        lambda width: (*assess_report(found, stored.paths, width, _verbose=verbose), *more), document, json_file, quiet
+        lambda width: (*assess_report(assessment, traces.paths, width, _verbose=verbose), *closing_lines),
+        document,
+        json_file,
+        quiet,
     )
-    for file, result in zip(spec_files, found.groups, strict=False):
-        write_text(file, _spec_text(found, result))
-    stored.raise_failure()
-    if found.exit_code is ExitCode.MISTAKE:
-        raise not_understood(found._unclear)
-    return found.exit_code
+    for file, result in zip(spec_files, assessment.groups, strict=False):
+        write_text(file, _spec_text(assessment, result))
+    traces.raise_failure()
+    if assessment.exit_code is ExitCode.MISTAKE:
+        raise not_understood(assessment._unclear)
+    return assessment.exit_code
 
 
-def _stored(found: Assessment, output: Path) -> TraceFolder:
-    """Those of the release have their own folder, so that a scenario's name matches one file of a group."""
-    stored = TraceFolder()
-    for result in found.groups:
-        released = {cell.answer.spec.name for cell in result._released}
+def _stored(assessment: Assessment, output: Path) -> TraceFolder:
+    """Write the counterexamples. Those of Kafka as released get a subfolder, so that a scenario's name matches one
+    file of a group.
+    """
+    traces = TraceFolder()
+    for result in assessment.groups:
+        released_names = {cell.answer.spec.name for cell in result._released}
         for name, answer in {cell.answer.spec.name: cell.answer for cell in result.all_cells}.items():
             if loss := answer._loss:
-                folder = output / "as-released" if name in released else output
+                folder = output / "as-released" if name in released_names else output
                 document = loss.document or to_document(answer._whole_trace(), answer.spec)
                 text = json.dumps({**document, "spec": name}, indent=1, ensure_ascii=False) + "\n"
-                stored.add_texts(answer.spec, {loss.invariant: text}, folder)
-    return stored
+                traces.add_texts(answer.spec, {loss.invariant: text}, folder)
+    return traces
 
 
-def _answers(found: Assessment) -> list[Answer]:
-    cells = [cell for result in found.groups for cell in result.all_cells]
+def _answers(assessment: Assessment) -> list[Answer]:
+    cells = [cell for result in assessment.groups for cell in result.all_cells]
     return [cell.answer for cell in cells] + [cell.fix.answer for cell in cells if cell.fix and cell.fix.answer]
 
 
-def _spec_files(first: Path | None, count: int) -> list[Path]:
-    if first is None:
+def _spec_files(first_file: Path | None, count: int) -> list[Path]:
+    if first_file is None:
         return []
-    require_writable(None, str(first))
-    return [first, *(first.with_stem(f"{first.stem}-{number}") for number in range(2, count + 1))]
+    require_writable(None, str(first_file))
+    return [first_file, *(first_file.with_stem(f"{first_file.stem}-{number}") for number in range(2, count + 1))]
 
 
 def _require_outputs(outputs: Sequence[Path], inputs: Sequence[Path]) -> None:
     for path in outputs:
-        if path.is_file() and any(path.samefile(each) for each in inputs):
+        if path.is_file() and any(path.samefile(input_file) for input_file in inputs):
             raise UsageError(f"{path} is an input and would be overwritten", instead="Name another file")
 
 
-def _spec_text(found: Assessment, result: GroupResult) -> str:
-    """Among the required scenarios, or else all: the first that is not safe, or else the last."""
-    cells = [cell for cell in found._counted(result) if cell.scenario.name in (found.required or SCENARIOS)]
-    cell = next((each for each in cells if each.answer.verdict is not Verdict.HOLDS), cells[-1])
+def _spec_text(assessment: Assessment, result: GroupResult) -> str:
+    """Return the spec of the first unsafe scenario, or else of the last. If any is required, only those count."""
+    cells = [cell for cell in assessment._counted(result) if cell.scenario.name in (assessment.required or SCENARIOS)]
+    cell = next((candidate for candidate in cells if candidate.answer.verdict is not Verdict.HOLDS), cells[-1])
     if loss := cell.answer._loss:
         has_one_record = sum(step.startswith("write(") for step in loss.run) == 1  # far fewer states
         spec = cell.answer.spec.changed(ONE_RECORD if has_one_record else None, invariants=[loss.invariant])
         return spec_text(spec, spec.title, {})
-    # The evidence may be of a larger model, and is seldom within reach of a search.
-    spec = (released_spec if found._as_released else spec_for)(found.release, result.group.settings, cell.scenario)
+    # The answer's own spec may be a larger model, so build this one anew. It is seldom within reach of a search.
+    spec = (released_spec if assessment._as_released else spec_for)(
+        assessment.release, result.group.settings, cell.scenario
+    )
     return f'method = "{AUTO}"\n{spec_text(strengthened(spec), spec.title, {})}'

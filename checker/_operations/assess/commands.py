@@ -1,7 +1,8 @@
-"""The commands of a Compose service. They are parsed, never run, and understood only if each is known to be harmless
-or creates a topic.
+"""Reads the shell commands of a Compose service for `compose.py`, to find those that may change Kafka's settings.
 
-Kafka's tools take any prefix of an option's name, so those that can change a setting have their options listed.
+Commands are parsed and never run. A command is understood if an allowlist shows it harmless, or if it creates a topic,
+which is then assessed too. Kafka's tools accept any prefix of an option's name, so a tool that can change a setting has
+its allowed options listed.
 """
 
 from __future__ import annotations
@@ -74,22 +75,26 @@ _DEPTH_LIMIT: Final = 8
 
 @dataclass(frozen=True, slots=True)
 class Commands:
-    """Those at one place. With `has_files` they can write a node's files, and if one `starts` it, set its variables."""
+    """Reads the commands at one place of a Compose file.
+
+    With `has_node_files`, a redirection could overwrite a Kafka node's files. With `starts_node`, an assignment could
+    change the node's variables.
+    """
 
     inputs: Inputs
     where: SourceLocation
     has_files: bool
     starts: bool
-    #: Then a program under a relative path may be the project's own.
+    #: If the service has mounts, a program under a relative path may be the project's own.
     has_mounts: bool = False
 
     def run(self, words: Sequence[str], depth: int = 0) -> bool:
-        """Whether a program with its arguments is understood. Declares the topic that it creates."""
+        """Return whether a program with its arguments is understood, and declare any topic that it creates."""
         words = list(dropwhile(self._is_prefix, words))
         if not words or re.fullmatch(START, " ".join(words)):
             return True
-        found = _PROGRAM.fullmatch(words[0])
-        program = (found[1] or found[2]) if found else ""
+        match = _PROGRAM.fullmatch(words[0])
+        program = (match[1] or match[2]) if match else ""
         arguments = words[1:]
         if self.has_mounts and re.match(r"[.$]", words[0]):
             return False
@@ -97,9 +102,11 @@ class Commands:
             return depth < _DEPTH_LIMIT and self.run(arguments[1:], depth + 1)
         if program in ("sh", "bash") and re.fullmatch(r"(?:-[euxc]+ )*-[eux]*c[eux]*", " ".join(arguments[:-1])):
             return depth < _DEPTH_LIMIT and self.script(arguments[-1], depth + 1)
-        arguments = [part for each in arguments for part in (each.split("=", 1) if each[:2] == "--" else [each])]
-        text = "".join(f"{each.replace(' ', '_')} " for each in arguments)
-        if any("$" in each for option in ("--config", "--add-config") for each in _values(arguments, option)):
+        arguments = [
+            part for argument in arguments for part in (argument.split("=", 1) if argument[:2] == "--" else [argument])
+        ]
+        text = "".join(f"{argument.replace(' ', '_')} " for argument in arguments)
+        if any("$" in argument for option in ("--config", "--add-config") for argument in _values(arguments, option)):
             self.inputs.note(self.where, "a variable in these settings is assumed to hold no further setting")
         if program == "kafka-topics" and "--create" in arguments:
             self._create(arguments)
@@ -110,29 +117,33 @@ class Commands:
         return bool(_ANY_ARGUMENTS.fullmatch(program)) or (program == "unset" and not self.starts)
 
     def script(self, text: str, depth: int = 0) -> bool:
-        """The same for a shell's script. Every command is read, also after one that is not understood."""
-        scripts: list[str] = []
+        """Return whether a shell script is understood. Every command is read, since a later one may create a topic."""
+        inner_scripts: list[str] = []
 
-        def hoisted(found: re.Match[str]) -> str:
-            scripts.append("?" if found[0][1] == "{" and SEVERAL.search(found[0]) else found[1] or found[2] or "")
+        def extract_substitution(match: re.Match[str]) -> str:
+            inner_scripts.append("?" if match[0][1] == "{" and SEVERAL.search(match[0]) else match[1] or match[2] or "")
             return "$X"
 
         text = re.sub(r"(?m)^[ \t]*#[^\n\"']*$", "", text.replace("$$", "$"))
         for _ in range(_DEPTH_LIMIT):
-            text = _INNERMOST.sub(hoisted, text)
-        results = [self.run(words, depth) for each in (*scripts, text) for words in self._split(each)]
+            text = _INNERMOST.sub(extract_substitution, text)
+        results = [self.run(words, depth) for script in (*inner_scripts, text) for words in self._split(script)]
         # What a command prints may hold options, if it reaches a tool without quotes.
-        is_fed = not all(re.match(r"\s*(?:date|seq|$)", each) for each in scripts) and _UNQUOTED.search(text)
-        return all(results) and not is_fed and not re.search(r"\$\(|`|\$\{", text)
+        may_inject_options = not all(
+            re.match(r"\s*(?:date|seq|$)", script) for script in inner_scripts
+        ) and _UNQUOTED.search(text)
+        return all(results) and not may_inject_options and not re.search(r"\$\(|`|\$\{", text)
 
     def _split(self, script: str) -> Iterator[list[str]]:
-        """Simple commands. What could hide an effect comes as the unknown command `?`."""
+        """Yield the words of each simple command. Anything that could hide an effect becomes the unknown command
+        `?`.
+        """
         words: list[str] = []
         redirect = ""
-        targets = _OUTPUT if self.has_files else _NO_PROGRAM
+        allowed_targets = _OUTPUT if self.has_files else _NO_PROGRAM
         for token in _TOKEN.finditer(_PROBE.sub(r"\1>/dev/null", script) + "\n"):
             word = "".join(shlex.split(re.sub(r"(\\.)|\\\n", r"\1", token["word"] or ""))).strip()
-            if token["stray"] or (">" in redirect and word and not re.match(targets, word)):
+            if token["stray"] or (">" in redirect and word and not re.match(allowed_targets, word)):
                 yield ["?"]
             if token["end"]:
                 yield words
@@ -143,16 +154,18 @@ class Commands:
 
     def _is_prefix(self, word: str) -> bool:
         is_assignment = re.match(r"[a-z_]+=" if self.starts else r"\w+=|export$", word)
-        is_plain = is_assignment and not SETTING.search(word) and is_one_value(*word.partition("=")[::2])
-        return word in (*_WRAPPERS, *_KEYWORDS) or bool(is_plain)
+        is_harmless = is_assignment and not SETTING.search(word) and is_one_value(*word.partition("=")[::2])
+        return word in (*_WRAPPERS, *_KEYWORDS) or bool(is_harmless)
 
     def _create(self, words: list[str]) -> None:
         inputs = self.inputs
         where = self.where
-        given = [(REPLICATION, each) for each in _values(words, _FACTOR) if each != "-1"]
-        given += [each.partition("=")[::2] for pairs in _values(words, "--config") for each in pairs.split(",")]
+        stated_settings = [(REPLICATION, count) for count in _values(words, _FACTOR) if count != "-1"]
+        stated_settings += [
+            pair.partition("=")[::2] for pairs in _values(words, "--config") for pair in pairs.split(",")
+        ]
         values: dict[str, Setting] = {}
-        for key, text in (each for each in given if each[0] in (REPLICATION, *TOPIC_SETTINGS)):
+        for key, text in (pair for pair in stated_settings if pair[0] in (REPLICATION, *TOPIC_SETTINGS)):
             if values.setdefault(key, Setting(key, text, where)).text != text:
                 raise UsageError(f"this command gives {key} two values", where=where, instead="Remove one of them")
         factor = values.pop(REPLICATION, None)
@@ -161,7 +174,8 @@ class Commands:
         name = "".join(_values(words, "--topic")[:1])
         label = name if re.fullmatch(TOPIC_NAME, name) else f"(topic {len(inputs.declared) + 1}, at {where})"
         inputs.declare(label, factor, values, where)
-        if not any(each == "" for each, _ in inputs.declared):  # clients may create others
+        # clients may also create topics with the defaults
+        if not any(topic_name == "" for topic_name, _ in inputs.declared):
             inputs.declare("", None, {}, where)
 
 
@@ -173,4 +187,4 @@ def is_one_value(name: str, text: str) -> bool:
 
 
 def _values(words: list[str], option: str) -> list[str]:
-    return [word for before, word in pairwise(words) if before == option]
+    return [word for previous_word, word in pairwise(words) if previous_word == option]

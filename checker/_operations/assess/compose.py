@@ -1,6 +1,7 @@
-"""Docker Compose files: which services are Kafka nodes, what their images make of them, and which topics they create.
+"""Reads Docker Compose files for `inputs.py`: the Kafka nodes, their settings and storage, and the created topics.
 
-Source: compose-go (read, and run as `docker compose config`), and the images' scripts that `variables` names (read).
+Whatever might change a setting and is not understood goes to `inputs.unclear`, which keeps `--require` from passing.
+The rules follow compose-go (read, and run as `docker compose config`) and the start scripts of Kafka's images (read).
 """
 
 from __future__ import annotations
@@ -65,7 +66,7 @@ _DEFAULT_LOGS: Final = (_KAFKA_LOG, _SAMPLE_LOG, _CONFLUENT_LOG, _BITNAMI_LOG)
 
 @dataclass(slots=True)
 class _Service:
-    """`layers` are its definition and those that it extends, in that order."""
+    """A service. `layers` are its definition and those it extends. `variables` adds the env files to `environment`."""
 
     name: str
     layers: list[Tree]
@@ -73,7 +74,7 @@ class _Service:
     variables: Values = field(default_factory=dict)
 
     def get(self, key: str) -> Tree:
-        return next((each[key] for each in self.layers if key in each.mapping()), Tree(self.layers[0].where))
+        return next((layer[key] for layer in self.layers if key in layer.mapping()), Tree(self.layers[0].where))
 
     def every(self, key: str) -> Iterator[Tree]:
         for layer in reversed(self.layers):
@@ -84,19 +85,19 @@ class _Service:
 
     def texts(self, key: str) -> Iterator[tuple[SourceLocation, str]]:
         """The entries under a key, with those of a mapping as NAME=VALUE."""
-        for each in self.every(key):
-            for name, where in (each.places or {}).items():
-                yield where, f"{name}={' '.join([*(each[name].pairs or ()), *each[name].words()])}"
-            if each.text is not None:
-                yield each.where, each.text
+        for entry in self.every(key):
+            for name, where in (entry.places or {}).items():
+                yield where, f"{name}={' '.join([*(entry[name].pairs or ()), *entry[name].words()])}"
+            if entry.text is not None:
+                yield entry.where, entry.text
 
     def aliases(self) -> Iterator[str]:
-        networks = [each[name] for each in self.every("networks") for name in each.pairs or ()]
-        for each in (self.get("hostname"), self.get("container_name"), *(each["aliases"] for each in networks)):
-            yield from each.words()
+        networks = [entry[name] for entry in self.every("networks") for name in entry.pairs or ()]
+        for names in (self.get("hostname"), self.get("container_name"), *(network["aliases"] for network in networks)):
+            yield from names.words()
 
     def reference(self) -> str:
-        """Of its image. A service that is built may be anything."""
+        """Return the image's name, or an empty string for a service that is built, since that may be anything."""
         return "" if self.get("build") else self.get("image").text or ""
 
     def mounts(self, volumes: Tree) -> list[Mount]:
@@ -104,10 +105,10 @@ class _Service:
         return [mounting.mount(key, entry, volumes) for key in keys for entry in self.every(key)]
 
     def image(self) -> tuple[Image | None, str]:
-        """With the tag."""
+        """Return which of the known Kafka images the service runs, if any, and its tag."""
         for image, pattern in _IMAGES.items():
-            if found := re.search(rf"(?:^|[/}}]){pattern}(?::([^@]*))?(?:@.*)?$", self.reference()):
-                return image, found[1] or ""
+            if match := re.search(rf"(?:^|[/}}]){pattern}(?::([^@]*))?(?:@.*)?$", self.reference()):
+                return image, match[1] or ""
         return None, ""
 
 
@@ -116,16 +117,16 @@ def is_compose(document: Tree) -> bool:
 
 
 def has_images(document: Tree) -> bool:
-    """A Helm chart's values may have `services` too."""
-    return any("image" in (each[0].pairs or ()) for each in _services(document).mapping().values())
+    """Whether a service names an image. This tells a Compose file from a Helm chart's values with `services`."""
+    return any("image" in (trees[0].pairs or ()) for trees in _services(document).mapping().values())
 
 
 def _services(document: Tree) -> Tree:
-    """The first version of the format has them at the top."""
+    """Return the mapping of services. The first version of the format has them at the top level."""
     if document.pairs and "services" in document.pairs:
         return document["services"] if document["services"].pairs else Tree(document.where)
-    values = [each[0].pairs or {} for each in (document.pairs or {}).values()]
-    is_old = any("environment" in each and "image" in each for each in values) and all(values)
+    values = [trees[0].pairs or {} for trees in (document.pairs or {}).values()]
+    is_old = any("environment" in fields and "image" in fields for fields in values) and all(values)
     return document if is_old else Tree(document.where)
 
 
@@ -143,7 +144,7 @@ class Project:
         self._owners: dict[object, object] = {}
 
     def read(self, document: Tree) -> None:
-        """Raises `UsageError`."""
+        """Add the nodes, topics and notes of one document to the inputs. Raises `UsageError`."""
         if document["include"]:
             raise UsageError("the included files may define brokers", where=document["include"].where, instead=_RENDER)
         inputs = self._inputs
@@ -152,41 +153,45 @@ class Project:
         self._check_file(document, tree)
         names = [name for name in tree.mapping() if tree is not document or not name.startswith("x-")]
         services = [self._service(name, tree) for name in names]
-        mounts = {each.name: each.mounts(volumes) for each in services}
-        uses = Counter(source for each in mounts.values() for source in {mount.source for mount in each} - {""})
-        nodes = {each.name: each for each in services if _is_node(each)}
+        mounts = {service.name: service.mounts(volumes) for service in services}
+        uses = Counter(source for group in mounts.values() for source in {mount.source for mount in group} - {""})
+        nodes = {service.name: service for service in services if _is_node(service)}
         if not nodes:
-            what = "this is a Compose file in which no service is known to be a Kafka broker"
-            raise with_commands(UsageError(what, where=tree.where, instead=INSTEAD))
+            message = "this is a Compose file in which no service is known to be a Kafka broker"
+            raise with_commands(UsageError(message, where=tree.where, instead=INSTEAD))
         shared = {source for source, count in uses.items() if count > 1}
         logs = [log for name, node in nodes.items() for log in self._node(node, mounts[name], shared)]
         # REST proxies, Connect and the like pass requests on.
-        ways = [each for each in services if each.name in nodes or applications.kind(each.reference()) is Kind.CLIENT]
-        hosts = {each.name for each in ways}
-        hosts |= {name for each in ways for name in each.aliases()}
-        unread = [each.name for each in services if each.name not in nodes and not each.image()[0]]
-        programs = _UNREAD + ", ".join(re.sub(r"[^\w.-]", "?", each[:60]) for each in unread)
-        for other in (each for each in services if each.name not in nodes):
-            own = mounts[other.name]
-            mounting.check_targets(inputs, own if other.image()[0] else (), (), shared)
-            _other(inputs, other, own, hosts, _has_a_log(other, own, logs))
-            if not other.image()[0]:
-                inputs.note(other.layers[0].where, programs)
-            built = [*other.get("image").words(), *other.get("build").words()] if other.get("build") else []
-            if built and any(each.reference() in built for each in nodes.values()):
-                inputs.unclear(other.get("build").where, "this builds the image that a node runs")
+        gateways = [
+            service
+            for service in services
+            if service.name in nodes or applications.kind(service.reference()) is Kind.CLIENT
+        ]
+        hosts = {service.name for service in gateways}
+        hosts |= {name for service in gateways for name in service.aliases()}
+        app_names = [service.name for service in services if service.name not in nodes and not service.image()[0]]
+        programs_note = _UNREAD + ", ".join(re.sub(r"[^\w.-]", "?", name[:60]) for name in app_names)
+        for app in (service for service in services if service.name not in nodes):
+            app_mounts = mounts[app.name]
+            mounting.check_targets(inputs, app_mounts if app.image()[0] else (), (), shared)
+            _other(inputs, app, app_mounts, hosts, _has_a_log(app, app_mounts, logs))
+            if not app.image()[0]:
+                inputs.note(app.layers[0].where, programs_note)
+            built_images = [*app.get("image").words(), *app.get("build").words()] if app.get("build") else []
+            if built_images and any(node.reference() in built_images for node in nodes.values()):
+                inputs.unclear(app.get("build").where, "this builds the image that a node runs")
 
     def _check_file(self, document: Tree, services: Tree) -> None:
-        """Compose merges files, and finds some of them by itself."""
+        """Note what lies outside the services, above all other files that Compose would find and merge by itself."""
         for where in () if services is document else document.others(_TOP_KEYS):
             self._inputs.unclear(where, "this key of a Compose file is not known")
-        for content in (each[0]["content"] for each in document["configs"].mapping().values()):
+        for content in (trees[0]["content"] for trees in document["configs"].mapping().values()):
             check_client(self._inputs, "", content.text or "", content.where)
         for section, tree in (("services", services), ("volumes", document["volumes"])):
             for name, where in (tree.places or {}).items():
                 if section == "services" and name in self._nodes:
-                    what = f"this service is also defined at {self._nodes[name]}"
-                    raise UsageError(what, where=tree[name].where, instead=_RENDER)
+                    message = f"this service is also defined at {self._nodes[name]}"
+                    raise UsageError(message, where=tree[name].where, instead=_RENDER)
                 if (section, name) in self._names and tree[name].pairs:
                     self._inputs.unclear(where, "Compose merges this with its namesake in another file")
                 self._names.add((section, name))
@@ -195,23 +200,23 @@ class Project:
         names = [*_DEFAULT_FILES[: _DEFAULT_FILES.index(file.name)]] if is_default else []
         for stem in ("compose", "docker-compose") if is_default else (file.stem,):
             names += [f"{stem}.override.yml", f"{stem}.override.yaml"]
-        for other in (file.with_name(name) for name in names if mounting.is_file(document.where, name)):
-            if not other.samefile(file):
-                self._inputs.unclear(SourceLocation(str(other), 1), "Compose reads this file too, or instead")
+        for sibling in (file.with_name(name) for name in names if mounting.is_file(document.where, name)):
+            if not sibling.samefile(file):
+                self._inputs.unclear(SourceLocation(str(sibling), 1), "Compose reads this file too, or instead")
         dotenv = file.with_name(".env")
         text = self._inputs._unasked(dotenv)
-        for found in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
-            if found[1].strip().removeprefix("./") != file.name and (is_default or file.name in found[1]):
-                where = SourceLocation(str(dotenv), text.count("\n", 0, found.start()) + 1)
+        for match in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
+            if match[1].strip().removeprefix("./") != file.name and (is_default or file.name in match[1]):
+                where = SourceLocation(str(dotenv), text.count("\n", 0, match.start()) + 1)
                 self._inputs.unclear(where, "COMPOSE_FILE makes Compose read other files")
-        if used := set(re.findall(r"\$\{?(\w+)", " ".join(services.words()).replace("$$", ""))):
+        if used_names := set(re.findall(r"\$\{?(\w+)", " ".join(services.words()).replace("$$", ""))):
             self._inputs.note(services.where, "each ${VARIABLE} from the shell is assumed to be a single value")
-        for name, each in env.parse_env(text, str(dotenv)).items() if used else ():
-            if name in used and not are_usual_options(each.text) and not is_one_value("", each.text):
-                self._inputs.unclear(each.where or document.where, _SEVERAL)
+        for name, variable in env.parse_env(text, str(dotenv)).items() if used_names else ():
+            if name in used_names and not are_usual_options(variable.text) and not is_one_value("", variable.text):
+                self._inputs.unclear(variable.where or document.where, _SEVERAL)
 
     def brokers(self, nodes: int) -> int:
-        """Zero if the cluster, of which `nodes` are known from all files, may have more."""
+        """Count the brokers, or return 0 if the cluster may have more. `nodes` counts the nodes in all input files."""
         return 0 if self._is_partial or max(self._voters, nodes) > len(self._nodes) else self._brokers
 
     def _service(self, name: str, services: Tree) -> _Service:
@@ -221,26 +226,28 @@ class Project:
                 services = _services(self._document(base["file"]))
             layer = services[(base if base.pairs is None else base["service"]).text or ""]
             if not layer or len(service.layers) > EXTENDS_LIMIT:
-                what = f"the extended service is missing, or more than {EXTENDS_LIMIT} steps away"
-                raise UsageError(what, where=base.where, instead=_RENDER)
+                message = f"the extended service is missing, or more than {EXTENDS_LIMIT} steps away"
+                raise UsageError(message, where=base.where, instead=_RENDER)
             service.layers.append(layer)
         for layer in reversed(service.layers):
             service.own |= env.by_name(_environment(layer["environment"]))
         files = [self._env_file(service, entry) for entry in service.every("env_file")]
-        for each in {id(each): each for each in files}.values():  # a file that is listed again keeps its first place
-            service.variables |= each
+        for env_file in {
+            id(env_file): env_file for env_file in files
+        }.values():  # a repeated file keeps its first place
+            service.variables |= env_file
         service.variables |= service.own
         return service
 
     def _document(self, reference: Tree) -> Tree:
         path = _existing(reference)
         if path not in self._documents:
-            found = yaml_tree.documents(read_text(path, limit=yaml_tree.SIZE_LIMIT, fallback="latin-1"), str(path))
-            self._documents[path] = found[0] if found else Tree(reference.where)
+            documents = yaml_tree.documents(read_text(path, limit=yaml_tree.SIZE_LIMIT, fallback="latin-1"), str(path))
+            self._documents[path] = documents[0] if documents else Tree(reference.where)
         return self._documents[path]
 
     def _env_file(self, service: _Service, entry: Tree) -> Values:
-        """Applications' env files are seldom shared, so only a likely broker must have its own."""
+        """Read an env file. Only a likely broker's must exist, since applications' env files are seldom shared."""
         options, reference = (entry, entry["path"]) if entry.pairs else (Tree(entry.where), entry)
         is_needed = options["required"].text != "false" and _is_likely(service)
         if not is_needed and not mounting.is_file(reference.where, reference.text or ""):
@@ -256,19 +263,19 @@ class Project:
         return parsed[is_raw]
 
     def _node(self, service: _Service, mounts: Sequence[Mount], shared: Collection[str]) -> list[Mount]:
-        """Gives the mounts that hold its log."""
+        """Add a Kafka node to the inputs, and return the mounts that hold its logs and metadata."""
         inputs = self._inputs
         image, tag = service.image()
-        found = env.properties(inputs, service.variables, image)
-        node = env.node_of(inputs, found)
+        properties = env.properties(inputs, service.variables, image)
+        node = env.node_of(inputs, properties)
         where = service.get("image").where
         env.check_node(inputs, service.variables)
         _check_start(inputs, service, image)
         harmless.check_grace(inputs, service.get("stop_grace_period"))
         # Confluent's image writes kafka.properties and never opens server.properties.
         unused = "/etc/kafka/server.properties" if image is Image.CONFLUENT else ""
-        logs = [normal(each) for each in _logs(service, found)]
-        mounting.check_targets(inputs, [each for each in mounts if each.target != unused], logs, shared)
+        logs = [normal(path) for path in _logs(service, properties)]
+        mounting.check_targets(inputs, [mount for mount in mounts if mount.target != unused], logs, shared)
         inputs.static.append(node)
         syntax = Syntax.COMPOSE_MAPPING if service.get("environment").items is None else Syntax.COMPOSE_LIST
         inputs._origins.append(Origin(syntax, service.layers[0].where, env.prefix(service.variables, image)))
@@ -280,7 +287,7 @@ class Project:
         if image is None:
             inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
         self._nodes[service.name] = service.layers[0].where
-        if voters := found.get(env.VOTERS):
+        if voters := properties.get(env.VOTERS):
             self._voters = max(self._voters, voters.text.count("@"))
             self._is_partial |= is_placeholder(voters.text)
         if node.roles != "controller":
@@ -291,20 +298,20 @@ class Project:
                 inputs.note(key.where, "this decides how many brokers run; they are assumed to be enough")
         if image in (Image.APACHE, Image.CONFLUENT) and "kafka-native" not in (service.get("image").text or ""):
             mounts = [Mount("volume", "", _CONFLUENT_LOG, where), *mounts]  # the image's own hides any mount above it
-        metadata = [normal(found["metadata.log.dir"].text)] if "metadata.log.dir" in found else logs[:1]
-        of_logs = [] if node.roles == "controller" else list(mounting.holders(mounts, logs, where))
-        of_metadata = list(mounting.holders(mounts, metadata, where))
-        for each in filter(None, (_log_setting(image, found), found.get("metadata.log.dir"))):
-            if not is_placeholder(each.text) and re.search(r"(?:^|,)\s*+[^/,]", each.text):
-                inputs.unclear(each.where or where, "this directory is relative, so its mount is not known")
-        ids = [each.text for name, each in service.variables.items() if name.endswith("CLUSTER_ID")]
-        own = [node.id, *((each.source, each.target, *logs) for each in of_logs if each.source)]
-        for claim, owner in (("", ids), *((each, service.name) for each in own if each)):
+        metadata = [normal(properties["metadata.log.dir"].text)] if "metadata.log.dir" in properties else logs[:1]
+        log_mounts = [] if node.roles == "controller" else list(mounting.holders(mounts, logs, where))
+        metadata_mounts = list(mounting.holders(mounts, metadata, where))
+        for setting in filter(None, (_log_setting(image, properties), properties.get("metadata.log.dir"))):
+            if not is_placeholder(setting.text) and re.search(r"(?:^|,)\s*+[^/,]", setting.text):
+                inputs.unclear(setting.where or where, "this directory is relative, so its mount is not known")
+        cluster_ids = [variable.text for name, variable in service.variables.items() if name.endswith("CLUSTER_ID")]
+        unique_ids = [node.id, *((mount.source, mount.target, *logs) for mount in log_mounts if mount.source)]
+        for claim, owner in (("", cluster_ids), *((token, service.name) for token in unique_ids if token)):
             if self._owners.setdefault(claim, owner) != owner:
                 inputs.note(service.layers[0].where, _CLASH)
-        mounting.read_storage(inputs, of_logs, of_metadata, service.layers[0].where)
-        _check_swarm(inputs, service.get("deploy"), of_logs + of_metadata)
-        return of_logs + of_metadata
+        mounting.read_storage(inputs, log_mounts, metadata_mounts, service.layers[0].where)
+        _check_swarm(inputs, service.get("deploy"), log_mounts + metadata_mounts)
+        return log_mounts + metadata_mounts
 
 
 def _listed(tree: Tree) -> Sequence[Tree]:
@@ -324,11 +331,11 @@ def _environment(environment: Tree) -> Iterator[Setting]:
         name, equals, value = item.text.partition("=")
         yield env.variable(name, value if equals else None, item.where)
     for name, values in ({} if environment.items is not None else environment.mapping()).items():
-        yield from (env.variable(name, None if each.is_tagged else each.text, each.where) for each in values)
+        yield from (env.variable(name, None if tree.is_tagged else tree.text, tree.where) for tree in values)
 
 
 def _is_likely(service: _Service) -> bool:
-    """Applications may share a broker's env file, so that alone does not make a node."""
+    """Judge by the name, image and `environment`. Env files do not count, since applications may share a broker's."""
     names = [service.name, (service.get("image").text or "").partition(":")[0]]
     is_named = any(re.search(r"(?:kafka|broker|controller)[-_]?[0-9]*$", name.lower()) for name in names)
     return is_named or service.image()[0] is not None or env.is_of_node(service.own)
@@ -347,7 +354,7 @@ def _is_node(service: _Service) -> bool:
 
 
 def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None:
-    """Bitnami's image applies the variables in its entrypoint, and the others in their command."""
+    """Note a start that may ignore the variables. Bitnami applies them in its entrypoint, others in the command."""
     command, entrypoint = service.command(), service.get("entrypoint")
     skips_setup = image is Image.BITNAMI and entrypoint and "entrypoint.sh" not in command
     if skips_setup or (command and not re.search(START, command)):
@@ -360,8 +367,8 @@ def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None
 
 def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
     """Swarm restarts a service in a new container, on any host that its constraints allow."""
-    is_pinned = any(re.match(r"node\.(?:id|hostname) *==", each) for each in deploy["placement"].words())
-    if not (is_pinned and all(each.source for each in logs)):
+    is_pinned = any(re.match(r"node\.(?:id|hostname) *==", rule) for rule in deploy["placement"].words())
+    if not (is_pinned and all(mount.source for mount in logs)):
         for where in deploy.others("resources replicas mode restart_policy labels"):
             inputs.unclear(where, "Swarm may restart this node without its log, unless it has a volume and fixed host")
 
@@ -369,51 +376,51 @@ def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
 def _check_keys(inputs: Inputs, service: _Service, more: str = "") -> None:
     places = [where for layer in service.layers for where in layer.others(f"{_SERVICE_KEYS} {more}")]
     hooks = (*service.every("post_start"), *service.every("pre_stop"))
-    for where in (*places, *(where for each in hooks for where in each.others("command user privileged working_dir"))):
+    for where in (*places, *(where for hook in hooks for where in hook.others("command user privileged working_dir"))):
         inputs.unclear(where, "this key may change what the service runs or where it keeps its files")
-    deploy = _Service("", [each["deploy"] for each in service.layers])
+    deploy = _Service("", [layer["deploy"] for layer in service.layers])
     for where, label in (*service.texts("labels"), *service.texts("annotations"), *deploy.texts("labels")):
         if not applications.is_plain_label(label):
             inputs.unclear(where, "a scheduler may run this label as a command")
 
 
 def _has_a_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]) -> bool:
-    """Many mount the whole project for its code, so that counts only if a command names a log's folder."""
+    """Whether the service mounts a node's log. A mount of the whole project counts only if a command names the log."""
     hooks = [text for key in ("post_start", "pre_stop", "healthcheck") for _, text in service.texts(key)]
-    text = " ".join([service.command(), *hooks]) if any(set(each.source) - {"/"} == {"."} for each in mounts) else ""
+    text = " ".join([service.command(), *hooks]) if any(set(mount.source) - {"/"} == {"."} for mount in mounts) else ""
     for top, inner, *_ in (map(re.escape, f"{log.source}/".split("/")) for log in logs if log.kind == "bind"):
         # For a log in data/a, that is data, data/a or data/*, but not data/b.
         if top and re.search(rf"(?<![\w.-]){top}(?![\w.-]|/(?!{inner}|\.)[\w.-]++(?![*?\[{{$]))", text):
             return True
-    return any(log.overlaps(each) for log in logs for each in mounts)
+    return any(log.overlaps(mount) for log in logs for mount in mounts)
 
 
 def _shown(service: _Service) -> str:
-    """All that may connect it with Kafka. Its own addresses do not, nor do the folders above the project."""
+    """Join all text that may mention Kafka, without the service's own addresses and the folders above the project."""
     keys = {key for layer in service.layers for key in layer.mapping()} - {*_OWN_KEYS.split(), "environment"}
     texts = [
         re.sub(r"(?<![^\s=])/[^\s:]*/", "/", text) if key in ("build", "volumes") else text
         for key in sorted(keys)
         for _, text in service.texts(key)
     ]
-    variables = [f"{name}={each.text}" for name, each in service.variables.items()]
+    variables = [f"{name}={variable.text}" for name, variable in service.variables.items()]
     return " ".join([service.name, service.reference(), *texts, *variables])
 
 
 def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool) -> None:
-    """A tool must be understood in full. An application may run its own code, but get no orders that are not read."""
+    """Check a service that is no node. An admin tool must be understood in full. Others may run their own code."""
     image = service.reference()
     where = service.layers[0].where
     start = service.command()
     kind = applications.kind(image)
-    is_of_kafka = service.image()[0] is not None
-    shown = _shown(service)
-    is_connected = names_kafka(shown, hosts)
-    sets_up = is_connected and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}"))
+    is_kafka_image = service.image()[0] is not None
+    service_text = _shown(service)
+    uses_kafka = names_kafka(service_text, hosts)
+    sets_up = uses_kafka and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}"))
     is_tool = has_a_log or service.get("volumes_from") or (kind is Kind.UNKNOWN and sets_up)
-    more = "develop devices gpus runtime stop_signal" + (" pid" if kind is Kind.PASSIVE else "")
-    _check_keys(inputs, service, "" if is_tool else more)
-    if applications.has_old_producer(image, shown):
+    extra_keys = "develop devices gpus runtime stop_signal" + (" pid" if kind is Kind.PASSIVE else "")
+    _check_keys(inputs, service, "" if is_tool else extra_keys)
+    if applications.has_old_producer(image, service_text):
         inputs.unclear(where, "the producer in this old image may have acks=1 by default")
     if env.is_of_node(service.own) and kind is Kind.UNKNOWN:
         inputs.note(where, "this service is not counted: its command starts no broker")
@@ -421,46 +428,48 @@ def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Co
         env.check_application(inputs, service.variables)
     unknown = list(_unknown_commands(inputs, service, has_files=has_a_log))
     for place, command, is_probe in unknown:
-        is_own = is_probe and not names_kafka(command, set(hosts) - {service.name})
-        if is_tool or not (is_own or applications.is_plain_command(command, image, hosts, is_connected)):
+        probes_itself = is_probe and not names_kafka(command, set(hosts) - {service.name})
+        if is_tool or not (probes_itself or applications.is_plain_command(command, image, hosts, uses_kafka)):
             inputs.unclear(place, _COMMAND)
-    if is_tool and kind is Kind.UNKNOWN and not (is_of_kafka or start):
+    if is_tool and kind is Kind.UNKNOWN and not (is_kafka_image or start):
         inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
     runs_own_code = not start or unknown or re.search(START, start)
-    for each in service.variables.values() if is_of_kafka or not runs_own_code else ():
-        if not is_one_value(each.name, each.text):
-            inputs.unclear(each.where or where, _SEVERAL)
+    for variable in service.variables.values() if is_kafka_image or not runs_own_code else ():
+        if not is_one_value(variable.name, variable.text):
+            inputs.unclear(variable.where or where, _SEVERAL)
     # An image's own entrypoint runs before a command that is understood.
-    if not is_of_kafka and kind is not Kind.PASSIVE and (runs_own_code or not service.get("entrypoint")):
-        _check_orders(inputs, service, mounts, kind, is_connected)
+    if not is_kafka_image and kind is not Kind.PASSIVE and (runs_own_code or not service.get("entrypoint")):
+        _check_orders(inputs, service, mounts, kind, uses_kafka)
 
 
-def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], kind: Kind, is_connected: bool) -> None:
-    """The files, build arguments and variables that an application's code may read."""
+def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], kind: Kind, uses_kafka: bool) -> None:
+    """Check the files, build arguments and variables that an application's code may read."""
     where, is_built = service.layers[0].where, bool(service.get("build"))
-    places = [each.where for each in mounts if not applications.is_plain_mount(each, is_built, is_connected)]
-    places += [at for at, text in service.texts("build") if SETTING.search(text) or "dockerfile_inline" in text]
+    places = [mount.where for mount in mounts if not applications.is_plain_mount(mount, is_built, uses_kafka)]
+    places += [line for line, text in service.texts("build") if SETTING.search(text) or "dockerfile_inline" in text]
     if kind is Kind.UNKNOWN:
         # It may share a node's variables, and still have its own.
-        files = {name: (each.where or where).file for name, each in service.variables.items()}
-        shared = {files[name] for name, each in service.variables.items() if env.is_of_node({name: each})}
-        variables = [each for name, each in service.variables.items() if files[name] not in shared]
+        files = {name: (setting.where or where).file for name, setting in service.variables.items()}
+        shared = {files[name] for name, setting in service.variables.items() if env.is_of_node({name: setting})}
+        variables = [setting for name, setting in service.variables.items() if files[name] not in shared]
         places += [
-            each.where or where for each in variables if not applications.is_plain_variable(each.name, each.text)
+            setting.where or where
+            for setting in variables
+            if not applications.is_plain_variable(setting.name, setting.text)
         ]
     for place in places:
         inputs.unclear(place, "this may give a client of Kafka its acks or the settings of its topics")
 
 
 def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Iterator[tuple[SourceLocation, str, bool]]:
-    """Reads all that the service runs. Gives the text of what is not understood, and whether it is the health check."""
-    start = [each for each in (service.get("entrypoint"), service.get("command")) if each]
-    hooks = [[each["command"]] for key in ("post_start", "pre_stop") for each in service.every(key)]
-    tests = [each["test"] for each in service.every("healthcheck") if each["test"]]
-    for each in (*start, *(hook for (hook,) in hooks), *tests):
-        if sum(map(len, each.words())) > COMMAND_LIMIT:
-            raise UsageError("a command may have at most 128 KiB", where=each.where, instead="Move it to a script")
-    lines = [(trees[-1].where, [word for each in trees for word in _words(each)]) for trees in (start, *hooks) if trees]
+    """Yield the place and text of each command that is not understood, and whether it is the health check."""
+    start = [tree for tree in (service.get("entrypoint"), service.get("command")) if tree]
+    hooks = [[tree["command"]] for key in ("post_start", "pre_stop") for tree in service.every(key)]
+    tests = [tree["test"] for tree in service.every("healthcheck") if tree["test"]]
+    for tree in (*start, *(hook for (hook,) in hooks), *tests):
+        if sum(map(len, tree.words())) > COMMAND_LIMIT:
+            raise UsageError("a command may have at most 128 KiB", where=tree.where, instead="Move it to a script")
+    lines = [(trees[-1].where, [word for tree in trees for word in _words(tree)]) for trees in (start, *hooks) if trees]
     for test in tests[-1:]:
         kind, *words = ["CMD-SHELL", test.text] if test.text is not None else [*test.words()] or ["NONE"]
         lines.append((test.where, ["sh", "-c", " ".join(words)] if kind == "CMD-SHELL" else words))
@@ -476,31 +485,31 @@ def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Ite
 def _words(command: Tree) -> list[str]:
     """Compose splits a string as a shell would, but expands nothing."""
     try:
-        return [each for each in shlex.split(command.text) if each.strip()] if command.text else list(command.words())
+        return [word for word in shlex.split(command.text) if word.strip()] if command.text else list(command.words())
     except ValueError:
         raise UsageError("a quote in this command is not closed", where=command.where) from None
 
 
-def _log_setting(image: Image | None, found: Values) -> Setting | None:
-    """The other images set log.dirs, which overrides log.dir."""
-    return found.get("log.dirs") or (found.get("log.dir") if image in (Image.APACHE, None) else None)
+def _log_setting(image: Image | None, properties: Values) -> Setting | None:
+    """Return the setting that locates the log. Confluent and Bitnami set log.dirs, which overrides log.dir."""
+    return properties.get("log.dirs") or (properties.get("log.dir") if image in (Image.APACHE, None) else None)
 
 
-def _logs(service: _Service, found: Values) -> Sequence[str]:
-    """The log directories; all the usual ones if they are not known."""
+def _logs(service: _Service, properties: Values) -> Sequence[str]:
+    """Return the log directories, or all the usual directories if they are not known."""
     image = service.image()[0]
-    if setting := _log_setting(image, found):
+    if setting := _log_setting(image, properties):
         return _DEFAULT_LOGS if is_placeholder(setting.text) else setting.text.split(",")
     if image is Image.APACHE:  # any variable replaces the image's own server.properties
-        return [_KAFKA_LOG if found else _SAMPLE_LOG]
+        return [_KAFKA_LOG if properties else _SAMPLE_LOG]
     if image is Image.CONFLUENT:
         return [_SAMPLE_LOG if "confluent-local" in (service.get("image").text or "") else _CONFLUENT_LOG]
     return [_BITNAMI_LOG] if image else _DEFAULT_LOGS
 
 
 def _version(image: Image | None, tag: str, where: SourceLocation) -> Iterator[Setting]:
-    found = re.match(r"([0-9]{1,2})\.([0-9]{1,2})(\.[0-9]{1,3})?(?![0-9])", tag)
-    if found and image is not Image.CONFLUENT:
-        yield Setting("version", found[0], where)
-    elif found and int(found[1]) >= 7:  # Confluent Platform 7.9 is Kafka 3.9, 8.0 is 4.0; the patch levels differ
-        yield Setting("version", f"{int(found[1]) - 4}.{found[2]}", where)
+    match = re.match(r"([0-9]{1,2})\.([0-9]{1,2})(\.[0-9]{1,3})?(?![0-9])", tag)
+    if match and image is not Image.CONFLUENT:
+        yield Setting("version", match[0], where)
+    elif match and int(match[1]) >= 7:  # Confluent Platform 7.9 is Kafka 3.9, 8.0 is 4.0; the patch levels differ
+        yield Setting("version", f"{int(match[1]) - 4}.{match[2]}", where)

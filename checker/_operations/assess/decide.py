@@ -1,8 +1,9 @@
-"""Decide whether a spec can lose an acknowledged record, from earlier answers, by replay, or by the method `auto`.
+"""Decides for `assessment.py` whether a spec can lose an acknowledged record, by the cheapest method that works.
 
-A loss is always a counterexample replayed on that spec's rules. No loss is always an inductive proof or a complete
-search, of that spec or of one that only adds crashes, epochs or operations. It covers `Durability` and `Agreement`, and
-assumes nothing about unclean stops.
+It tries earlier answers, a replay of stored runs, an inductive proof from the model's lemmas, and then a full check. A
+loss is always a counterexample replayed on that spec's rules. "No loss" is always an inductive proof or a complete
+search, of that spec or of a spec that only adds crashes, epochs or operations. It also covers the stronger invariants
+`Durability` and `Agreement`, and assumes nothing about unclean stops.
 """
 
 from __future__ import annotations
@@ -33,16 +34,16 @@ from tidegauge.checker.options import AUTO, SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.model.kafka._staging.build import excerpt
 
-#: Stored states of a search, unless `--max-states` is given.
+#: The most states that a search may store, unless `--max-states` is given.
 MOST_STATES: Final = 30_000_000
 MOST_REPLICAS: Final = 6
 FIRST_LOOK: Final = 2_000_000  # released; nothing here uses it
 
-#: After any other limit, a smaller question may still be answered.
+#: These end the whole assessment. After any other limit, a smaller question may still be answered.
 _FINAL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
 _BUDGETS: Final = ("crashes", "losses", "epochs")
-#: A feature, its rule without the operation, and the features that have an effect only with it. Another rule only adds
-#: steps that need not be taken.
+#: Each entry is a feature (a switch of the model), its value that turns an operation off, and the features that matter
+#: only if the operation is on. Any other value only adds steps that need not be taken.
 _OPTIONAL: Final = (
     ("shutdown", "none", ("clean_stops",)),
     ("reassignment", "none", ("removal", "reassignment_completes", "reassignment_cancels")),
@@ -65,7 +66,8 @@ class Answer:
     method: str = ""
     trace: Trace | None = None
     reason: str = ""
-    _kept: Loss | None = field(default=None, kw_only=True, compare=False)  # may be there without a `trace`
+    # the counterexample as text, even without `trace`
+    _kept: Loss | None = field(default=None, kw_only=True, compare=False)
     _is_cached: bool = field(default=False, kw_only=True, compare=False)
 
     @property
@@ -73,19 +75,22 @@ class Answer:
         return self._kept or (Loss(self.trace.predicate.name, run_of(self.trace)) if self.trace else None)
 
     def _whole_trace(self) -> Trace:
-        """Stages the protocol, if the answer has only the steps."""
+        """Return the counterexample with its states, replaying it if the answer has only the steps."""
         assert self._loss is not None
         return self.trace or self._loss.trace_in(self.spec.full_protocol())
 
 
 class Decider:
-    """Answers one question after another and reuses earlier evidence. After Ctrl-C or the time limit, whatever is not
-    known already is inconclusive. One that `_reuses` also has the answers of earlier runs, but not their `trace`."""
+    """Answers one question after another and reuses earlier evidence.
+
+    After Ctrl-C or the time limit, whatever is not yet known is inconclusive. With `_reuses`, it also takes the answers
+    of earlier runs from the cache, but without their `trace`.
+    """
 
     def __init__(self, options: Options, observer: Observer, *, _reuses: bool = False) -> None:
         self.stopped: Stopped | None = None
         self._store = options.kept() if _reuses else None
-        self._needs_traces = True  # else a replay stages only the steps that it tries
+        self._needs_traces = True  # if false, a replay builds only the steps of the model that it tries
         self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
@@ -101,7 +106,7 @@ class Decider:
         return spec.protocol_source in self._answers or self._implied(spec) is not None
 
     def _without_search(self, spec: Spec, *, proves: bool) -> Answer | None:
-        """The answer, if it is known or a replay gives it, or the lemmas do."""
+        """Return the answer if it is known, or follows from a replay or, with `proves`, from the model's lemmas."""
         if not self._knows(spec) and (spec.protocol_source, proves) not in self._in_vain:
             answer = self._worked_out(spec, self._replayed_or_proved if proves else self._replayed)
             if answer.verdict is Verdict.INCONCLUSIVE:
@@ -111,9 +116,12 @@ class Decider:
         return self.decide(spec) if self._knows(spec) else None
 
     def _implied(self, spec: Spec) -> Answer | None:
-        """Carries `holds` to smaller bounds. This is trusted, and only for the shipped model: see `Scope`."""
-        safe = (each for each in self._answers.values() if each.verdict is Verdict.HOLDS)
-        return next((each for each in safe if _includes(each.spec, spec)), None)
+        """Return an earlier `holds` of a spec that has every run of this spec.
+
+        This inference is trusted, and only for the shipped model: a user's rule might read a bound.
+        """
+        safe_answers = (answer for answer in self._answers.values() if answer.verdict is Verdict.HOLDS)
+        return next((answer for answer in safe_answers if _includes(answer.spec, spec)), None)
 
     def _worked_out(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
         spec = strengthened(spec)
@@ -132,16 +140,18 @@ class Decider:
         return Answer(Verdict.INCONCLUSIVE, spec, reason=reason)
 
     def _recalled_or(self, method: Callable[[Spec], Answer | None], spec: Spec) -> Answer | None:
-        """A replay or proof that fails is remembered too, but not a search, which a limit may have ended."""
+        """Run the method unless its answer is cached. A failed replay or proof is cached as an empty tuple. A
+        failed search is not cached, since a limit may have ended it.
+        """
         if self._store is None:
             return method(spec)
         key = answer_key(replace(spec, name=""), self._options, method.__name__, repr(self._runs()))
-        if (kept := recall(key, self._store)) is not None:
-            if not kept:
+        if (cache_entry := recall(key, self._store)) is not None:
+            if not cache_entry:
                 return None
-            verdict, has_one_record, how, loss = kept
+            verdict, has_one_record, method_name, loss = cache_entry
             return Answer(
-                verdict, spec.changed(ONE_RECORD) if has_one_record else spec, how, _kept=loss, _is_cached=True
+                verdict, spec.changed(ONE_RECORD) if has_one_record else spec, method_name, _kept=loss, _is_cached=True
             )
         answer = method(spec)
         if answer and answer.trace and answer._loss:
@@ -167,16 +177,18 @@ class Decider:
         return replace(answer, trace=None, _kept=answer._loss) if answer and not self._needs_traces else answer
 
     def _replayed_or_proved(self, spec: Spec) -> Answer | None:
-        """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
+        """Try a replay, and then one round of induction. A second round is slow where it fails, so it is left to
+        the full check.
+        """
         if (answer := self._replayed(spec)) or _is_unprovable(spec):
             return answer
-        inquiry = BoundedCheck.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
-        if limit := inquiry.run_plan([Row("induction", partial(induction, rounds=1))]).limit:
+        check = BoundedCheck.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
+        if limit := check.run_plan([Row("induction", partial(induction, rounds=1))]).limit:
             raise limit
-        return None if inquiry.unproved else Answer(outcome_of(inquiry, AUTO).verdict, spec, PROOF)
+        return None if check.unproved else Answer(outcome_of(check, AUTO).verdict, spec, PROOF)
 
     def _settled(self, spec: Spec) -> Answer | None:
-        """The cheapest method first. One record is enough for most losses, but says nothing about safety."""
+        """Try the cheapest method first. One record is enough for most losses, but says nothing about safety."""
         if answer := self._replayed_or_proved(spec):
             return answer
         is_small = spec.bounds.replicas < USUAL_REPLICATION
@@ -190,19 +202,22 @@ class Decider:
         return None if self.stopped or is_hopeless or would_repeat else self._checked(spec)
 
     def _runs(self) -> list[Run]:
-        found = (each._loss.run for each in self._answers.values() if each.method == SEARCH and each._loss)
-        return [*stored_runs(), *sorted(found, key=len)]
+        searched_runs = (
+            answer._loss.run for answer in self._answers.values() if answer.method == SEARCH and answer._loss
+        )
+        return [*stored_runs(), *sorted(searched_runs, key=len)]
 
     def _checked(self, spec: Spec, method: str = AUTO) -> Answer | None:
         outcome = decided(spec, replace(self._options, method=method), self._observer, VERDICT_ONLY)
         if outcome.explored.stopped in _FINAL:
             self.stopped = outcome.explored.stopped
-        if found := next((each for each in outcome.invariants if each.trace), None):
-            return Answer(Verdict.VIOLATED, spec, found.method, found.trace)
-        searched = [each for each in outcome.invariants if each.method != PROOF]
-        if outcome.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in searched):
+        if violation := next((invariant for invariant in outcome.invariants if invariant.trace), None):
+            return Answer(Verdict.VIOLATED, spec, violation.method, violation.trace)
+        searched_invariants = [invariant for invariant in outcome.invariants if invariant.method != PROOF]
+        # A search shows nothing if its bounds never reach a case that the invariant is about (`unexercised`).
+        if outcome.verdict is Verdict.INCONCLUSIVE or any(invariant.unexercised for invariant in searched_invariants):
             return None
-        return Answer(outcome.verdict, spec, SEARCH if searched else PROOF)
+        return Answer(outcome.verdict, spec, SEARCH if searched_invariants else PROOF)
 
 
 def strengthened(spec: Spec) -> Spec:
@@ -210,19 +225,31 @@ def strengthened(spec: Spec) -> Spec:
 
 
 def _is_unprovable(spec: Spec) -> bool:
-    """The lemmas do not hold with stale follower offsets."""
+    """Whether a leader keeps stale follower offsets, with which the model's lemmas do not hold."""
     return spec.all_features()["positions"] == "kept" and spec.bounds.replicas > 1
 
 
 def _includes(wide: Spec, narrow: Spec) -> bool:
     """Whether `wide` has every run of `narrow`, because crashes, elections and operations are optional."""
-    had = wide.all_bounds()
-    wanted = narrow.all_bounds()
-    if had != {**wanted, **{name: max(had[name], wanted[name]) for name in _BUDGETS}}:
+    wide_bounds = wide.all_bounds()
+    narrow_bounds = narrow.all_bounds()
+    if wide_bounds != {**narrow_bounds, **{name: max(wide_bounds[name], narrow_bounds[name]) for name in _BUDGETS}}:
         return False
-    rules = wide.all_features()
-    own = narrow.all_features()
-    unused = {name for feature, off, others in _OPTIONAL if own[feature] == off for name in (feature, *others)}
-    if (own["shutdown"], own["restart"], rules["restart"]) == ("none", "leaves-isr-and-elr", "as-stopped"):
-        unused.add("restart")  # without a clean stop, every restart is unclean
-    return all(rules.get(name) == own.get(name) for name in (rules.keys() | own.keys()) - unused)
+    wide_rules = wide.all_features()
+    narrow_rules = narrow.all_features()
+    irrelevant = {
+        name
+        for feature, off, dependents in _OPTIONAL
+        if narrow_rules[feature] == off
+        for name in (feature, *dependents)
+    }
+    if (narrow_rules["shutdown"], narrow_rules["restart"], wide_rules["restart"]) == (
+        "none",
+        "leaves-isr-and-elr",
+        "as-stopped",
+    ):
+        irrelevant.add("restart")  # without a clean stop, every restart is unclean
+    return all(
+        wide_rules.get(name) == narrow_rules.get(name)
+        for name in (wide_rules.keys() | narrow_rules.keys()) - irrelevant
+    )

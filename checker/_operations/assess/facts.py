@@ -1,4 +1,7 @@
-"""What the readers find in the input files."""
+"""The facts that `assess` collects from a cluster's configuration files and the output of Kafka's tools.
+
+The reader of each format adds to one `Inputs`. `groups.py` then resolves each topic's effective settings from it.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +45,7 @@ class Syntax(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Origin:
-    """Where a node's settings are written. `prefix` is that of its variables."""
+    """Where a node's settings are written. `prefix` starts its environment variables, as `KAFKA_CFG_` does."""
 
     syntax: Syntax
     where: SourceLocation
@@ -51,7 +54,7 @@ class Origin:
 
 @dataclass(slots=True)
 class Scope:
-    """Where the settings of a group of topics can be changed."""
+    """The places where the settings of a group of topics can be changed, from which a report words its advice."""
 
     nodes: Sequence[Origin] = ()
     producers: Sequence[str] = ()
@@ -63,13 +66,14 @@ class Scope:
     brokers: int = 0
     #: Whether the group has the topics that are created with the defaults.
     defaults: bool = False
-    #: Topics that Kafka's tools describe and no operator manages; and those whose min ISR partition 0 caps.
+    #: Existing topics, which Kafka's tools describe and no Kubernetes operator manages.
     running: list[str] = field(default_factory=list)
+    # Topics whose min ISR the controller caps at the number of replicas of partition 0.
     capped: list[str] = field(default_factory=list)
     #: KafkaTopic resources, and `kafka-topics --create` commands.
     resources: list[SourceLocation] = field(default_factory=list)
     commands: list[SourceLocation] = field(default_factory=list)
-    #: Those of the group's notes that keep a required scenario from passing.
+    #: The notes on input that was not understood, which keep `--require` from passing.
     unclear: Sequence[str] = ()
 
 
@@ -90,6 +94,7 @@ class Topic:
     other_factors: set[int] = field(default_factory=set)
     #: The factors that a reassignment leads from or to.
     moving: set[int] = field(default_factory=set)
+    # whether a KafkaTopic resource of Strimzi declares it
     _is_resource: bool = False
 
 
@@ -107,8 +112,11 @@ class Inputs:
     """Each list has an entry for each file or section. `fragments` do not say which node or client they are for."""
 
     topics: dict[str, Topic] = field(default_factory=dict)
+    # the brokers' dynamic settings
     nodes: list[Node] = field(default_factory=list)
+    # the dynamic defaults of the cluster
     cluster: list[Values] = field(default_factory=list)
+    # the nodes' files
     static: list[Node] = field(default_factory=list)
     producers: list[Values] = field(default_factory=list)
     fragments: list[Values] = field(default_factory=list)
@@ -123,25 +131,29 @@ class Inputs:
     brokers: int = 0
     is_ephemeral: bool = False
     lacks_storage: bool = False
+    # the places of each note
     remarks: dict[str, dict[SourceLocation, None]] = field(default_factory=dict)
     _origins: list[Origin] = field(default_factory=list)
     _producer_files: list[str] = field(default_factory=list)
     _per_broker: dict[str, set[str]] = field(default_factory=dict)
+    # images whose tag has no version
     _without_version: list[SourceLocation] = field(default_factory=list)
+    # The name, value and place of applications' settings, to be compared once all nodes are read.
     _of_clients: list[tuple[str, str, SourceLocation]] = field(default_factory=list)
+    # the notes that say "not understood"
     _unclear: set[str] = field(default_factory=set)
 
     def note(self, where: SourceLocation, text: str) -> None:
         self.remarks.setdefault(text, {})[where] = None
 
     def unclear(self, where: SourceLocation, text: str) -> None:
-        """A note on something that could change a modelled setting. No required scenario passes with one."""
+        """Note something that could change a modelled setting. With such a note, `--require` cannot pass."""
         text = f"not understood: {text}"
         self._unclear.add(text)
         self.note(where, text)
 
     def _unasked(self, file: Path) -> str:
-        """The text of a file that was not given but may apply. Empty if it is missing or cannot be read."""
+        """Return the text of a file that was not given but may apply. It is empty for a missing or unreadable file."""
         try:
             return read_text(file, limit=SIZE_LIMIT, fallback="latin-1") if isfile(file) else ""  # noqa: PTH113  # never raises
         except (UsageError, OSError):
@@ -152,13 +164,13 @@ class Inputs:
         for text, places in self.remarks.items():
             if only_unclear and text not in self._unclear:
                 continue
-            more = f" and {len(places) - _PLACES_NAMED:,} more" if len(places) > _PLACES_NAMED else ""
-            yield f"{', '.join(map(str, list(places)[:_PLACES_NAMED]))}{more}: {text}."
+            suffix = f" and {len(places) - _PLACES_NAMED:,} more" if len(places) > _PLACES_NAMED else ""
+            yield f"{', '.join(map(str, list(places)[:_PLACES_NAMED]))}{suffix}: {text}."
 
     def declare(
         self, name: str, factor: Setting | None, values: Values, where: SourceLocation, is_resource: bool = False
     ) -> None:
-        """The factor is parsed when it is needed, so that --set can replace a placeholder."""
+        """Record a topic that a file asks for. The factor is parsed later, so that --set can replace a placeholder."""
         topic = Topic([values], {0: factor} if factor else {}, dict.fromkeys(values, True), declared=where)
         self.declared.append((name, replace(topic, _is_resource=is_resource)))
 

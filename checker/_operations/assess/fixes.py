@@ -1,4 +1,8 @@
-"""What a change of settings costs, and the commands or lines that apply it to a group of topics."""
+"""Words a change of settings for the reports of `assess`: what it costs, and the commands or lines that apply it.
+
+The instructions follow the group's `Scope`, which says where its settings came from. For example, a running topic gets
+a kafka-configs command, and a Strimzi resource gets lines of YAML. ELR is eligible leader replicas (KIP-966).
+"""
 
 from __future__ import annotations
 
@@ -51,10 +55,10 @@ class Instruction(NamedTuple):
 
 
 def costs(settings: Durability, changes: Mapping[str, str]) -> dict[str, str]:
-    """By changed setting."""
+    """Return what each changed setting costs in operation."""
     replicas = int(changes.get(REPLICATION, settings.replicas))
     spare = replicas - int(changes.get(MIN_ISR, settings.min_isr))
-    known = {
+    cost_by_setting = {
         REPLICATION: f"{replicas} brokers store each partition instead of {settings.replicas}",
         MIN_ISR: f"writes stop when {spare + 1} replicas are out of sync" if spare else "any outage then stops writes",
         ACKS: "each write waits for every in-sync replica, and fails below min ISR",
@@ -63,21 +67,22 @@ def costs(settings: Durability, changes: Mapping[str, str]) -> dict[str, str]:
         FLUSH: "every replica waits for its disk on each write",
         STORAGE: "a persistent volume for each broker",
     }
-    return {name: known[name] for name in changes}
+    return {name: cost_by_setting[name] for name in changes}
 
 
 def instructions(group: Group, changes: Mapping[str, str], most_topics: int | None = None) -> Iterator[Instruction]:
-    """In the order in which to follow them. A command for more than `most_topics` has a placeholder instead."""
+    """Yield the instructions in the order to follow. A command for more than `most_topics` gets a placeholder."""
     scope = group._scope
     configs = {name: value for name, value in changes.items() if name in TOPIC_SETTINGS}
     factor = changes.get(REPLICATION)
     if factor and 0 < scope.brokers < int(factor):
         yield Instruction(f"First add brokers: the files define {scope.brokers}, and this needs {factor}.", ())
     if STORAGE in changes:
-        is_strimzi = not any(each.syntax in (Syntax.COMPOSE_MAPPING, Syntax.COMPOSE_LIST) for each in scope.nodes)
+        is_strimzi = not any(node.syntax in (Syntax.COMPOSE_MAPPING, Syntax.COMPOSE_LIST) for node in scope.nodes)
         yield Instruction(*_PERSISTENT[Syntax.STRIMZI if is_strimzi else Syntax.COMPOSE_MAPPING])
     if factor and scope.running:
         yield from _reassignment(f"each partition of {_some(scope.running)}", scope.running[0], int(factor))
+    # the controller caps min ISR at the replicas of partition 0
     elif MIN_ISR in changes and scope.capped:
         yield from _reassignment(f"partition 0 of {_some(scope.capped)}", scope.capped[0], int(changes[MIN_ISR]))
     if configs and scope.running:
@@ -96,17 +101,17 @@ def instructions(group: Group, changes: Mapping[str, str], most_topics: int | No
         yield Instruction(f"{files} producer's configuration:", (f"{ACKS}={changes[ACKS]}",))
 
 
-def _some(things: Iterable[object]) -> str:
-    names = list(dict.fromkeys(map(str, things)))
+def _some(places: Iterable[object]) -> str:
+    names = list(dict.fromkeys(map(str, places)))
     return listed([*names[:_NAMED], f"{len(names) - _NAMED:,} more"] if len(names) > _NAMED else names)
 
 
-def _reassignment(what: str, topic: str, replicas: int) -> Iterator[Instruction]:
+def _reassignment(partitions: str, topic: str, replicas: int) -> Iterator[Instruction]:
     entry = (
         f'  {{"topic": {json.dumps(topic)},',
         f'   "partition": 0, "replicas": {list(range(1, replicas + 1))}}}]}}',
     )
-    text = f"In plan.json, list {replicas} of your brokers for {what}, the present ones first, as in:"
+    text = f"In plan.json, list {replicas} of your brokers for {partitions}, the present ones first, as in:"
     yield Instruction(text, ('{"version": 1, "partitions": [', *entry))
     lines = (f"kafka-reassign-partitions.sh {_SERVER} \\", "  --execute --reassignment-json-file plan.json")
     yield Instruction("Then:", lines)
@@ -119,8 +124,8 @@ def _alter(entity: str, configs: Mapping[str, str]) -> tuple[str, ...]:
 
 def _configs_command(entity: str, change: str) -> tuple[str, ...]:
     kind, _, name = entity.partition(" ")
-    chosen = [f"--entity-type {entity}"] if len(entity) <= _ENTITY_WIDTH else [f"--entity-type {kind}", name]
-    return f"kafka-configs.sh {_SERVER} --alter \\", *(f"  {each} \\" for each in chosen), f"  {change}"
+    entity_lines = [f"--entity-type {entity}"] if len(entity) <= _ENTITY_WIDTH else [f"--entity-type {kind}", name]
+    return f"kafka-configs.sh {_SERVER} --alter \\", *(f"  {line} \\" for line in entity_lines), f"  {change}"
 
 
 def _altered_topics(topics: Sequence[str], configs: Mapping[str, str], most: int | None) -> Instruction:
@@ -131,11 +136,11 @@ def _altered_topics(topics: Sequence[str], configs: Mapping[str, str], most: int
         text += ", each in place of TOPIC (--json and --report have the whole loop):"
         return Instruction(text, _alter("topics --entity-name TOPIC", configs))
     head = f"for topic in {' '.join(topics)}"
-    *first, last = textwrap.wrap(
+    *leading_lines, last_line = textwrap.wrap(
         head, _LOOP_WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
     )
-    body = (f"  {each}" for each in _alter('topics --entity-name "$topic"', configs))
-    return Instruction(f"{text}:", (*(f"{each} \\" for each in first), f"{last}; do", *body, "done"))
+    body = (f"  {line}" for line in _alter('topics --entity-name "$topic"', configs))
+    return Instruction(f"{text}:", (*(f"{line} \\" for line in leading_lines), f"{last_line}; do", *body, "done"))
 
 
 def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) -> Iterator[Instruction]:
@@ -145,8 +150,8 @@ def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) 
             lines.append(f"replicas: {factor}")
         if configs:
             lines += ["config:", *(f"  {name}: {value}" for name, value in configs.items())]
-        needs = " (changing the replicas of an existing topic needs Cruise Control)" if factor else ""
-        yield Instruction(f"Under spec of the KafkaTopic at {_some(scope.resources)}{needs}:", tuple(lines))
+        caveat = " (changing the replicas of an existing topic needs Cruise Control)" if factor else ""
+        yield Instruction(f"Under spec of the KafkaTopic at {_some(scope.resources)}{caveat}:", tuple(lines))
     if scope.commands:
         lines = []
         if factor:
@@ -157,27 +162,29 @@ def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) 
 
 
 def _defaults(scope: Scope, configs: Mapping[str, str], factor: str | None, has_elr: bool) -> Iterator[Instruction]:
-    """A dynamic setting overrides the files. With ELR, Kafka makes min ISR one when it first starts."""
-    named = {node_names(name)[0]: value for name, value in configs.items()}
-    is_strimzi = any(each.syntax is Syntax.STRIMZI for each in scope.nodes)
+    """Say how to change the brokers' defaults. Editing the files may not be enough: a dynamic setting overrides
+    them, and with ELR Kafka makes min ISR dynamic when it first starts.
+    """
+    node_configs = {node_names(name)[0]: value for name, value in configs.items()}
+    is_strimzi = any(node.syntax is Syntax.STRIMZI for node in scope.nodes)
     is_dynamic = not is_strimzi and (scope.has_dynamic or not scope.nodes)
-    static = ({DEFAULT_REPLICATION: factor} if factor else {}) | ({} if is_dynamic else named)
+    static = ({DEFAULT_REPLICATION: factor} if factor else {}) | ({} if is_dynamic else node_configs)
     if static:
         yield from _node_lines(scope.nodes, static)
-    if is_dynamic and named:
-        yield Instruction("As the cluster's default:", _alter("brokers --entity-default", named))
-    elif has_elr and MIN_ISR in named and not is_strimzi:
+    if is_dynamic and node_configs:
+        yield Instruction("As the cluster's default:", _alter("brokers --entity-default", node_configs))
+    elif has_elr and MIN_ISR in node_configs and not is_strimzi:
         text = "With ELR, a cluster that has run before ignores that min ISR. There, also:"
-        yield Instruction(text, _alter("brokers --entity-default", {MIN_ISR: named[MIN_ISR]}))
+        yield Instruction(text, _alter("brokers --entity-default", {MIN_ISR: node_configs[MIN_ISR]}))
 
 
 def _deletions(scope: Scope, configs: Sequence[str]) -> Iterator[Instruction]:
-    """Strimzi keeps its brokers' dynamic settings up to date by itself."""
-    if any(each.syntax is Syntax.STRIMZI for each in scope.nodes):
+    """Say how to delete single brokers' dynamic settings, unless Strimzi keeps them up to date by itself."""
+    if any(node.syntax is Syntax.STRIMZI for node in scope.nodes):
         return
     lines: list[str] = []
-    for broker, own in scope.per_broker.items():
-        if names := ",".join(name for name in node_names(*configs) if name in own):
+    for broker, overrides in scope.per_broker.items():
+        if names := ",".join(name for name in node_names(*configs) if name in overrides):
             lines += _configs_command(f"brokers --entity-name {shlex.quote(broker)}", f"--delete-config {names}")
     if lines:
         yield Instruction("A broker's own value overrides the default, so delete it:", tuple(lines))
@@ -185,11 +192,11 @@ def _deletions(scope: Scope, configs: Sequence[str]) -> Iterator[Instruction]:
 
 def _node_lines(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterator[Instruction]:
     places: dict[tuple[Syntax, str], list[object]] = {}
-    for each in nodes:
-        places.setdefault((each.syntax, each.prefix), []).append(each.where)
+    for node in nodes:
+        places.setdefault((node.syntax, node.prefix), []).append(node.where)
     if not places:
         places[Syntax.PROPERTIES, ""] = ["server.properties"]
-    only_new = " (existing topics keep their replicas)" if DEFAULT_REPLICATION in settings else ""
+    caveat = " (existing topics keep their replicas)" if DEFAULT_REPLICATION in settings else ""
     for (syntax, prefix), where in places.items():
         text, form = _IN_SYNTAX[syntax]
         lines = (
@@ -197,4 +204,4 @@ def _node_lines(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterato
             for name, value in settings.items()
         )
         restart = "" if syntax is Syntax.STRIMZI else ", for every node, then restart"
-        yield Instruction(f"{text.format(_some(where))}{restart}{only_new}:", tuple(lines))
+        yield Instruction(f"{text.format(_some(where))}{restart}{caveat}:", tuple(lines))

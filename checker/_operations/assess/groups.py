@@ -1,4 +1,9 @@
-"""Resolve each topic's settings as Kafka does, and group the topics whose settings are equal."""
+"""Resolves each topic's effective settings as Kafka does, and groups the topics whose settings are equal.
+
+`tidegauge assess` calls `grouped`, and then model-checks each group once. A value comes from --set, the topic, the
+nodes or Kafka's default. If the inputs disagree on a value, that is an error, since a guess could hide a loss.
+`Topic.is_own` says whether a topic sets a value itself, where that is known. ELR is eligible leader replicas (KIP-966).
+"""
 
 from __future__ import annotations
 
@@ -46,8 +51,10 @@ _NO_CONTROLLER: Final = (
 
 @dataclass(slots=True)
 class Group:
-    """Topics with equal settings; none stands for a topic created with the defaults. `assumed` are the defaults of
-    Kafka that were used for any of them."""
+    """Topics with equal settings. An empty list stands for a topic created with the defaults.
+
+    `assumed` has the defaults of Kafka that were used for any topic, and `_scope` says where to change the settings.
+    """
 
     settings: Durability
     topics: list[str] = field(default_factory=list)
@@ -65,48 +72,52 @@ class _Resolved:
 
 
 def overrides_of(texts: Iterable[str]) -> Values:
-    """The settings of `--set`. Raises `UsageError`, which never quotes a value."""
-    found: Values = {}
+    """Parse the arguments of `--set`. Raises `UsageError`, which never quotes a value."""
+    overrides: Values = {}
     for text in texts:
-        given, equals, value = (part.strip() for part in text.partition("="))
+        typed_name, equals, value = (part.strip() for part in text.partition("="))
         if not equals:
             raise UsageError("--set takes NAME=VALUE", instead=f"Write --set {MIN_ISR}=2")
-        name = _ALIASES.get(given, given)
-        known = [*_DEFAULTS, ELR]
-        if name not in known:
-            raise UsageError(f"assess does not model the setting {given!r}", instead=nearest(given, known))
-        setting = Setting(given, value)
-        if _parsed(found.setdefault(name, setting)) != _parsed(setting):
+        name = _ALIASES.get(typed_name, typed_name)
+        known_names = [*_DEFAULTS, ELR]
+        if name not in known_names:
+            raise UsageError(
+                f"assess does not model the setting {typed_name!r}", instead=nearest(typed_name, known_names)
+            )
+        setting = Setting(typed_name, value)
+        if _parsed(overrides.setdefault(name, setting)) != _parsed(setting):
             raise UsageError(f"--set gives {name} two values", instead="Leave out one of them")
-        if given == name:  # the topic's name reaches further than the broker's
-            found[name] = setting
-    return found
+        if typed_name == name:  # the topic's name reaches further than the broker's
+            overrides[name] = setting
+    return overrides
 
 
 def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) -> list[Group]:
-    """The largest group first. Raises `UsageError` where the inputs disagree on a value that matters."""
+    """Return the groups, the largest first. Raises `UsageError` where the inputs disagree on a value that matters."""
     _require_valid(inputs)
     resolver = _Resolver(inputs, overrides, release)
-    shared = set(inputs.notes())
+    common_notes = set(inputs.notes())
     if {file.roles for file in inputs.static} == {"broker"}:
-        shared.add(_NO_CONTROLLER)
+        common_notes.add(_NO_CONTROLLER)
     groups: dict[Durability, Group] = {}
-    earlier: dict[str, tuple[Topic, list[Group]]] = {}
-    topics = sorted([*inputs.topics.items(), *inputs.declared], key=lambda each: each[0])
-    managed = {name for name, topic in inputs.declared if topic._is_resource}
+    first_mentions: dict[str, tuple[Topic, list[Group]]] = {}
+    topics = sorted([*inputs.topics.items(), *inputs.declared], key=lambda pair: pair[0])
+    strimzi_topics = {name for name, topic in inputs.declared if topic._is_resource}
     for name, topic in topics or [("", Topic())]:
-        found = list(resolver.groups(name, topic))
-        if topic.declared and name in earlier:
-            _require_alike(name, topic, found[0], *earlier[name])
-        earlier.setdefault(name, (topic, found))
-        for each in found:
-            group = groups.setdefault(each.settings, Group(each.settings, notes=set(shared), _scope=_scope(inputs)))
-            _place(group._scope, name, topic, is_managed=name in managed)
-            group._scope.capped += each._scope.capped
+        topic_groups = list(resolver.groups(name, topic))
+        if topic.declared and name in first_mentions:
+            _require_alike(name, topic, topic_groups[0], *first_mentions[name])
+        first_mentions.setdefault(name, (topic, topic_groups))
+        for topic_group in topic_groups:
+            group = groups.setdefault(
+                topic_group.settings, Group(topic_group.settings, notes=set(common_notes), _scope=_scope(inputs))
+            )
+            _place(group._scope, name, topic, is_managed=name in strimzi_topics)
+            group._scope.capped += topic_group._scope.capped
             if name and group.topics[-1:] != [name]:
                 group.topics.append(name)
-            group.assumed |= each.assumed
-            group.notes |= each.notes
+            group.assumed |= topic_group.assumed
+            group.notes |= topic_group.notes
     return sorted(groups.values(), key=lambda group: -len(group.topics))
 
 
@@ -117,7 +128,7 @@ def _scope(inputs: Inputs) -> Scope:
 
 
 def _place(scope: Scope, name: str, topic: Topic, is_managed: bool) -> None:
-    """Strimzi would undo a command that changes one of its topics."""
+    """Record where to change the topic. A topic that Strimzi manages gets no command, since Strimzi would undo it."""
     if not name:
         scope.defaults = True
     elif topic.declared:
@@ -136,30 +147,32 @@ class _Resolver:
         self._inherited = cache(partial(_inherited, inputs))
         self._resolved = cache(partial(_resolved, inputs))
         versions = (*inputs.metadata_versions, *inputs.versions)
-        self._old = next((each for each in versions if numbers(each) < _ELR_SINCE), None)
+        self._old = next((version for version in versions if numbers(version) < _ELR_SINCE), None)
         self._defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default and self._old is None))}
 
     def groups(self, name: str, topic: Topic) -> Iterator[Group]:
-        """One for each replication factor that its partitions have, or are moving to."""
+        """Yield a group for each replication factor that the topic's partitions have, or are moving to."""
         notes: set[str] = set()
-        given = {key: setting for key, setting in self._overrides.items() if _reaches(setting, topic, notes)}
-        given |= {ACKS: Setting(ACKS, "all")} if name in _INTERNAL else {}
-        found = {key: given.get(key) or _of_topic(topic, key, self._resolved, notes) for key in TOPIC_SETTINGS}
-        found |= {key: given.get(key) or self._inherited(key) for key in (ACKS, ELR)}
-        factors = [given[REPLICATION]] if REPLICATION in given else list(topic.factors.values())
+        overrides = {key: setting for key, setting in self._overrides.items() if _reaches(setting, topic, notes)}
+        overrides |= {ACKS: Setting(ACKS, "all")} if name in _INTERNAL else {}
+        settings = {key: overrides.get(key) or _of_topic(topic, key, self._resolved, notes) for key in TOPIC_SETTINGS}
+        settings |= {key: overrides.get(key) or self._inherited(key) for key in (ACKS, ELR)}
+        factors = [overrides[REPLICATION]] if REPLICATION in overrides else list(topic.factors.values())
         for factor in factors or (self._inherited(DEFAULT_REPLICATION),):
-            chosen = {REPLICATION: factor, **found}
-            values = {key: _parsed(setting) if setting else self._defaults[key] for key, setting in chosen.items()}
+            all_settings = {REPLICATION: factor, **settings}
+            values = {
+                key: _parsed(setting) if setting else self._defaults[key] for key, setting in all_settings.items()
+            }
             is_guessed = bool(name) and not factors and not topic.declared
             group = Group(_durability(values, self._inputs.is_ephemeral), notes={*notes, *_notes(values, is_guessed)})
-            group.assumed = {key: values[key] for key, setting in chosen.items() if setting is None}
+            group.assumed = {key: values[key] for key, setting in all_settings.items() if setting is None}
             group.assumed |= {REPLICATION: values[REPLICATION]} if is_guessed else {}
             if self._inputs.lacks_storage and not self._inputs.is_ephemeral:
                 group.assumed[STORAGE] = "persistent"
-            self._require_possible(group.settings, factor, found[ELR], is_running=name in self._inputs.topics)
-            if found[ELR] is None:
+            self._require_possible(group.settings, factor, settings[ELR], is_running=name in self._inputs.topics)
+            if settings[ELR] is None:
                 group.notes.update(self._about_elr())
-            if REPLICATION not in given:
+            if REPLICATION not in overrides:
                 _apply_partitions(group, name, topic)
             yield group
 
@@ -176,8 +189,8 @@ class _Resolver:
                 instead=f"Add the other brokers' files, or pass --set {REPLICATION}=N",
             )
         if settings.elr and not self._release.supports_elr:
-            what = f"Kafka {self._release.version} has no eligible leader replicas"
-            raise UsageError(what, where=feature.where if feature else None, instead="They need 4.0 or later")
+            message = f"Kafka {self._release.version} has no eligible leader replicas"
+            raise UsageError(message, where=feature.where if feature else None, instead="They need 4.0 or later")
 
     def _about_elr(self) -> Iterator[str]:
         if self._release.elr_by_default and self._old:
@@ -187,8 +200,8 @@ class _Resolver:
 
 
 def _require_valid(inputs: Inputs) -> None:
-    """Kafka does not start with an invalid value, even one that no topic uses."""
-    for values in (*(each.values for each in inputs.static), *inputs.fragments, *inputs.producers):
+    """Parse every value, since Kafka does not start with an invalid value even if no topic uses it."""
+    for values in (*(node.values for node in inputs.static), *inputs.fragments, *inputs.producers):
         for setting in filter(_is_stated, values.values()):
             _parsed(setting)
 
@@ -198,15 +211,15 @@ def _is_stated(setting: Setting) -> bool:
 
 
 def _require_alike(name: str, topic: Topic, group: Group, other: Topic, others: Sequence[Group]) -> None:
-    """Two files ask for the same topic, or one does and the tools describe it."""
-    if all(each.settings != group.settings for each in others):
-        here = group.settings.as_kafka()
-        there = others[0].settings.as_kafka()
-        key = next(key for key in here | there if here.get(key) != there.get(key))
-        place = other.declared or next((each.where for each in other.factors.values()), None)
+    """Refuse a topic that a file declares with other settings than another file or Kafka's tools show."""
+    if all(earlier_group.settings != group.settings for earlier_group in others):
+        values = group.settings.as_kafka()
+        earlier_values = others[0].settings.as_kafka()
+        key = next(key for key in values | earlier_values if values.get(key) != earlier_values.get(key))
+        place = other.declared or next((factor.where for factor in other.factors.values()), None)
         raise UsageError(
-            f"topic {name} has {key}={here.get(key, _DEFAULTS.get(key))} here, "
-            f"but {there.get(key, _DEFAULTS.get(key))} {f'at {place}' if place else 'according to kafka-configs'}",
+            f"topic {name} has {key}={values.get(key, _DEFAULTS.get(key))} here, "
+            f"but {earlier_values.get(key, _DEFAULTS.get(key))} {f'at {place}' if place else 'according to kafka-configs'}",
             key=key,
             where=topic.declared,
             instead=f"Assess the files separately, or choose with --set {key}=VALUE",
@@ -217,14 +230,14 @@ def _apply_partitions(group: Group, name: str, topic: Topic) -> None:
     """The controller caps min ISR at the replicas of partition 0, for all partitions, and keeps the ELR by that value
     (ReplicationControlManager.getTopicEffectiveMinIsr, 4.3.1, read). Leaders cap it at their own. The lower counts."""
     settings = group.settings
-    first = topic.first_factor
+    cap = topic.first_factor
     if settings.replicas in topic.moving:
         group.notes.add("A partition under reassignment is assessed before it and at its target, but not in between.")
-    if settings.elr and first and first < settings.min_isr and settings.replicas in topic.other_factors:
-        group.settings = replace(settings, min_isr=first)
+    if settings.elr and cap and cap < settings.min_isr and settings.replicas in topic.other_factors:
+        group.settings = replace(settings, min_isr=cap)
         group._scope.capped.append(name)
         group.notes.add(
-            f"The controller caps {MIN_ISR} at {first} where partition 0 has, or is being reassigned to, that many "
+            f"The controller caps {MIN_ISR} at {cap} where partition 0 has, or is being reassigned to, that many "
             "replicas. Raising the setting does not help there: add replicas to partition 0."
         )
 
@@ -252,7 +265,7 @@ def _notes(values: Mapping[str, str], factor_is_guessed: bool) -> Iterable[str]:
 
 
 def _parsed(setting: Setting) -> str:
-    """The value in one spelling. Flushing after several messages guarantees no more than never flushing."""
+    """Return the value in a canonical spelling. Flushing after several messages guarantees no more than never."""
     name = _ALIASES.get(setting.name, setting.name)
     if name == ACKS:
         return setting.choice(("all", "-1", "1", "0")).replace("-1", "all")
@@ -262,67 +275,75 @@ def _parsed(setting: Setting) -> str:
 
 
 def _reaches(override: Setting, topic: Topic, notes: set[str]) -> bool:
-    """A broker's default does not replace a topic's own value. If the value may be either, the weaker one counts."""
+    """Whether a --set applies to the topic. A broker's default does not replace a topic's own value. If the topic's
+    value may be either its own or inherited, the weaker value counts.
+    """
     name = _ALIASES.get(override.name, override.name)
-    shown = topic.factors.values() if name == REPLICATION else [each.get(name) for each in topic.descriptions]
-    is_same = all(_is_stated(each) and _parsed(each) == _parsed(override) for each in shown if each)
+    topic_values = (
+        topic.factors.values() if name == REPLICATION else [description.get(name) for description in topic.descriptions]
+    )
+    is_same = all(_is_stated(setting) and _parsed(setting) == _parsed(override) for setting in topic_values if setting)
     if topic.is_own.get(name) is False or is_same:
         return True
-    reaches = override.name == name or (name == FLUSH and name not in topic.is_own and _parsed(override) != "1")
-    notes.add(f"--set {override.name} {'replaces' if reaches else 'does not change'} the value shown for a topic.")
-    return reaches
+    applies = override.name == name or (name == FLUSH and name not in topic.is_own and _parsed(override) != "1")
+    notes.add(f"--set {override.name} {'replaces' if applies else 'does not change'} the value shown for a topic.")
+    return applies
 
 
-def _of_topic(topic: Topic, name: str, resolved: Callable[[str], _Resolved], notes: set[str]) -> Setting | None:
-    """The tools show the view of one broker. Its value may differ at another, or at the controller, which elects."""
-    shown = _stated(topic.descriptions, name)
+def _of_topic(topic: Topic, name: str, node_values: Callable[[str], _Resolved], notes: set[str]) -> Setting | None:
+    """Return the topic's value, or None for Kafka's default.
+
+    The tools show the view of one broker. An inherited value may differ at another broker, or at the controller, which
+    decides on unclean elections. So those nodes must agree.
+    """
+    topic_value = _stated(topic.descriptions, name)
     if topic.is_own.get(name):
-        return shown
-    nodes = resolved(name)
+        return topic_value
+    nodes = node_values(name)
     is_election = name == UNCLEAN_ELECTION
-    if shown is None:
+    if topic_value is None:
         if is_election or topic.declared or not topic.factors:
             return _agreed(nodes.everywhere)
         # kafka-topics omits only what is at Kafka's default, and no value of these settings is weaker.
-        if any(each and _parsed(each) != _DEFAULTS[name] for each in nodes.everywhere):
+        if any(setting and _parsed(setting) != _DEFAULTS[name] for setting in nodes.everywhere):
             notes.add(f"The nodes' value of {name} is not in effect: kafka-topics does not show it.")
         return None
-    if any(each and _parsed(each) == _parsed(shown) for each in nodes.brokers):
+    if any(setting and _parsed(setting) == _parsed(topic_value) for setting in nodes.brokers):
         _agreed(nodes.everywhere if is_election else nodes.brokers)
     elif is_election and (name in topic.is_own or not nodes.brokers):
-        _agreed([shown, *(each for each in nodes.everywhere if each and each.boolean())])
-    return shown
+        _agreed([topic_value, *(setting for setting in nodes.everywhere if setting and setting.boolean())])
+    return topic_value
 
 
 def _inherited(inputs: Inputs, name: str) -> Setting | None:
-    """The value for a topic that sets none. Every node, or every producer, must arrive at the same one."""
+    """Return the value for a topic that sets none. Every node, or every producer, must arrive at the same value."""
     if name == ELR:  # a cluster that does not list the feature has level 0, and keeps it when upgraded
         return _stated(inputs.features, name) or (Setting(ELR, "0") if inputs.features else None)
     return _agreed(_resolved(inputs, name).everywhere)
 
 
 def _resolved(inputs: Inputs, name: str) -> _Resolved:
-    cluster, shared = (
+    cluster, fragment_values = (
         {key: setting for key in node_names(name) if (setting := _stated(sections, key))}
         for sections in (inputs.cluster, inputs.fragments)
     )
-    files = [Node(each) for each in inputs.producers] if name == ACKS else list(inputs.static)
-    if shared or not files:
+    files = [Node(producer) for producer in inputs.producers] if name == ACKS else list(inputs.static)
+    if fragment_values or not files:
         files.append(Node({}))
     everywhere: dict[str, Setting | None] = {}
     brokers: dict[str, Setting | None] = {}
     for node, file in _paired(inputs.nodes, files):
-        setting = resolve(name, node=node.values, cluster=cluster, static=shared | file.values)
+        setting = resolve(name, node=node.values, cluster=cluster, static=fragment_values | file.values)
         for values in (everywhere,) if file.roles == "controller" else (everywhere, brokers):
             values.setdefault(_parsed(setting) if setting else "", setting)
     return _Resolved(list(everywhere.values()), list(brokers.values()))
 
 
 def _paired(sections: Sequence[Node], files: Sequence[Node]) -> Iterable[tuple[Node, Node]]:
-    """Each node's dynamic settings and its file. Any file may stand in for one that is not given."""
+    """Pair each node's dynamic settings with its file. Any file may stand in for a file that was not given."""
     for section in sections:
-        own = any(file.id == section.id for file in files)
-        yield from ((section, file) for file in files if not own or file.id in (section.id, ""))
+        has_own_file = any(file.id == section.id for file in files)
+        yield from ((section, file) for file in files if not has_own_file or file.id in (section.id, ""))
     for file in files:
         is_template = not file.id and file.roles != "controller"
         if not any(is_template or section.id == file.id for section in sections):
@@ -334,18 +355,18 @@ def _stated(sections: Sequence[Values], name: str) -> Setting | None:
 
 
 def _agreed(candidates: Sequence[Setting | None]) -> Setting | None:
-    """The one value of all candidates; a missing one stands for Kafka's default."""
-    first = next(filter(None, candidates), None)
-    if first is None:
+    """Return the value on which all candidates agree, or raise `UsageError`. None stands for Kafka's default."""
+    reference = next(filter(None, candidates), None)
+    if reference is None:
         return None
-    name = _ALIASES.get(first.name, first.name)
-    for other in candidates:
-        if (value := _parsed(other) if other else _DEFAULTS[name]) != _parsed(first):
-            there = f"at {other.where}" if other else "by default for another node or producer"
+    name = _ALIASES.get(reference.name, reference.name)
+    for candidate in candidates:
+        if (value := _parsed(candidate) if candidate else _DEFAULTS[name]) != _parsed(reference):
+            other_place = f"at {candidate.where}" if candidate else "by default for another node or producer"
             raise UsageError(
-                f"{first.name} is {_parsed(first)} here, but {value} {there}",
+                f"{reference.name} is {_parsed(reference)} here, but {value} {other_place}",
                 key=name,
-                where=first.where,
+                where=reference.where,
                 instead=f"Assess the files separately, or choose with --set {name}=VALUE",
             )
-    return first
+    return reference

@@ -1,6 +1,8 @@
-"""Which variables and settings are known to leave the modelled settings alone. Any other is unclear.
+"""Allowlists of the variables and settings that cannot affect those which `assess` models, such as acks and min ISR.
 
-Source (read): kafka-run-class.sh, the images' scripts that `variables` names, and Strimzi's kafka_run.sh.
+The file readers pass everything else that they find to the checks here. What no list allows goes to `inputs.unclear`,
+which keeps `--require` from passing, while `inputs.note` only informs the user. The lists come from reading
+kafka-run-class.sh, the start scripts of Kafka's images and Strimzi's kafka_run.sh.
 """
 
 from __future__ import annotations
@@ -70,7 +72,7 @@ _OF_METRICS: Final = re.compile(
 #: Kafka's own topics and timers, which are not assessed.
 _INTERNAL: Final = re.compile(r"(?:offsets|transaction|share|rlmm|remote|confluent)\.|unclean.leader.election.interval")
 _PLUGIN: Final = re.compile(r"[^=]*(?:class|classes|class.name|reporters)=(?:.*,)? *+(?!org.apache|kafka|io.strimzi)\w")
-#: The same as leaving it out (SchemaRegistryConfig and KafkaStore, read).
+#: Schema Registry's default, so stating it changes nothing (read in SchemaRegistryConfig and KafkaStore).
 _REGISTRY_DEFAULT: Final = ("SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR", "3")
 _OF_CONFLUENT: Final = re.compile(
     r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"
@@ -79,7 +81,7 @@ _OF_CONFLUENT: Final = re.compile(
 
 
 def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, *, are_properties: bool) -> None:
-    """One of a node. `are_properties` if its image writes the KAFKA_ variables into a file."""
+    """Check an environment variable of a node. With `are_properties`, its image writes KAFKA_ variables to a file."""
     if _JVM_VARIABLE.fullmatch(name):
         if not are_usual_options(text):
             inputs.unclear(where, "these options of the JVM may load code or replace Kafka's arguments")
@@ -92,12 +94,11 @@ def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, 
 
 
 def are_usual_options(text: str) -> bool:
-    """Of a JVM."""
-    return all(_JVM_OPTION.fullmatch(each) for each in text.split() if each not in ("kafkaServer", "\\"))
+    return all(_JVM_OPTION.fullmatch(option) for option in text.split() if option not in ("kafkaServer", "\\"))
 
 
 def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation, is_of_node: bool = True) -> None:
-    """A client's other settings mean what its program makes of them."""
+    """Check a setting that is not modelled. A client may have unknown settings, since its program defines them."""
     if meant(name, (*NODE_SETTINGS, *NOT_OF_NODES)):
         return
     is_known = _OF_CONFLUENT.match(name) if name.startswith("confluent.") else OF_KAFKA.match(name) or not is_of_node
@@ -115,21 +116,21 @@ def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation, i
 
 
 def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
-    """A setting of an application means what that makes of it, but must not name another value for a modelled one."""
+    """Queue an application's setting for `compare_client` if it mentions a modelled setting."""
     if SETTING.search(f"{name}={text}"):
         inputs._of_clients.append((name, text, where))
 
 
 def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
-    """Once all nodes are read."""
+    """Note an application's value that is neither the nodes' default nor acks=all. Call it after reading all nodes."""
     is_isr = re.search(r"(?i)(?:in.?sync.?replicas|min.?isr)$", name)
     key = MIN_ISR if is_isr else DEFAULT_REPLICATION
-    usual = {each.values[key].text for each in inputs.static if key in each.values} or {"1"}
+    harmless_values = {node.values[key].text for node in inputs.static if key in node.values} or {"1"}
     if re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name):
-        usual.add("-1")
+        harmless_values.add("-1")
     elif not is_isr:
-        usual = {"all", "-1"} if name.lower().endswith("acks") else set()
-    if text.strip().lower() in usual:
+        harmless_values = {"all", "-1"} if name.lower().endswith("acks") else set()
+    if text.strip().lower() in harmless_values:
         return
     if _OF_METRICS.match(name) and not SETTING.search(text):
         inputs.note(where, "a tool's own topics for metrics are not assessed")
@@ -140,13 +141,13 @@ def compare_client(inputs: Inputs, name: str, text: str, where: SourceLocation) 
 
 
 def check_grace(inputs: Inputs, period: Tree) -> None:
-    """A node is killed after it. Compose's default is ten seconds."""
-    if found := re.fullmatch(r"(0)[a-z]*|[1-9]s?|\d{1,4}ms", period.text or ""):
-        (inputs.unclear if found[1] else inputs.note)(period.where, _STOPS)
+    """Note a grace period so short that a stopping node may be killed. Compose's default is ten seconds."""
+    if match := re.fullmatch(r"(0)[a-z]*|[1-9]s?|\d{1,4}ms", period.text or ""):
+        (inputs.unclear if match[1] else inputs.note)(period.where, _STOPS)
 
 
 def note_image(inputs: Inputs, image: str, where: SourceLocation) -> None:
-    """No file shows what a tag holds either, so pinning or mirroring an image is no reason to stop."""
+    """Note a pinned, mirrored or retagged image. It is no reason to stop, since no file shows what any tag holds."""
     if re.search(
         r":[^/@]+@|kafka:[\d.]+-(?!kafka|debian|rc)|^(?!(?:docker|quay)\.io/[^/]+/[^/]+$)[^/]*[/}][^/]+/", image
     ):

@@ -1,8 +1,8 @@
-"""Read what operators have: properties files, the output of kafka-topics, kafka-configs and kafka-features, and
-through their own modules Strimzi's resources, Compose files and env files.
+"""Reads the files given to `tidegauge assess`, and collects their settings in an `Inputs`.
 
-The files hold passwords. Only the modelled settings are kept, and no error quotes a file.
-Formats: TopicCommand, ConfigCommand and FeatureCommand (4.3.1, read).
+Properties files and the output of kafka-topics, kafka-configs and kafka-features are parsed here. Strimzi's resources,
+Compose files and env files go to their own modules. The files hold passwords, so only the modelled settings are kept,
+and no error quotes a file. The tools' formats were read in TopicCommand, ConfigCommand and FeatureCommand of 4.3.1.
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ _IS_OUTPUT: Final = re.compile(r"(?m)^[ \t]*(?:Topic:|Feature: |(?:Dynamic|All|D
 
 
 def read_inputs(files: Sequence[Path]) -> Inputs:
-    """Each file is recognised by its content. Raises `UsageError` with file and line."""
+    """Read the files, recognising each format by its content. Raises `UsageError` with file and line."""
     inputs = Inputs()
     project = compose.Project(inputs)
     resources = []
@@ -80,73 +80,75 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         text = decode_text(content, str(file), fallback="latin-1")
         # Other formats may quote the tools, or have a key `Topic`.
         is_output = _IS_OUTPUT.match(next(_lines(text, ""), ("",))[0])
-        other = None if is_output else other_format(text[:SIZE_LIMIT], str(file))
-        if (other is None or other.name == UNKNOWN) and _IS_OUTPUT.search(text):
+        file_format = None if is_output else other_format(text[:SIZE_LIMIT], str(file))
+        if (file_format is None or file_format.name == UNKNOWN) and _IS_OUTPUT.search(text):
             _read_output(inputs, text, str(file))
-        elif other is None:
+        elif file_format is None:
             _read_properties(inputs, content, str(file))
-        elif other.name == ENV:
+        elif file_format.name == ENV:
             env_files[file] = text
         else:
-            resources += _read_tree(inputs, project, text, other)
+            resources += _read_tree(inputs, project, text, file_format)
     for file, text in env_files.items():
         if file.resolve() not in project.env_files:
             variables.read_env_file(inputs, text, str(file))
     strimzi.read_resources(inputs, resources)
     inputs.brokers = 0 if inputs.nodes else inputs.brokers + project.brokers(len(inputs.static))
-    for each in inputs._of_clients:
-        compare_client(inputs, *each)
+    for client_setting in inputs._of_clients:
+        compare_client(inputs, *client_setting)
     for node in inputs.nodes:
         _require_kraft(node.values)
     return inputs
 
 
 def _read_tree(inputs: Inputs, project: compose.Project, text: str, other: Format) -> list[yaml_tree.Tree]:
-    """Returns Strimzi's resources, which refer to those of other files."""
-    is_general = other.name in (YAML, JSON)
+    """Read a Compose file at once, but return Strimzi's resources for later, since they refer to other files."""
+    is_generic = other.name in (YAML, JSON)
     try:
         documents = yaml_tree.documents(text, other.where.file) if other.is_tree else []
     except UsageError as error:
-        raise with_commands(error if is_general else other.refusal("assess", INSTEAD)) from None
+        raise with_commands(error if is_generic else other.refusal("assess", INSTEAD)) from None
     if any(map(strimzi.is_kubernetes, documents)):
-        merged = yaml_tree.documents(text, other.where.file, as_kubectl=True) if "<<" in text else documents
-        return strimzi.resources(inputs, merged)
-    if documents and all(map(compose.is_compose, documents)) and (is_general or compose.has_images(documents[0])):
+        merged_documents = yaml_tree.documents(text, other.where.file, as_kubectl=True) if "<<" in text else documents
+        return strimzi.resources(inputs, merged_documents)
+    if documents and all(map(compose.is_compose, documents)) and (is_generic or compose.has_images(documents[0])):
         for document in documents:
             project.read(document)
         return []
-    what = f"this is {other.name}, but neither Strimzi's resources nor a Compose file"
+    message = f"this is {other.name}, but neither Strimzi's resources nor a Compose file"
     raise with_commands(
-        UsageError(what, where=other.where, instead=INSTEAD) if is_general else other.refusal("assess", INSTEAD)
+        UsageError(message, where=other.where, instead=INSTEAD) if is_generic else other.refusal("assess", INSTEAD)
     )
 
 
 def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     if len(content) > SIZE_LIMIT:
         raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
-    relevant = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
-    text = as_kafka_reads(content, file, relevant)
-    ignored = list(ignored_lines(text, file, relevant))
-    for where, cause in ignored:
+    relevant_keys = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
+    text = as_kafka_reads(content, file, relevant_keys)
+    ineffective_lines = list(ignored_lines(text, file, relevant_keys))
+    for where, cause in ineffective_lines:
         inputs.note(where, cause)
-    wanted = {*NODE_SETTINGS, ACKS, *_OTHER_ACKS, *_ELSEWHERE, *_OF_NODES, *_OF_CLIENTS, *_OF_EITHER, *NOT_MODELLED}
-    found = parse_properties(text, file, wanted)
-    if not found:
-        where, why = ignored[0] if ignored else (SourceLocation(file, 1), "")
-        what = "this file has no Kafka setting that assess knows"
-        raise with_commands(UsageError(what, where=where, why=why, instead=INSTEAD))
-    _require_kraft(found)
-    is_node = any(name in found for name in _OF_NODES)
-    has_defaults = is_node or any(name in found for name in NODE_SETTINGS)
-    for entry in (each for each in entries_of(text, file) if each.key != "export"):  # a shell's line has no effect
+    known_keys = {*NODE_SETTINGS, ACKS, *_OTHER_ACKS, *_ELSEWHERE, *_OF_NODES, *_OF_CLIENTS, *_OF_EITHER, *NOT_MODELLED}
+    settings = parse_properties(text, file, known_keys)
+    if not settings:
+        where, why = ineffective_lines[0] if ineffective_lines else (SourceLocation(file, 1), "")
+        message = "this file has no Kafka setting that assess knows"
+        raise with_commands(UsageError(message, where=where, why=why, instead=INSTEAD))
+    _require_kraft(settings)
+    is_node = any(name in settings for name in _OF_NODES)
+    has_defaults = is_node or any(name in settings for name in NODE_SETTINGS)
+    for entry in (
+        parsed_entry for parsed_entry in entries_of(text, file) if parsed_entry.key != "export"
+    ):  # a shell's line has no effect
         where = SourceLocation(file, entry.line)
         check_setting(inputs, entry.key, entry.value, where, has_defaults)
-        if entry.key in LOG_SETTINGS and any(re.match(r"/tmp(?:/|$)", normal(each)) for each in entry.value.split(",")):
+        if entry.key in LOG_SETTINGS and any(re.match(r"/tmp(?:/|$)", normal(path)) for path in entry.value.split(",")):
             inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
-    if other := next((found[name] for name in _OTHER_ACKS if name in found), None):
+    if acks_alias := next((settings[name] for name in _OTHER_ACKS if name in settings), None):
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
-        raise UsageError(f"assess reads {ACKS}, but not {other.name}", where=other.where, instead=instead)
-    is_client = not is_node and any(name in found for name in _OF_CLIENTS)
+        raise UsageError(f"assess reads {ACKS}, but not {acks_alias.name}", where=acks_alias.where, instead=instead)
+    is_client = not is_node and any(name in settings for name in _OF_CLIENTS)
     misplaced_keys: tuple[str, ...] = ()
     owner = "broker or producer"
     if is_node:
@@ -156,21 +158,23 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         misplaced_keys = NODE_SETTINGS
         owner = "a producer's"
     for name in (*_ELSEWHERE, *misplaced_keys):
-        if name in found:
+        if name in settings:
             instead = f"Remove it; if the value is in effect by other means, pass --set {name}=VALUE"
-            raise UsageError(f"{name} has no effect in {owner} properties", where=found[name].where, instead=instead)
-    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _text(found, ACKS)):
+            raise UsageError(f"{name} has no effect in {owner} properties", where=settings[name].where, instead=instead)
+    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _text(settings, ACKS)):
         raise UsageError(
-            "Kafka's producer rejects this acks", where=found[ACKS].where, instead="Write all in lower case"
+            "Kafka's producer rejects this acks", where=settings[ACKS].where, instead="Write all in lower case"
         )
-    inputs.not_modelled.update(name for name in found if name in NOT_MODELLED)
-    values = {name: setting for name, setting in found.items() if name in (*NODE_SETTINGS, ACKS)}
+    inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
+    values = {name: setting for name, setting in settings.items() if name in (*NODE_SETTINGS, ACKS)}
     if is_node or values.keys() - {ACKS}:
         inputs._origins.append(Origin(Syntax.PROPERTIES, SourceLocation(file, 0)))
     if is_client or ACKS in values:
         inputs._producer_files.append(file)
     if is_node:
-        inputs.static.append(Node(values, _text(found, "node.id") or _text(found, "broker.id"), _text(found, _ROLES)))
+        inputs.static.append(
+            Node(values, _text(settings, "node.id") or _text(settings, "broker.id"), _text(settings, _ROLES))
+        )
     else:
         (inputs.producers if is_client else inputs.fragments).append(values)
 
@@ -185,85 +189,86 @@ def _text(values: Values, name: str) -> str:
 
 
 def _read_output(inputs: Inputs, text: str, file: str) -> None:
+    """Parse the tools' output line by line. An entry of kafka-configs belongs to the last section heading above it."""
     section: Values | None = None
     topic = None
     broker = ""
     is_dynamic = False
-    counts: dict[str, tuple[int, SourceLocation]] = {}
-    listed: defaultdict[str, set[str]] = defaultdict(set)
+    partition_counts: dict[str, tuple[int, SourceLocation]] = {}
+    listed_partitions: defaultdict[str, set[str]] = defaultdict(set)
     for line, where in _lines(text, file):
         if line.startswith(("Topic:", "Feature:")) and line.count("Topic:") + line.count("Feature:") > 1:
             raise UsageError("several lines are joined here", where=where, instead="Keep the tool's line breaks")
-        if found := _PARTITION.fullmatch(line):
-            _partition(inputs, found, where)
-            listed[found[1]].add(found[2])
-        elif found := _TOPIC.fullmatch(line):
-            _topic(inputs, found, where)
+        if match := _PARTITION.fullmatch(line):
+            _partition(inputs, match, where)
+            listed_partitions[match[1]].add(match[2])
+        elif match := _TOPIC.fullmatch(line):
+            _topic(inputs, match, where)
             section = None
-            counts[found[1]] = (int(found[2]), where)
-        elif found := _SECTION.fullmatch(line):
-            section = _section(inputs, found[1] or found[3], found[2], where)
-            topic = inputs.topics[found[2]] if found[1] == "topic" else None
+            partition_counts[match[1]] = (int(match[2]), where)
+        elif match := _SECTION.fullmatch(line):
+            section = _section(inputs, match[1] or match[3], match[2], where)
+            topic = inputs.topics[match[2]] if match[1] == "topic" else None
             is_dynamic = line.startswith("Dynamic")
-            broker = found[2] if found[1] in ("broker", "brokers") else ""
-        elif found := _FEATURE.fullmatch(line):
-            inputs.features.append({found[1]: Setting(found[1], found[2], where)})
-        elif section is not None and (found := _ENTRY.fullmatch(line)):
+            broker = match[2] if match[1] in ("broker", "brokers") else ""
+        elif match := _FEATURE.fullmatch(line):
+            inputs.features.append({match[1]: Setting(match[1], match[2], where)})
+        elif section is not None and (match := _ENTRY.fullmatch(line)):
             if topic or broker or section is next(reversed(inputs.cluster), None):  # not a group's or a logger's
-                is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", found[3])
-                _keep(inputs, section, Setting(found[1], found[2], where), is_default)
-            if topic and found[1] in section:
-                topic.is_own[found[1]] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in found[3]
-            if broker and found[1] in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{found[1]}=" in found[3]):
-                inputs._per_broker.setdefault(broker, set()).add(found[1])
+                is_default = not is_dynamic and not re.search("(?:DYNAMIC|STATIC)_", match[3])
+                _keep(inputs, section, Setting(match[1], match[2], where), is_default)
+            if topic and match[1] in section:
+                topic.is_own[match[1]] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in match[3]
+            if broker and match[1] in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{match[1]}=" in match[3]):
+                inputs._per_broker.setdefault(broker, set()).add(match[1])
         else:
-            what = "this line is not output of kafka-topics, kafka-configs or kafka-features"
-            raise UsageError(what, where=where, instead="Remove it; properties go in a file of their own")
-    for name, (count, where) in counts.items():
-        if len(listed[name] | {"0"}) < count:  # a topic's own line stands for partition 0
-            remark = inputs.unclear if listed[name] else inputs.note  # --topics-with-overrides lists none
+            message = "this line is not output of kafka-topics, kafka-configs or kafka-features"
+            raise UsageError(message, where=where, instead="Remove it; properties go in a file of their own")
+    for name, (count, where) in partition_counts.items():
+        if len(listed_partitions[name] | {"0"}) < count:  # a topic's own line stands for partition 0
+            remark = inputs.unclear if listed_partitions[name] else inputs.note  # --topics-with-overrides lists none
             remark(where, "some partitions of this topic are not listed, and may have fewer replicas")
 
 
 def _lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]]:
-    """Without blank lines, comments, and what kafka-configs prints about users and quotas."""
+    """Yield the lines, without blank lines, comments, and what kafka-configs prints about users and quotas."""
     for number, line in enumerate(map(str.strip, text.split("\n")), start=1):
         if line and not line.startswith(("#", "Quota configs for ", "SCRAM credential configs for ")):
             yield line, SourceLocation(file, number)
 
 
-def _topic(inputs: Inputs, found: re.Match[str], where: SourceLocation) -> None:
-    topic = inputs.topics.setdefault(found[1], Topic())
-    factor = Setting(REPLICATION, found[3], where)
+def _topic(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
+    topic = inputs.topics.setdefault(match[1], Topic())
+    factor = Setting(REPLICATION, match[3], where)
     topic.factors.setdefault(factor.integer(), factor)
     topic.descriptions.append({})
-    for pair in found[4].partition("MarkedForDeletion:")[0].split(","):
+    for pair in match[4].partition("MarkedForDeletion:")[0].split(","):
         name, _, value = pair.partition("=")
         _keep(inputs, topic.descriptions[-1], Setting(name.strip(), value, where))
 
 
-def _partition(inputs: Inputs, found: re.Match[str], where: SourceLocation) -> None:
-    """The topic's own line has the replication factor of its first partition only."""
-    if found[1] not in inputs.topics:
+def _partition(inputs: Inputs, match: re.Match[str], where: SourceLocation) -> None:
+    """Record the replication factor before and after any reassignment. The topic's line covers only partition 0."""
+    if match[1] not in inputs.topics:
         instead = "Run kafka-topics --describe without a filter such as --under-replicated-partitions"
         raise UsageError("this partition comes without its topic's settings", where=where, instead=instead)
-    topic = inputs.topics[found[1]]
-    replicas = set(found[3].split(",")) - {""}
+    topic = inputs.topics[match[1]]
+    replicas = set(match[3].split(",")) - {""}
 
     def count_without(word: str) -> int:
-        ids = re.search(rf"{word} Replicas: ?{_IDS}", found[4])
+        ids = re.search(rf"{word} Replicas: ?{_IDS}", match[4])
         return len(replicas - set(ids[1].split(","))) if ids else len(replicas)
 
-    before = count_without("Adding")
-    target = count_without("Removing")
-    for count in (before, target):
+    old_factor = count_without("Adding")
+    new_factor = count_without("Removing")
+    for count in (old_factor, new_factor):
         topic.factors.setdefault(count, Setting(REPLICATION, str(count), where))
-    if min(before, target) < len(replicas):
-        topic.moving |= {before, target}
-    if found[2] == "0":
-        topic.first_factor = target
+    if min(old_factor, new_factor) < len(replicas):
+        topic.moving |= {old_factor, new_factor}
+    if match[2] == "0":
+        topic.first_factor = new_factor
     else:
-        topic.other_factors |= {before, target}
+        topic.other_factors |= {old_factor, new_factor}
 
 
 def _section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Values:
@@ -283,9 +288,9 @@ def _keep(inputs: Inputs, values: Values, setting: Setting, is_default: bool = F
     if setting.text == "null":
         return
     # With --all, Confluent Server lists hundreds of its own defaults.
-    of_confluent = ".placement." in setting.name or (setting.name.startswith("confluent.") and not is_default)
-    matters = setting.name in (*LOG_SETTINGS, _SHUTDOWN) or of_confluent or not OF_KAFKA.match(setting.name)
-    if setting.text and setting.where and matters:
+    is_confluent = ".placement." in setting.name or (setting.name.startswith("confluent.") and not is_default)
+    needs_check = setting.name in (*LOG_SETTINGS, _SHUTDOWN) or is_confluent or not OF_KAFKA.match(setting.name)
+    if setting.text and setting.where and needs_check:
         check_setting(inputs, setting.name, setting.text, setting.where)
     if setting.name in NOT_MODELLED:
         inputs.not_modelled.add(setting.name)

@@ -1,4 +1,8 @@
-"""What is mounted in a Compose service: whether it can replace the image's files, and whether it keeps the log."""
+"""Reads the mounts of a Compose service for `compose.py`.
+
+A mount matters to `assess` in two ways: it may replace the image's configuration or scripts, and it decides whether
+Kafka's log survives a restart. A doubtful mount goes to `inputs.unclear`, which keeps `--require` from passing.
+"""
 
 from __future__ import annotations
 
@@ -40,17 +44,19 @@ class Mount:
     name: str = ""
 
     def overlaps(self, other: Mount) -> bool:
-        for one, two in ((self, other), (other, self)):  # without a name, Docker knows a volume as PROJECT_KEY
-            if one.name and (one.name == two.name if two.name else two.is_new and one.name.endswith(f"_{two.source}")):
+        for left, right in ((self, other), (other, self)):  # without a name, Docker knows a volume as PROJECT_KEY
+            if left.name and (
+                left.name == right.name if right.name else right.is_new and left.name.endswith(f"_{right.source}")
+            ):
                 return True
-        first, second = sorted((f"{self.source}/", f"{other.source}/"))
-        return bool(self.source and other.source) and self.kind == other.kind and second.startswith(first)
+        outer_path, inner_path = sorted((f"{self.source}/", f"{other.source}/"))
+        return bool(self.source and other.source) and self.kind == other.kind and inner_path.startswith(outer_path)
 
 
 def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
-    """An entry of a service's volumes, tmpfs, configs or secrets."""
+    """Parse an entry under `key`, which is a service's volumes, tmpfs, configs or secrets."""
     if entry.pairs is not None:
-        kind, source, target = (entry[each].text or "" for each in ("type", "source", "target"))
+        kind, source, target = (entry[field_name].text or "" for field_name in ("type", "source", "target"))
     else:
         text = re.sub(r"^[A-Za-z]:(?=[\\/].*:/)", ".", entry.text or "")  # a drive of Windows
         text = re.sub(r"\$\{(\w*+)[^{}]*\}", r"$\1", text)
@@ -80,6 +86,7 @@ def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
 
 
 def _named(name: str, volume: Tree) -> tuple[str, str]:
+    """Return the real kind and source of a volume, whose driver options may make it a tmpfs or a bind mount."""
     options = volume["driver_opts"]
     if options["type"].text in ("tmpfs", "ramfs"):
         return "tmpfs", name
@@ -91,20 +98,24 @@ def _named(name: str, volume: Tree) -> tuple[str, str]:
 
 
 def check_targets(inputs: Inputs, mounts: Sequence[Mount], logs: Sequence[str], shared: Collection[str]) -> None:
-    """Of one of Kafka's images. A new volume is filled from the image, unless it is `shared` with another service."""
-    for each in mounts:
-        is_own = each.is_new and each.source not in shared
-        is_inert = not _OF_IMAGES.fullmatch(each.target) or _INERT.fullmatch(each.target) or each.target in logs
-        if each.target in ("/bitnami", "/bitnami/kafka"):  # the usual place for the log, but also of config/
-            inner = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(each.target)
-            is_inert = each.source not in shared and not is_file(each.where, f"{each.source}/{inner}")
-        is_inert = is_inert and (each.kind == "tmpfs" or not each.target.startswith(tuple(f"{log}/" for log in logs)))
-        if is_placeholder(each.target) or not (is_own or is_inert):
-            inputs.unclear(each.where, "this mount may hold a configuration or a script that overrides the variables")
+    """Note the mounts that may replace files of a Kafka image. A new volume is safe, since Docker fills it from the
+    image, unless it is `shared` with another service.
+    """
+    for mount in mounts:
+        is_private = mount.is_new and mount.source not in shared
+        is_harmless = not _OF_IMAGES.fullmatch(mount.target) or _INERT.fullmatch(mount.target) or mount.target in logs
+        if mount.target in ("/bitnami", "/bitnami/kafka"):  # the usual place for the log, but also of config/
+            config_path = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(mount.target)
+            is_harmless = mount.source not in shared and not is_file(mount.where, f"{mount.source}/{config_path}")
+        is_harmless = is_harmless and (
+            mount.kind == "tmpfs" or not mount.target.startswith(tuple(f"{log}/" for log in logs))
+        )
+        if is_placeholder(mount.target) or not (is_private or is_harmless):
+            inputs.unclear(mount.where, "this mount may hold a configuration or a script that overrides the variables")
 
 
 def is_file(where: SourceLocation, name: str) -> bool:
-    """`name` is relative to the file that has it."""
+    """Whether `name` is a file, relative to the folder of the file that mentions it."""
     try:
         return (Path(where.file).parent / name).is_file()
     except OSError:  # its message quotes the name
@@ -112,25 +123,26 @@ def is_file(where: SourceLocation, name: str) -> bool:
 
 
 def holders(mounts: Sequence[Mount], logs: Sequence[str], where: SourceLocation) -> Iterator[Mount]:
-    """The innermost mount above each directory, and any within it. Of two on one target, the later counts."""
+    """Yield the innermost mount above each log directory, and any within it. Of two on one target, the later counts."""
     container = Mount("volume", "", "/", where), Mount("tmpfs", "", "/dev", where)
-    by_target = {PurePosixPath(each.target): each for each in (*container, *mounts)}
-    for log in (PurePosixPath("/", each) for each in logs):
-        yield next(by_target[each] for each in (log, *log.parents) if each in by_target)
-        yield from (each for target, each in by_target.items() if log in target.parents)
+    by_target = {PurePosixPath(mount.target): mount for mount in (*container, *mounts)}
+    for log in (PurePosixPath("/", path) for path in logs):
+        yield next(by_target[folder] for folder in (log, *log.parents) if folder in by_target)
+        yield from (mount for target, mount in by_target.items() if log in target.parents)
 
 
 def read_storage(inputs: Inputs, logs: Sequence[Mount], metadata: Sequence[Mount], where: SourceLocation) -> None:
-    for each in logs:
-        if each.kind == "tmpfs":
+    """Record whether the mounts that hold a node's logs and metadata outlast a restart."""
+    for mount in logs:
+        if mount.kind == "tmpfs":
             inputs.is_ephemeral = True
-            inputs.note(each.where, "the log is in memory, so any stop may lose all of it")
-        elif each.kind == "volume" and not each.source:
+            inputs.note(mount.where, "the log is in memory, so any stop may lose all of it")
+        elif mount.kind == "volume" and not mount.source:
             inputs.lacks_storage = True
             inputs.note(where, "no volume is known to hold the log; removing the container loses it")
-    for each in (*logs, *metadata):
-        of_host = each.source if each.kind == "bind" and each.source.startswith(("/", "..")) else ""
-        if not each.kind or (each.kind == "tmpfs" and each not in logs) or VOLATILE.search(of_host):
-            inputs.unclear(each.where, "a log or the cluster's metadata is on storage that may not outlast a restart")
-        elif of_host:
-            inputs.note(each.where, "this directory of the host is assumed to keep its data")
+    for mount in (*logs, *metadata):
+        host_path = mount.source if mount.kind == "bind" and mount.source.startswith(("/", "..")) else ""
+        if not mount.kind or (mount.kind == "tmpfs" and mount not in logs) or VOLATILE.search(host_path):
+            inputs.unclear(mount.where, "a log or the cluster's metadata is on storage that may not outlast a restart")
+        elif host_path:
+            inputs.note(mount.where, "this directory of the host is assumed to keep its data")

@@ -1,4 +1,4 @@
-"""What to do instead of giving `assess` a file that it cannot read."""
+"""The errors with which `assess` refuses an input. Each shows commands that the user can run instead."""
 
 from __future__ import annotations
 
@@ -23,18 +23,18 @@ Without one:
 
 
 def with_commands(error: UsageError) -> UsageError:
-    """The error, with a note that the command line prints unwrapped."""
+    """Attach the commands as a note, which the command line prints unwrapped, and return the error."""
     error.add_note(_COMMANDS)
     return error
 
 
-def not_understood(unclear: Sequence[str]) -> UsageError:
-    what = "--require passes only if all that could change a modelled setting is understood"
-    return with_commands(UsageError(what, why=" ".join(unclear), instead=INSTEAD))
+def not_understood(unclear_notes: Sequence[str]) -> UsageError:
+    message = "--require passes only if all that could change a modelled setting is understood"
+    return with_commands(UsageError(message, why=" ".join(unclear_notes), instead=INSTEAD))
 
 
 def in_zookeeper_mode(where: SourceLocation | None) -> UsageError:
-    what = "this broker runs in ZooKeeper mode, and assess models KRaft"
-    error = UsageError(what, where=where, instead="The specs in brokers/ model ZooKeeper mode")
+    message = "this broker runs in ZooKeeper mode, and assess models KRaft"
+    error = UsageError(message, where=where, instead="The specs in brokers/ model ZooKeeper mode")
     error.add_note(f"For the same settings after a migration to KRaft:\n{_STATED}")
     return error

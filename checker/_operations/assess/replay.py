@@ -1,7 +1,8 @@
-"""Counterexamples without a search: stored runs, lifted to the protocol's number of replicas.
+"""Finds counterexamples for `decide.py` without a search, by replaying runs that are known to lose data.
 
-The runs are hints. A result is always a trace that the evaluator has replayed on the protocol itself. It need not be a
-shortest one, and finding none says nothing.
+A run is a list of steps as text, which starts with replica A as the leader. It is adapted to the protocol's number of
+replicas, and steps that are not enabled are skipped. So a run is only a hint, and a result is always a real trace of
+the protocol itself. The trace need not be the shortest, and finding none says nothing.
 """
 
 from __future__ import annotations
@@ -20,50 +21,55 @@ from tidegauge.checker._operations.assess.settings import LOSS
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.language.protocol import Protocol
 
-#: Runs begin in the initial state in which A leads. `losses.txt` explains this mark.
+#: A run is tried only if the protocol has the action of every step that starts with this mark.
 _NEEDED: Final = "!"
 
 
 @dataclass(frozen=True, slots=True)
 class Loss:
-    """A counterexample as plain data. `document` is that of its file, if it has been made."""
+    """A counterexample as plain data, for the cache. `document` is the content of its trace file, once that is made."""
 
     invariant: str
     run: Run
     document: Mapping[str, Any] | None = None
 
     def trace_in(self, protocol: Protocol) -> Trace:
-        (invariant,) = (each for each in protocol.invariants if each.name == self.invariant)
+        (invariant,) = (candidate for candidate in protocol.invariants if candidate.name == self.invariant)
         return compact.replayed({"steps": list(self.run)}, protocol, invariant)
 
 
 @cache
 def stored_runs() -> tuple[Run, ...]:
-    """Those of `losses.txt`, then the shipped counterexamples of the releases."""
+    """Return the runs of `losses.txt`, and then the shipped counterexamples of Kafka's releases."""
     blocks = Path(__file__).with_name("losses.txt").read_text(encoding="utf-8").split("\n\n")
     runs = [tuple(line for line in block.splitlines() if not line.startswith("#")) for block in blocks]
-    shipped = sorted(counterexamples_folder().glob(f"releases-*-{LOSS}.json"))
-    runs += [tuple(json.loads(path.read_bytes())["steps"]) for path in shipped]
+    shipped_files = sorted(counterexamples_folder().glob(f"releases-*-{LOSS}.json"))
+    runs += [tuple(json.loads(path.read_bytes())["steps"]) for path in shipped_files]
     return tuple(dict.fromkeys(filter(None, runs)))
 
 
 def steps_of(runs: Iterable[Run], replicas: int) -> set[str]:
-    """Those that `replayed` may try."""
-    return {text for run in runs for each in _recast(run, replicas) for text in each}
+    """Return every step that `replayed` may try."""
+    return {text for run in runs for adapted_run in _recast(run, replicas) for text in adapted_run}
 
 
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:
-    """A counterexample of the first invariant that has one at the end of a run, without needless steps."""
+    """Return a counterexample of the first invariant that is false at the end of a run, without needless steps."""
     replayer = Replayer(protocol)
     actions = {_NEEDED + step.action for step in protocol.steps}
-    usable = [run for run in runs if all(text.partition("(")[0] in actions for text in run if text[0] == _NEEDED)]
+    usable_runs = [run for run in runs if all(text.partition("(")[0] in actions for text in run if text[0] == _NEEDED)]
     for invariant in protocol.invariants:
-        ends = ([*replayer.follow(each, skips=True)][-1] for run in usable for each in _recast(run, replicas))
-        for trace in replayer.met(ends, [invariant]):
+        run_ends = (
+            [*replayer.follow(adapted_run, skips=True)][-1]
+            for run in usable_runs
+            for adapted_run in _recast(run, replicas)
+        )
+        for trace in replayer.met(run_ends, [invariant]):
             return without_needless_steps(trace)
     return None
 
 
 def _recast(run: Run, replicas: int) -> Iterator[Run]:
+    # raises once the time limit has passed
     want_time()
     return recast(tuple(text.lstrip(_NEEDED) for text in run), replicas)

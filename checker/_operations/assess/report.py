@@ -1,4 +1,9 @@
-"""The report of `assess`: a plan and then a summary or the details, the same as HTML, and the JSON document."""
+"""Presents the result of `tidegauge assess` as terminal text, as HTML pages and as JSON.
+
+A report opens with the plan, which is the ranked advice to the operator, and goes on to each group of topics. A group
+has a cell (a verdict with its evidence) for each failure scenario: in `_released` for Kafka as released, and in `cells`
+with the known bugs fixed. `answer._loss` is a cell's counterexample, if it has any.
+"""
 
 from __future__ import annotations
 
@@ -54,8 +59,8 @@ _GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INC
 
 
 def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bool = True) -> Iterator[Line]:
-    """The whole report. The short one has the same notes and conclusions."""
-    notes = [each for text in _input_notes(found) for each in wrapped(text, width, Style.WARNING)]
+    """Yield the terminal report. Without `_verbose`, the plan is shortened and a summary replaces the details."""
+    notes = [note_line for text in _input_notes(found) for note_line in wrapped(text, width, Style.WARNING)]
     if notes:
         yield from (*notes, BLANK)
     yield from plan_lines(found, width, is_whole=_verbose)
@@ -65,65 +70,65 @@ def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bo
         yield from wrapped(text, width, STYLE_OF[verdict])
 
 
-def _summary(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
-    for result in worst_first(found):
+def _summary(assessment: Assessment, stored: Stored, width: int) -> Iterator[Line]:
+    for result in worst_first(assessment):
         yield from wrapped(_heading(result), width, Style.HEADING)
         yield from hanging("- ", ", ".join(_given(result)), width)
         for text, style in verdict_texts(result):
             yield from hanging("- ", text, width, style)
-    yield from wrapped(f"Known bugs of Kafka {found.release.checked}", width, Style.HEADING)
-    for text in bug_texts(found):
+    yield from wrapped(f"Known bugs of Kafka {assessment.release.checked}", width, Style.HEADING)
+    for text in bug_texts(assessment):
         yield from hanging("- ", text, width)
     yield from wrapped(ASSUMPTIONS, width)
-    lost = _lost(found, stored)
-    where = f" Counterexamples are in {_folder(lost)}." if lost else ""
-    yield from wrapped(f"--verbose adds commands and evidence.{where}", width, Style.FAINT)
+    losses = _lost(assessment, stored)
+    folder_hint = f" Counterexamples are in {_folder(losses)}." if losses else ""
+    yield from wrapped(f"--verbose adds commands and evidence.{folder_hint}", width, Style.FAINT)
 
 
-def _lost(found: Assessment, stored: Stored) -> list[tuple[Cell, Path]]:
-    cells = (cell for each in worst_first(found) for cell in (*each._released, *each.all_cells))
+def _lost(assessment: Assessment, stored: Stored) -> list[tuple[Cell, Path]]:
+    cells = (cell for result in worst_first(assessment) for cell in (*result._released, *result.all_cells))
     return [(cell, path) for cell in cells if (path := _path(cell.answer, stored))]
 
 
-def _folder(lost: list[tuple[Cell, Path]]) -> Path:
-    return min((path.parent for _, path in lost), key=lambda each: len(each.parts))
+def _folder(losses: list[tuple[Cell, Path]]) -> Path:
+    return min((path.parent for _, path in losses), key=lambda folder: len(folder.parts))
 
 
-def _details(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
-    yield from wrapped(_title(found), width, Style.HEADING)
-    yield from table_lines(found, width)
+def _details(assessment: Assessment, stored: Stored, width: int) -> Iterator[Line]:
+    yield from wrapped(_title(assessment), width, Style.HEADING)
+    yield from table_lines(assessment, width)
     yield BLANK
     for label, text in _LEGEND:
         yield from labelled(label, text, width)
-    for result in worst_first(found):
+    for result in worst_first(assessment):
         yield BLANK
-        yield from _group_lines(found, result, width)
-    if lost := _lost(found, stored):
+        yield from _group_lines(assessment, result, width)
+    if losses := _lost(assessment, stored):
         yield BLANK
-        yield line(f"Counterexamples are in {_folder(lost)}. To print the first:", Style.HEADING)
-        yield line(f"  {explaining(lost[0][0].answer.spec, lost[0][1])}")
+        yield line(f"Counterexamples are in {_folder(losses)}. To print the first:", Style.HEADING)
+        yield line(f"  {explaining(losses[0][0].answer.spec, losses[0][1])}")
     yield BLANK
-    yield line(f"Modelled bugs of Kafka {found.release.checked}", Style.HEADING)
-    for text in _bug_texts(found):
+    yield line(f"Modelled bugs of Kafka {assessment.release.checked}", Style.HEADING)
+    for text in _bug_texts(assessment):
         yield from wrapped(text, width, margin="  ")
     yield BLANK
-    yield from wrapped(_unmodelled_heading(found), width, Style.HEADING)
-    for name, loss, evidence in _unmodelled(found):
+    yield from wrapped(_unmodelled_heading(assessment), width, Style.HEADING)
+    for name, loss, evidence in _unmodelled(assessment):
         yield from wrapped(f"{name}: {loss.failures}", width, margin="  ")
         yield from wrapped(f"evidence: {evidence}", width, Style.FAINT, "    ")
     yield line("  --report and --json describe each.", Style.FAINT)
 
 
-def _title(found: Assessment) -> str:
-    return f"Loss of acknowledged data in the model of Kafka {found.release.version}, worst group first"
+def _title(assessment: Assessment) -> str:
+    return f"Loss of acknowledged data in the model of Kafka {assessment.release.version}, worst group first"
 
 
-def _group_lines(found: Assessment, result: GroupResult, width: int) -> Iterator[Line]:
+def _group_lines(assessment: Assessment, result: GroupResult, width: int) -> Iterator[Line]:
     """Results that have the same advice are listed together."""
     yield from wrapped(_heading(result), width, Style.HEADING)
-    for label, text in _facts(found, result):
+    for label, text in _facts(assessment, result):
         yield from labelled(label, text, width)
-    for section in sections(found.release, result):
+    for section in sections(assessment.release, result):
         yield from wrapped(section.heading, width, Style.HEADING, "  ")
         for advice, rows in groupby(section.rows, lambda row: row.advice):
             for row in rows:
@@ -133,19 +138,19 @@ def _group_lines(found: Assessment, result: GroupResult, width: int) -> Iterator
             yield from wrapped(cost_text(result, row), width, margin="      ")
             for text, lines in instructions(result.group, row.changes, _TOPICS_IN_COMMANDS):
                 yield from wrapped(text, width, Style.FAINT, "      ")
-                yield from (line(each, margin="      ") for each in lines)
+                yield from (line(command_line, margin="      ") for command_line in lines)
         for text in section.notes:
             yield from wrapped(text, width, Style.FAINT, "    ")
 
 
-def _unmodelled_heading(found: Assessment) -> str:
-    return f"Not assessed: other ways in which Kafka {found.release.version} may lose acknowledged data"
+def _unmodelled_heading(assessment: Assessment) -> str:
+    return f"Not assessed: other ways in which Kafka {assessment.release.version} may lose acknowledged data"
 
 
-def _unmodelled(found: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
-    """Those that need ELR are listed for every group, because a fix may enable it."""
-    for bug in not_assessed(found.release):
-        yield bug.name + (" (with ELR)" if bug.needs_elr else ""), bug, evidence_text(bug, found.release)
+def _unmodelled(assessment: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
+    """Yield each bug with its label and evidence. Bugs that need ELR are always listed, since a fix may enable ELR."""
+    for bug in not_assessed(assessment.release):
+        yield bug.name + (" (with ELR)" if bug.needs_elr else ""), bug, evidence_text(bug, assessment.release)
 
 
 def _heading(result: GroupResult) -> str:
@@ -153,27 +158,27 @@ def _heading(result: GroupResult) -> str:
     names = topics[:TOPICS_NAMED]
     if len(topics) > TOPICS_NAMED:
         names = [*names, f"{len(topics) - TOPICS_NAMED:,} more"]
-    named = f"{count_text(len(topics), 'topics')} ({listed(names)})"
+    topics_text = f"{count_text(len(topics), 'topics')} ({listed(names)})"
     default = "a topic without settings of its own"
-    also = f", and {default}" if result.group._scope.defaults else ""
-    return f"Group {result.number}: {named + also if topics else default}"
+    suffix = f", and {default}" if result.group._scope.defaults else ""
+    return f"Group {result.number}: {topics_text + suffix if topics else default}"
 
 
-def _input_notes(found: Assessment) -> Iterator[str]:
-    groups: dict[str, list[int]] = {}
-    for result in found.groups:
-        for note in result.group.notes - warnings_of(result, found.release):
-            groups.setdefault(note, []).append(result.number)
-    for note in sorted(groups):
-        yield f"Note{in_groups(groups[note], found)}: {note}"
-    if assumed := _assumed(found):
+def _input_notes(assessment: Assessment) -> Iterator[str]:
+    groups_by_note: dict[str, list[int]] = {}
+    for result in assessment.groups:
+        for note in result.group.notes - warnings_of(result, assessment.release):
+            groups_by_note.setdefault(note, []).append(result.number)
+    for note in sorted(groups_by_note):
+        yield f"Note{in_groups(groups_by_note[note], assessment)}: {note}"
+    if assumed := _assumed(assessment):
         yield f"Assumed, since no input states it: {', '.join(assumed)}."
-    if found.not_modelled:
-        yield f"Not modelled: {', '.join(found.not_modelled)}."
+    if assessment.not_modelled:
+        yield f"Not modelled: {', '.join(assessment.not_modelled)}."
 
 
-def _assumed(found: Assessment) -> list[str]:
-    return sorted({pair for result in found.groups for pair in pairs(result.group.assumed)})
+def _assumed(assessment: Assessment) -> list[str]:
+    return sorted({pair for result in assessment.groups for pair in pairs(result.group.assumed)})
 
 
 def _given(result: GroupResult) -> list[str]:
@@ -181,33 +186,36 @@ def _given(result: GroupResult) -> list[str]:
     return pairs({name: value for name, value in settings.items() if name not in result.group.assumed})
 
 
-def _facts(found: Assessment, result: GroupResult) -> list[tuple[str, str]]:
+def _facts(assessment: Assessment, result: GroupResult) -> list[tuple[str, str]]:
     facts = {
         "settings": ", ".join(_given(result)),
         "assumed": ", ".join(pairs(result.group.assumed)),
-        "note": " ".join(sorted(warnings_of(result, found.release))),
+        "note": " ".join(sorted(warnings_of(result, assessment.release))),
     }
     return [(label, text) for label, text in facts.items() if text]
 
 
-def _bug_texts(found: Assessment) -> Iterator[str]:
-    for bug in (bug for bug in bugs_of(found.release) if bug in TRIGGERS):
+def _bug_texts(assessment: Assessment) -> Iterator[str]:
+    for bug in (bug for bug in bugs_of(assessment.release) if bug in TRIGGERS):
         yield f"{bug.name}{' (with ELR)' if bug.needs_elr else ''}: {bug.summary}."
 
 
-def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
-    if found.stopped:
-        yield f"The assessment is incomplete: {found.stopped.text}.", Verdict.INCONCLUSIVE
-    scope = "as released; what is not assessed aside" if found._as_released else "settings only; known bugs aside"
-    for name in found.required:
-        verdict = found.verdict(name)
+def _conclusions(assessment: Assessment) -> Iterator[tuple[str, Verdict]]:
+    """Yield the closing sentences, each with the verdict that chooses its colour."""
+    if assessment.stopped:
+        yield f"The assessment is incomplete: {assessment.stopped.text}.", Verdict.INCONCLUSIVE
+    scope = "as released; what is not assessed aside" if assessment._as_released else "settings only; known bugs aside"
+    for name in assessment.required:
+        verdict = assessment.verdict(name)
         yield f"--require {name}: {_GATE[verdict]} ({scope}).", verdict
-    passed = [name for name in found.required if found.verdict(name) is Verdict.HOLDS]
-    lost = {cell.scenario.name for result in found.groups for cell in result._released if cell.answer._loss}
-    if names := [name for name in passed if name in lost]:
-        text = f"As released, Kafka {found.release.version} CAN LOSE DATA in {listed(names)}."
+    passed_scenarios = [name for name in assessment.required if assessment.verdict(name) is Verdict.HOLDS]
+    unsafe_as_released = {
+        cell.scenario.name for result in assessment.groups for cell in result._released if cell.answer._loss
+    }
+    if names := [name for name in passed_scenarios if name in unsafe_as_released]:
+        text = f"As released, Kafka {assessment.release.version} CAN LOSE DATA in {listed(names)}."
         yield f"{text} With --as-released, that fails.", Verdict.VIOLATED
-    if passed and (assumed := _assumed(found)):
+    if passed_scenarios and (assumed := _assumed(assessment)):
         yield f"Passing assumes what no input states: {', '.join(assumed)}.", Verdict.INCONCLUSIVE
 
 
@@ -219,7 +227,7 @@ def _path(answer: Answer, stored: Stored) -> Path | None:
 
 
 def assess_pages(found: Assessment) -> dict[str, str]:
-    """`index.html` and a page for each counterexample, by file name."""
+    """Return `index.html` and a page for each counterexample, by file name."""
     groups = [
         {
             "number": result.number,
@@ -229,8 +237,8 @@ def assess_pages(found: Assessment) -> dict[str, str]:
             "facts": _facts(found, result),
             "topics": result.group.topics if len(result.group.topics) > TOPICS_NAMED else (),
             "sections": [
-                (each.heading, [_page_row(result, row) for row in each.rows], each.notes)
-                for each in sections(found.release, result)
+                (section.heading, [_page_row(result, row) for row in section.rows], section.notes)
+                for section in sections(found.release, result)
             ],
         }
         for result in worst_first(found)
@@ -255,9 +263,9 @@ def assess_pages(found: Assessment) -> dict[str, str]:
     )
     answers = [cell.answer for result in found.groups for cell in result.all_cells]
     pages = {
-        _page_name(each): page(StoredTrace(each._whole_trace(), each.spec, ""), "index.html")
-        for each in answers
-        if each._loss
+        _page_name(answer): page(StoredTrace(answer._whole_trace(), answer.spec, ""), "index.html")
+        for answer in answers
+        if answer._loss
     }
     return {"index.html": index, **pages}
 
@@ -285,7 +293,7 @@ def _page_row(result: GroupResult, row: Row) -> dict[str, Any]:
 
 
 def assess_document(found: Assessment, stored: Stored) -> dict[str, Any]:
-    """Described in `docs/result.schema.json`."""
+    """Return the JSON document, whose fields `docs/result.schema.json` describes."""
     return {
         "schema": SCHEMA,
         "kafka": found.release.version,
@@ -295,7 +303,7 @@ def assess_document(found: Assessment, stored: Stored) -> dict[str, Any]:
         "required_as_released": found._as_released,
         "not_modelled": list(found.not_modelled),
         "unmodelled_losses": unmodelled_document(found.release, not_assessed(found.release)),
-        "plan": [{"kind": each.kind, "text": each.text, "against": list(each.against)} for each in plan(found)],
+        "plan": [{"kind": step.kind, "text": step.text, "against": list(step.against)} for step in plan(found)],
         "groups": [_group(found.release, result, stored) for result in found.groups],
     }
 
@@ -316,14 +324,14 @@ def _group(release: Release, result: GroupResult, stored: Stored) -> dict[str, A
         "as_released": {cell.scenario.name: released.get(cell.scenario) for cell in result.cells},
         "scenarios": scenarios(result.cells),
         "known_bugs": {
-            each.bug.name: {
-                "summary": each.bug.summary,
-                "spec": each.bug.spec or None,
-                "not_checked": each.reason or None,
-                "protection": each._protection,
-                "scenarios": scenarios(each.cells),
+            bug_result.bug.name: {
+                "summary": bug_result.bug.summary,
+                "spec": bug_result.bug.spec or None,
+                "not_checked": bug_result.reason or None,
+                "protection": bug_result._protection,
+                "scenarios": scenarios(bug_result.cells),
             }
-            for each in result.bugs
+            for bug_result in result.bugs
         },
     }
 

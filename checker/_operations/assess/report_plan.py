@@ -1,4 +1,9 @@
-"""What `assess` advises, from the fixes that it found and the precautions in the release table."""
+"""Builds the plan with which the report of `assess` opens: a ranked list of advice to the cluster's operator.
+
+The plan names the settings to change, the operations to avoid because of known bugs, the settings to keep, and the log
+lines to watch. The changes come from the cells of the assessment, each the result of one group of topics in one failure
+scenario. A cell has a counterexample in `answer._loss`, and `fix.answer` if stricter settings prevent it.
+"""
 
 from __future__ import annotations
 
@@ -20,64 +25,70 @@ _WIDTH: Final = 80
 
 
 class Step(NamedTuple):
-    """`against` names scenarios for a change, and a known loss for a precaution."""
+    """One piece of advice. `against` names the scenarios that a change makes safe, or the bug of a precaution."""
 
     kind: Literal["change", "avoid", "keep", "watch"]
     text: str
     against: tuple[str, ...] = ()
 
 
-def plan(found: Assessment) -> list[Step]:
-    """By the number of failures that a loss takes, where an operation at a bad moment counts as one. Among equals,
-    settings come first."""
-    ranked = sorted((*_changes(found), *_precautions(found)), key=lambda each: each[0])
-    follows, mark, truncates = LOG_SIGNS
+def plan(assessment: Assessment) -> list[Step]:
+    """Rank the advice by the number of failures that a loss takes, where an operation at a bad moment counts as one
+    failure. Among equals, changes of settings come first.
+    """
+    ranked_steps = sorted((*_changes(assessment), *_precautions(assessment)), key=lambda pair: pair[0])
+    follower_text, watermark_text, truncation_text = LOG_SIGNS
     watch = (
-        f'Watch the logs for "{truncates}" below the "{mark}" in that partition\'s last "{follows}" line. '
+        f'Watch the logs for "{truncation_text}" below the "{watermark_text}" in that partition\'s last "{follower_text}" line. '
         "Their absence proves nothing."
     )
-    return [*(step for _, step in ranked), *_kept(found), Step("watch", watch)]
+    return [*(step for _, step in ranked_steps), *_kept(assessment), Step("watch", watch)]
 
 
-def in_groups(numbers: Iterable[int], found: Assessment) -> str:
-    """Nothing if these are all."""
-    own = [str(each) for each in sorted(set(numbers))]
-    groups = "groups" if len(own) > 1 else "group"
-    return f" in {groups} {listed(own)}" if len(own) < len(found.groups) else ""
+def in_groups(numbers: Iterable[int], assessment: Assessment) -> str:
+    """Return a phrase such as " in groups 1 and 3", or an empty string if these are all the groups."""
+    labels = [str(number) for number in sorted(set(numbers))]
+    noun = "groups" if len(labels) > 1 else "group"
+    return f" in {noun} {listed(labels)}" if len(labels) < len(assessment.groups) else ""
 
 
-def _changes(found: Assessment) -> Iterator[tuple[int, Step]]:
-    """Groups share a step if the change, its cost and its scenarios are the same."""
+def _changes(assessment: Assessment) -> Iterator[tuple[int, Step]]:
+    """Yield the changes with their ranks. Groups share a step if the change, its cost and its scenarios are equal."""
     groups: dict[tuple[int, str, str, tuple[str, ...]], list[int]] = {}
-    for result in found.groups:
-        alike: dict[tuple[str, str], list[Cell]] = {}
+    for result in assessment.groups:
+        cells_by_advice: dict[tuple[str, str], list[Cell]] = {}
         for cell in result.cells:
             if cell.fix and cell.fix.answer:
                 cost = "; ".join(costs(result.group.settings, cell.fix.changes).values())
-                alike.setdefault((f"Set {listed(pairs(cell.fix.changes))}", cost), []).append(cell)
+                cells_by_advice.setdefault((f"Set {listed(pairs(cell.fix.changes))}", cost), []).append(cell)
             elif cell.answer._loss and not cell.fix:
-                alike.setdefault(("Run without --quick for the settings to change", ""), []).append(cell)
-        for (action, cost), cells in alike.items():
-            least = min(cell.scenario.crashes for cell in cells)
+                cells_by_advice.setdefault(("Run without --quick for the settings to change", ""), []).append(cell)
+        for (action, cost), cells in cells_by_advice.items():
+            rank = min(cell.scenario.crashes for cell in cells)
             names = tuple(cell.scenario.name for cell in cells)
-            groups.setdefault((least, action, cost, names), []).append(result.number)
-    silent = [each.number for each in found.groups if each.group.settings.acks == "0"]
-    if silent and ACKS not in _changed(found):  # the model may show no loss, and so no fix
-        yield 0, Step("change", f"Set {ACKS}=all{in_groups(silent, found)}. With {ACKS}=0 no write is confirmed.")
-    for (least, action, cost, names), numbers in groups.items():
+            groups.setdefault((rank, action, cost, names), []).append(result.number)
+    acks_0_groups = [result.number for result in assessment.groups if result.group.settings.acks == "0"]
+    if acks_0_groups and ACKS not in _changed(assessment):  # the model may show no loss, and so no fix
+        yield (
+            0,
+            Step(
+                "change", f"Set {ACKS}=all{in_groups(acks_0_groups, assessment)}. With {ACKS}=0 no write is confirmed."
+            ),
+        )
+    for (rank, action, cost, names), numbers in groups.items():
         against = listed(names if len(names) < 3 else [names[0], f"{len(names) - 1} more scenarios"])
-        text = f"{action}{in_groups(numbers, found)}, against {against}.{cost and f' Cost: {cost}.'}"
-        yield least, Step("change", text, names)
+        text = f"{action}{in_groups(numbers, assessment)}, against {against}.{cost and f' Cost: {cost}.'}"
+        yield rank, Step("change", text, names)
 
 
-def _changed(found: Assessment) -> set[str]:
-    return {name for result in found.groups for cell in result.cells if cell.fix for name in cell.fix.changes}
+def _changed(assessment: Assessment) -> set[str]:
+    return {name for result in assessment.groups for cell in result.cells if cell.fix for name in cell.fix.changes}
 
 
-def _precautions(found: Assessment) -> Iterator[tuple[int, Step]]:
-    """Also those that the advised changes would make necessary."""
-    has_elr = any(each.group.settings.elr for each in found.groups) or ELR in _changed(found)
-    for bug in found.release.bugs:
+def _precautions(assessment: Assessment) -> Iterator[tuple[int, Step]]:
+    """Yield the precautions with their ranks, including those that the advised changes would make necessary."""
+    has_elr = any(result.group.settings.elr for result in assessment.groups) or ELR in _changed(assessment)
+    for bug in assessment.release.bugs:
         if bug.mitigation and (has_elr or not bug.needs_elr):
             yield 1 + bug._faults, Step("avoid", f"{bug.mitigation[0].upper()}{bug.mitigation[1:]}.", (bug.name,))
 
@@ -86,50 +97,50 @@ def _at_least(values: set[int]) -> str:
     return f"{min(values)}+" if len(values) > 1 else str(min(values))
 
 
-def _kept(found: Assessment) -> Iterator[Step]:
-    """What protects every group, and is not to be changed."""
-    every = [result.group.settings for result in found.groups]
-    changed = _changed(found)
-    replicas = {each.replicas for each in every}
-    min_isr = {each.min_isr for each in every}
-    protects = {
-        f"{ACKS}=all": all(each.acks == "all" for each in every),
-        f"{_at_least(replicas)} replicas": 1 not in replicas and REPLICATION not in changed,
-        f"min ISR {_at_least(min_isr)}": 1 not in min_isr and MIN_ISR not in changed,
-        f"{FLUSH}=1": all(each.flushes for each in every),
-        "ELR on": all(each.elr for each in every),
-        "unclean elections off": not any(each.unclean for each in every),
+def _kept(assessment: Assessment) -> Iterator[Step]:
+    """Yield a step with the settings that protect every group, and are not to be changed."""
+    all_settings = [result.group.settings for result in assessment.groups]
+    changed_names = _changed(assessment)
+    replicas = {settings.replicas for settings in all_settings}
+    min_isr = {settings.min_isr for settings in all_settings}
+    protections = {
+        f"{ACKS}=all": all(settings.acks == "all" for settings in all_settings),
+        f"{_at_least(replicas)} replicas": 1 not in replicas and REPLICATION not in changed_names,
+        f"min ISR {_at_least(min_isr)}": 1 not in min_isr and MIN_ISR not in changed_names,
+        f"{FLUSH}=1": all(settings.flushes for settings in all_settings),
+        "ELR on": all(settings.elr for settings in all_settings),
+        "unclean elections off": not any(settings.unclean for settings in all_settings),
     }
-    if names := [name for name, is_so in protects.items() if is_so]:
+    if names := [name for name, is_in_place in protections.items() if is_in_place]:
         yield Step("keep", f"Keep {listed(names)}.")
 
 
 def shortened(steps: Sequence[Step]) -> list[Step]:
-    """The steps that fit, in their order: the first changes, and the first precautions in the lines that are left."""
-    kept = {steps[0], *(each for each in steps if each.kind in ("keep", "watch"))}
+    """Return the steps that fit, in order: the first changes, and the first precautions in the remaining lines."""
+    shown_steps = {steps[0], *(advice for advice in steps if advice.kind in ("keep", "watch"))}
     for kind in ("change", "avoid"):
-        for step in (each for each in steps if each.kind == kind):
-            if sum(len(wrap(each.text, _WIDTH - 3)) for each in {*kept, step}) > MOST_LINES:
+        for step in (advice for advice in steps if advice.kind == kind):
+            if sum(len(wrap(advice.text, _WIDTH - 3)) for advice in {*shown_steps, step}) > MOST_LINES:
                 break
-            kept.add(step)
-    return [each for each in steps if each in kept]
+            shown_steps.add(step)
+    return [advice for advice in steps if advice in shown_steps]
 
 
-def plan_lines(found: Assessment, width: int, is_whole: bool) -> Iterator[Line]:
-    steps = plan(found)
-    shown = steps if is_whole else shortened(steps)
-    more = f" ({len(steps) - len(shown)} more with --verbose)" if shown != steps else ""
-    yield from wrapped(HEADING + more, width, Style.HEADING)
-    for number, step in enumerate(shown, 1):
-        head = f"{number}. ".rjust(len(f"{len(shown)}. "))
+def plan_lines(assessment: Assessment, width: int, is_whole: bool) -> Iterator[Line]:
+    steps = plan(assessment)
+    shown_steps = steps if is_whole else shortened(steps)
+    suffix = f" ({len(steps) - len(shown_steps)} more with --verbose)" if shown_steps != steps else ""
+    yield from wrapped(HEADING + suffix, width, Style.HEADING)
+    for number, step in enumerate(shown_steps, 1):
+        head = f"{number}. ".rjust(len(f"{len(shown_steps)}. "))
         yield from hanging(head, step_text(step) if is_whole else step.text, width)
 
 
 def hanging(head: str, text: str, width: int, style: Style = Style.PLAIN) -> Iterator[Line]:
-    for number, each in enumerate(wrap(text, width - len(head))):
-        yield line(each, style, " " * len(head) if number else head)
+    for number, wrapped_line in enumerate(wrap(text, width - len(head))):
+        yield line(wrapped_line, style, " " * len(head) if number else head)
 
 
 def step_text(step: Step) -> str:
-    """A precaution with the name of its loss."""
+    """Return the step's text, and add the name of the bug to a precaution."""
     return f"{step.text[:-1]} ({step.against[0]})." if step.kind == "avoid" else step.text

@@ -1,4 +1,9 @@
-"""The verdicts of the short report of `assess`, with each known bug and each assumption stated once."""
+"""Words the verdicts of the short report of `assess` for `report.py`, stating each bug and assumption only once.
+
+A group of topics has a cell (a verdict with its evidence) for each failure scenario: in `_released` for Kafka as
+released, and in `cells` with the known bugs fixed. A cell has a counterexample in `answer._loss`, and `fix.answer` if
+stricter settings prevent that loss.
+"""
 
 from __future__ import annotations
 
@@ -29,56 +34,58 @@ def verdict_texts(result: GroupResult) -> Iterator[tuple[str, Style]]:
         yield "As released: CAN LOSE DATA in every scenario, by elections alone.", Style.BAD
     else:
         yield from _by_verdict("As released", result._released)
-        checked = {cell.scenario for cell in result._released}
-        if unchecked := [cell.scenario.name for cell in result.cells if cell.scenario not in checked]:
+        checked_scenarios = {cell.scenario for cell in result._released}
+        if unchecked := [cell.scenario.name for cell in result.cells if cell.scenario not in checked_scenarios]:
             yield f"As released, not checked with --quick: {', '.join(unchecked)}.", Style.WARNING
     yield from _by_verdict("If bugs were fixed", result.cells)
     unfixed = [(cell.scenario.name, cell.fix) for cell in result.cells if cell.fix and not cell.fix.answer]
-    for is_sure, words in ((True, "No stricter setting avoids"), (False, "No setting is known to avoid")):
-        if names := [name for name, fix in unfixed if fix.is_conclusive is is_sure]:
+    for is_conclusive, words in ((True, "No stricter setting avoids"), (False, "No setting is known to avoid")):
+        if names := [name for name, fix in unfixed if fix.is_conclusive is is_conclusive]:
             yield f"{words} the loss in: {', '.join(names)}.", Style.BAD
 
 
-def _by_verdict(rules: str, cells: Sequence[Cell]) -> Iterator[tuple[str, Style]]:
+def _by_verdict(label: str, cells: Sequence[Cell]) -> Iterator[tuple[str, Style]]:
     words = {Verdict.VIOLATED: "CAN LOSE DATA", Verdict.INCONCLUSIVE: "inconclusive", Verdict.HOLDS: "no loss"}
     for verdict, word in words.items():
-        alike: dict[str, list[str]] = {}
+        names_by_reason: dict[str, list[str]] = {}
         for cell in (cell for cell in cells if cell.answer.verdict is verdict):
             reason = cell.answer.reason if verdict is Verdict.INCONCLUSIVE else ""
-            alike.setdefault(reason, []).append(extended(cell.scenario.name, cell))
-        for reason, names in alike.items():
-            yield f"{rules}, {word}: {', '.join(names)}{reason and f'; {reason}'}.", STYLE_OF[verdict]
+            names_by_reason.setdefault(reason, []).append(extended(cell.scenario.name, cell))
+        for reason, names in names_by_reason.items():
+            yield f"{label}, {word}: {', '.join(names)}{reason and f'; {reason}'}.", STYLE_OF[verdict]
 
 
-def bug_texts(found: Assessment) -> Iterator[str]:
-    """By what avoids them, and then those that the advised changes bring, unless the plan has their precaution."""
+def bug_texts(assessment: Assessment) -> Iterator[str]:
+    """List the bugs by what avoids them. Then warn of the bugs that the advised changes bring, unless the report's
+    opening advice already has the precaution.
+    """
     groups: dict[tuple[str, str], list[int]] = {}
-    for result in found.groups:
-        for each in (each for each in result.bugs if each.bug in TRIGGERS):
-            groups.setdefault((_protection(result, each), each.bug.name), []).append(result.number)
+    for result in assessment.groups:
+        for bug_result in (candidate for candidate in result.bugs if candidate.bug in TRIGGERS):
+            groups.setdefault((_protection(result, bug_result), bug_result.bug.name), []).append(result.number)
     names: dict[str, list[str]] = {}
     for (protection, name), numbers in groups.items():
-        names.setdefault(protection + in_groups(numbers, found), []).append(name)
+        names.setdefault(protection + in_groups(numbers, assessment), []).append(name)
     yield from (f"{protection}: {', '.join(bugs)}." for protection, bugs in names.items())
-    yield f"Not assessed: {', '.join(bug.name for bug in not_assessed(found.release))}."
-    shown = {name for step in shortened(plan(found)) for name in step.against}
-    for text in sorted({text for each in found.groups for text in warnings_of(each, found.release)}):
-        if text != RAISING or RAISED_MIN_ISR.name not in shown:
+    yield f"Not assessed: {', '.join(bug.name for bug in not_assessed(assessment.release))}."
+    covered_by_plan = {name for step in shortened(plan(assessment)) for name in step.against}
+    for text in sorted({text for result in assessment.groups for text in warnings_of(result, assessment.release)}):
+        if text != RAISING or RAISED_MIN_ISR.name not in covered_by_plan:
             yield text
 
 
-def _protection(result: GroupResult, each: BugResult) -> str:
-    checked = ", ".join(extended(cell.scenario.name, cell) for cell in each.cells)
-    if each._protection == "stricter-settings" and (fix := each.cells[0].fix):
+def _protection(result: GroupResult, bug_result: BugResult) -> str:
+    scenarios = ", ".join(extended(cell.scenario.name, cell) for cell in bug_result.cells)
+    if bug_result._protection == "stricter-settings" and (fix := bug_result.cells[0].fix):
         cost = "; ".join(costs(result.group.settings, fix.changes).values())
-        return f"Avoided in {checked} by {listed(pairs(fix.changes))}, but {cost}"
-    if each._protection == "current-settings":
-        return f"No loss in {checked}"
-    if each._protection == "none":
+        return f"Avoided in {scenarios} by {listed(pairs(fix.changes))}, but {cost}"
+    if bug_result._protection == "current-settings":
+        return f"No loss in {scenarios}"
+    if bug_result._protection == "none":
         return "No stricter setting avoids"
-    lost = next((extended(cell.scenario.name, cell) for cell in each.cells if cell.answer._loss), "")
-    where = " with ELR" if each.bug.needs_elr else lost and f" in {lost}"
-    return ("Lose data" if lost else "Not ruled out") + where
+    losing_scenario = next((extended(cell.scenario.name, cell) for cell in bug_result.cells if cell.answer._loss), "")
+    suffix = " with ELR" if bug_result.bug.needs_elr else losing_scenario and f" in {losing_scenario}"
+    return ("Lose data" if losing_scenario else "Not ruled out") + suffix
 
 
 ASSUMPTIONS: Final = (

@@ -1,4 +1,8 @@
-"""The table in the detailed report of `assess`: each scenario of each group, as released and with the bugs fixed."""
+"""Lays out the table of verdicts in the detailed report of `assess`, for `report.py`.
+
+Each row is a failure scenario. Each group of topics has two columns: Kafka as released (`GroupResult._released`), and
+Kafka with the known bugs fixed (`GroupResult.cells`).
+"""
 
 from __future__ import annotations
 
@@ -10,13 +14,14 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._commands.report.check import STYLE_OF
 from tidegauge.checker._operations.assess.assessment import Assessment, GroupResult
 
-#: The worst first; None is not checked.
+#: The word for each verdict, the worst first. None means that the scenario was not checked.
 WORDS: Final[Mapping[Verdict | None, str]] = {
     Verdict.VIOLATED: "LOSS",
     Verdict.INCONCLUSIVE: "unknown",
     Verdict.HOLDS: "no loss",
     None: "-",
 }
+# the headings of a group's two columns
 RULES: Final = ("released", "if fixed")
 
 _GAP: Final = "  "
@@ -24,18 +29,20 @@ _PAIR_WIDTH: Final = len(_GAP.join(RULES))
 
 
 def scenario_names(found: Assessment) -> list[str]:
-    return [cell.scenario.name for each in found.groups[:1] for cell in each.cells]
+    return [cell.scenario.name for result in found.groups[:1] for cell in result.cells]
 
 
 def verdicts(result: GroupResult) -> list[tuple[Verdict | None, Verdict]]:
-    """For each scenario, one for each of `RULES`."""
+    """Return a pair for each scenario: the verdict as released, and the verdict with the bugs fixed."""
     released = {cell.scenario: cell.answer.verdict for cell in result._released}
     return [(released.get(cell.scenario), cell.answer.verdict) for cell in result.cells]
 
 
 def worst_first(found: Assessment) -> list[GroupResult]:
-    """By losses, then by open questions: in required scenarios, with the bugs fixed, as released. Equals keep their
-    order."""
+    """Sort the groups by their number of losses, and then of inconclusive results. The scenarios of `--require`
+    count first, then the results with the bugs fixed, and last the results as released. Equal groups keep their
+    order.
+    """
 
     def badness(result: GroupResult) -> list[int]:
         required = [cell for cell in found._counted(result) if cell.scenario.name in found.required]
@@ -49,37 +56,39 @@ def worst_first(found: Assessment) -> list[GroupResult]:
 
 
 def label_of(result: GroupResult) -> tuple[str, str]:
-    """The first topic, and how many more there are."""
-    first, *others = result.group.topics or ["(defaults)"]
-    return first, f" +{len(others):,}" if others else ""
+    """Return the group's first topic, and a suffix such as " +3" for the other topics."""
+    first_topic, *other_topics = result.group.topics or ["(defaults)"]
+    return first_topic, f" +{len(other_topics):,}" if other_topics else ""
 
 
 def table_lines(found: Assessment, width: int) -> Iterator[Line]:
-    """As many groups side by side as fit, and the others below."""
+    """Yield the table, with as many groups side by side as fit, and the other groups in blocks below."""
     names = scenario_names(found)
     results = worst_first(found)
-    room = width - max(map(len, ("scenario", *names)))
-    across = max(1, room // (_PAIR_WIDTH + len(_GAP)))
-    for start in range(0, len(results), across):
+    free_width = width - max(map(len, ("scenario", *names)))
+    groups_per_block = max(1, free_width // (_PAIR_WIDTH + len(_GAP)))
+    for start in range(0, len(results), groups_per_block):
         yield BLANK
-        yield from _band(names, results[start : start + across], room - len(_GAP))
+        yield from _band(names, results[start : start + groups_per_block], free_width - len(_GAP))
 
 
-def _band(names: Sequence[str], results: Sequence[GroupResult], room: int) -> Iterator[Line]:
-    """Topics' names are shortened to fit."""
-    first = [faint(each.ljust(max(map(len, ("scenario", *names))))) for each in ("group", "scenario")]
-    *others, last = results
-    labels = [_label(each, _PAIR_WIDTH).ljust(_PAIR_WIDTH) for each in others]
-    labels.append(_label(last, max(_PAIR_WIDTH, room - len(others) * (_PAIR_WIDTH + len(_GAP)))))
-    yield from grid([[first[0], *map(plain, labels)]], margin="")
-    rows = [[first[1], *map(faint, RULES * len(results))]]
+def _band(names: Sequence[str], results: Sequence[GroupResult], free_width: int) -> Iterator[Line]:
+    """Yield one block. Topic names are cut to fit, and the last name may use the rest of the line."""
+    row_headings = [faint(heading.ljust(max(map(len, ("scenario", *names))))) for heading in ("group", "scenario")]
+    *leading_results, last_result = results
+    labels = [_label(result, _PAIR_WIDTH).ljust(_PAIR_WIDTH) for result in leading_results]
+    labels.append(_label(last_result, max(_PAIR_WIDTH, free_width - len(leading_results) * (_PAIR_WIDTH + len(_GAP)))))
+    yield from grid([[row_headings[0], *map(plain, labels)]], margin="")
+    rows = [[row_headings[1], *map(faint, RULES * len(results))]]
     for name, *pairs in zip(names, *map(verdicts, results), strict=True):
-        cells = (each for pair in pairs for each in pair)
-        rows.append([plain(name), *((WORDS[each], STYLE_OF[each] if each else Style.FAINT) for each in cells)])
+        cells = (verdict for pair in pairs for verdict in pair)
+        rows.append(
+            [plain(name), *((WORDS[verdict], STYLE_OF[verdict] if verdict else Style.FAINT) for verdict in cells)]
+        )
     yield from grid(rows, margin="")
 
 
 def _label(result: GroupResult, width: int) -> str:
     number = f"{result.number} "
-    name, more = label_of(result)
-    return number + cut(name, max(width - len(number + more), 1)) + more
+    name, suffix = label_of(result)
+    return number + cut(name, max(width - len(number + suffix), 1)) + suffix

@@ -1,4 +1,9 @@
-"""What `assess` says of one result, in the terminal and in HTML alike."""
+"""Words the results of one group of topics, for both the terminal report and the HTML report of `assess`.
+
+A group has a cell (a verdict with its evidence) for each failure scenario: in `_released` for Kafka as released, and in
+`cells` with the known bugs fixed. A cell has a counterexample in `answer._loss`, and `fix.answer` if stricter settings
+prevent that loss. ELR is eligible leader replicas (KIP-966).
+"""
 
 from __future__ import annotations
 
@@ -34,7 +39,7 @@ class Row(NamedTuple):
 
 
 class Section(NamedTuple):
-    """`notes` follow the rows."""
+    """A part of a group's report. The `notes` follow the rows."""
 
     heading: str
     rows: list[Row]
@@ -52,7 +57,7 @@ def verdict_text(answer: Answer) -> str:
 
 
 def finding_text(found: Finding) -> str:
-    """One result, while the others are still open."""
+    """Return the progress line for one result, which is shown while the other results are still open."""
     cell = found.cell
     if found.as_released:
         rules = "as released"
@@ -63,12 +68,12 @@ def finding_text(found: Finding) -> str:
 
 
 def cost_text(result: GroupResult, row: Row) -> str:
-    found = costs(result.group.settings, row.changes)
-    return f"cost: {'; '.join(found.values())}" if found else ""
+    cost_by_setting = costs(result.group.settings, row.changes)
+    return f"cost: {'; '.join(cost_by_setting.values())}" if cost_by_setting else ""
 
 
 def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> dict[str, Any] | None:
-    """What a "no loss" rests on, besides its bounds. `answer` is that of a fix, if it is not the cell's own."""
+    """Return what a "no loss" rests on, besides its bounds. Pass `answer` to ask about a fix instead of the cell."""
     answer = answer or cell.answer
     if answer.verdict is not Verdict.HOLDS:
         return None
@@ -84,55 +89,62 @@ def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> d
 
 def _extent(scenario: str, answer: Answer) -> str:
     bounds = answer.spec.bounds
-    extents = {"reassignment": f" (among {bounds.replicas} brokers)", "min-isr-change": f" (up to {bounds.min_insync})"}
-    return extents.get(scenario, "")
+    suffixes = {
+        "reassignment": f" (among {bounds.replicas} brokers)",
+        "min-isr-change": f" (up to {bounds.min_insync})",
+    }
+    return suffixes.get(scenario, "")
 
 
 def extended(text: str, cell: Cell) -> str:
-    """A loss may need the further broker or the other min ISR, and not the operation itself."""
+    """Append the scenario's brokers or highest min ISR, since a loss may be due to those and not to the operation."""
     return text + _extent(cell.scenario.name, cell.answer)
 
 
 def sections(release: Release, result: GroupResult) -> list[Section]:
-    """The release as it is comes first."""
-    checked = {cell.scenario for cell in result._released}
-    unchecked = [cell.scenario.name for cell in result.cells if cell.scenario not in checked]
-    skipped = []
+    """Return the three sections of a group's report, beginning with Kafka as released."""
+    checked_scenarios = {cell.scenario for cell in result._released}
+    unchecked = [cell.scenario.name for cell in result.cells if cell.scenario not in checked_scenarios]
+    skip_notes = []
     if unchecked:
-        skipped.append(f"not checked with --quick, unless --as-released is given: {', '.join(unchecked)}")
+        skip_notes.append(f"not checked with --quick, unless --as-released is given: {', '.join(unchecked)}")
     return [
-        Section(f"Kafka {release.version} as released", list(_released_rows(result)), skipped),
+        Section(f"Kafka {release.version} as released", list(_released_rows(result)), skip_notes),
         Section("Its known bugs, each alone", list(_bug_rows(result)), list(_bug_notes(result))),
         Section("If those bugs were fixed", list(_fixed_rows(release, result)), []),
     ]
 
 
 def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> Iterator[Row]:
-    """The scenarios without a loss, by their method."""
-    alike: dict[str, list[Cell]] = {}
+    """Yield the scenarios without a loss, with one row for each method, such as proof or search."""
+    cells_by_method: dict[str, list[Cell]] = {}
     for cell in cells:
         if cell.answer.verdict is Verdict.HOLDS:
-            alike.setdefault(cell.answer.method, []).append(cell)
-    for each in alike.values():
-        names = (extended(cell.scenario.name, cell) for cell in each)
-        yield Row(prefix + ", ".join(names), each[0], advice)
+            cells_by_method.setdefault(cell.answer.method, []).append(cell)
+    for safe_cells in cells_by_method.values():
+        names = (extended(cell.scenario.name, cell) for cell in safe_cells)
+        yield Row(prefix + ", ".join(names), safe_cells[0], advice)
 
 
 def _released_rows(result: GroupResult) -> Iterator[Row]:
     cells = result._released
-    if inherited := next((cell for cell in cells if cell._by_elections), None):
-        yield Row("every scenario, by elections alone", inherited)
+    if election_loss := next((cell for cell in cells if cell._by_elections), None):
+        yield Row("every scenario, by elections alone", election_loss)
         return
-    unsafe = (cell for cell in cells if cell.answer.verdict is not Verdict.HOLDS)
-    yield from (Row(extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe)
+    unsafe_cells = (cell for cell in cells if cell.answer.verdict is not Verdict.HOLDS)
+    yield from (Row(extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe_cells)
     yield from _safe_rows(cells, advice='assumes that nothing under "Not assessed" happens')
 
 
 def _bug_rows(result: GroupResult) -> Iterator[Row]:
-    for each in result.bugs:
-        yield from _safe_rows(each.cells, f"{each.bug.name}, in ", "the present settings protect there")
-        for cell in (cell for cell in each.cells if cell.answer.verdict is not Verdict.HOLDS):
-            yield Row(extended(f"{each.bug.name}, in {cell.scenario.name}", cell), cell, _protection_text(each, cell))
+    for bug_result in result.bugs:
+        yield from _safe_rows(bug_result.cells, f"{bug_result.bug.name}, in ", "the present settings protect there")
+        for cell in (cell for cell in bug_result.cells if cell.answer.verdict is not Verdict.HOLDS):
+            yield Row(
+                extended(f"{bug_result.bug.name}, in {cell.scenario.name}", cell),
+                cell,
+                _protection_text(bug_result, cell),
+            )
 
 
 def _protection_text(result: BugResult, cell: Cell) -> str:
@@ -146,38 +158,39 @@ def _protection_text(result: BugResult, cell: Cell) -> str:
 
 
 def _bug_notes(result: GroupResult) -> Iterator[str]:
-    """The modelled bugs that were not checked, by reason."""
+    """List the modelled bugs that were not checked, grouped by the reason."""
     names: dict[str, list[str]] = {}
-    for each in result.bugs:
-        if each.reason and each.bug in TRIGGERS:
-            names.setdefault(each.reason, []).append(each.bug.name + (" (only with ELR)" if each.bug.needs_elr else ""))
+    for bug_result in result.bugs:
+        if bug_result.reason and bug_result.bug in TRIGGERS:
+            names.setdefault(bug_result.reason, []).append(
+                bug_result.bug.name + (" (only with ELR)" if bug_result.bug.needs_elr else "")
+            )
     yield from (f"not checked, since {reason}: {', '.join(bugs)}" for reason, bugs in names.items())
 
 
 def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
-    """Losses with the same advice follow each other."""
-    unsafe: dict[str, list[Row]] = {}
+    """Yield the results with the bugs fixed. Losses with the same advice are adjacent, so that it is printed once."""
+    rows_by_advice: dict[str, list[Row]] = {}
     for cell in (cell for cell in result.cells if cell.answer.verdict is not Verdict.HOLDS):
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
         if cell.scenario.name == DROPPED_DIRECTORY.name and cell.answer._loss:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
-        unsafe.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
-    yield from (row for rows in unsafe.values() for row in rows)
-    fixed = ", ".join(_switched_off(release, result.cells))
-    advice = f'assumes fixes that no release has ({fixed}), and that nothing under "Not assessed" happens'
+        rows_by_advice.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
+    yield from (row for rows in rows_by_advice.values() for row in rows)
+    fixed_bugs = ", ".join(_switched_off(release, result.cells))
+    advice = f'assumes fixes that no release has ({fixed_bugs}), and that nothing under "Not assessed" happens'
     yield from _safe_rows(result.cells, advice=advice)
 
 
 def _switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
-    """The bugs that the cells without a loss take as fixed."""
-    found = filter(None, (assumptions(release, cell) for cell in cells))
-    return list(dict.fromkeys(name for each in found for name in each["fixed"]))
+    all_assumptions = filter(None, (assumptions(release, cell) for cell in cells))
+    return list(dict.fromkeys(name for cell_assumptions in all_assumptions for name in cell_assumptions["fixed"]))
 
 
 def _replacement_text(result: GroupResult) -> str:
-    """Only where a replaced disk is safe, or has a fix."""
+    """Advise replacing a failed disk instead of dropping it, but only if a replaced disk is safe or has a fix."""
     text = DROPPED_DIRECTORY.mitigation
-    cell = next((each for each in result.cells if each.scenario.name == "replaced-disk"), None)
+    cell = next((candidate for candidate in result.cells if candidate.scenario.name == "replaced-disk"), None)
     if cell and cell.fix and cell.fix.answer:
         return f"apply the fix for a replaced disk, and {text}"
     return text if cell and cell.answer.verdict is Verdict.HOLDS else ""

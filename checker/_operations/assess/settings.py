@@ -1,4 +1,9 @@
-"""The Kafka settings that the model depends on, the failure scenarios, and the spec that the two make."""
+"""Turns a topic's Kafka settings and a failure scenario into a spec that the model checker can decide.
+
+`assessment.py` asks for these specs, and for the stricter settings to try after a loss. A spec has bounds, such as the
+number of crashes, and features, which are switches that select the model's rules. `TRIGGERS` has the features that
+switch each known bug on.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +42,8 @@ LOSS: Final = "NoAcknowledgedLoss"
 RECORDS: Final = 2
 EPOCHS: Final = 4
 USUAL_REPLICATION: Final = 3
-#: The presets delay fetch requests. That doubles the time of a proof, and the lemmas do not cover it in reassignments.
+#: The shipped specs of the releases delay fetch requests, but `assess` does not. Delays double the time of a proof, and
+#: the model's lemmas do not cover them in reassignments.
 _PROMPT_FETCHES: Final = {"fetch_requests": "arrive"}
 
 
@@ -55,7 +61,7 @@ class Durability:
     ephemeral: bool = False
 
     def as_kafka(self) -> dict[str, str]:
-        """Under Kafka's names."""
+        """Return the settings under Kafka's names."""
         return {
             REPLICATION: str(self.replicas),
             MIN_ISR: str(self.min_isr),
@@ -73,8 +79,9 @@ class Durability:
 
 @dataclass(frozen=True, slots=True)
 class Scenario:
-    """At most `crashes` unclean stops, `losses` of which lose records, and any number of the `_operations`. Elections
-    and fencing are part of every one."""
+    """The failures to survive: at most `crashes` unclean stops, `losses` of which lose records, and any number of
+    the administrative `_operations`. Elections and fencing are part of every scenario.
+    """
 
     name: str
     title: str
@@ -107,7 +114,7 @@ SCENARIOS: Final = {
 
 
 def spec_for(release: Release, settings: Durability, scenario: Scenario, bug: KnownBug | None = None) -> Spec:
-    """The release's rules under these settings, with every modelled bug fixed except `bug`."""
+    """Return the spec of the release under these settings, with every modelled bug fixed except `bug`."""
     if bug is None:
         return scenario_spec(release, settings, scenario, {}, "modelled bugs fixed")
     trigger = TRIGGERS.get(bug)
@@ -117,9 +124,9 @@ def spec_for(release: Release, settings: Durability, scenario: Scenario, bug: Kn
 
 
 def released_spec(release: Release, settings: Durability, scenario: Scenario) -> Spec:
-    """Every release has the rules of every modelled bug, also where they are not known to lose anything."""
-    needed = [each for each in TRIGGERS.values() if each.scenario in ("elections", scenario.name)]
-    features = {name: rule for each in needed for name, rule in each.features.items()}
+    """Return the spec with all bugs of the scenario on. Every release has their rules, even where no loss is known."""
+    triggers = [trigger for trigger in TRIGGERS.values() if trigger.scenario in ("elections", scenario.name)]
+    features = {name: rule for trigger in triggers for name, rule in trigger.features.items()}
     return scenario_spec(release, settings, scenario, features, "as released")
 
 
@@ -132,16 +139,16 @@ def scenario_spec(
     more_epochs: int = 0,
 ) -> Spec:
     bounds = _bounds(settings, scenario)
-    chosen = {**_operations(release, settings, scenario), **bugs, UNCLEAN_ELECTION: str(settings.unclean)}
+    overrides = {**_operations(release, settings, scenario), **bugs, UNCLEAN_ELECTION: str(settings.unclean)}
     if settings.acks != "all" and bounds.replicas > 1:  # a single replica is the whole ISR
-        chosen[ACKS] = "1"
+        overrides[ACKS] = "1"
     if settings.flushes and scenario.losses and not (scenario.wipes_disk or settings.ephemeral):
-        chosen[FLUSH] = "1"
+        overrides[FLUSH] = "1"
         if scenario.crashes > 1:  # what a process crash leaves unflushed matters only to a later power loss
-            chosen["page_cache"] = "survives"
+            overrides["page_cache"] = "survives"
             more_epochs += bounds.replicas == 1  # each of its two restarts takes two epochs
     base = release.variant(fixed=True, elr=settings.elr).changed(_PROMPT_FETCHES)
-    features, _ = split_settings(chosen, {}, base)
+    features, _ = split_settings(overrides, {}, base)
     size = replace(bounds, epochs=EPOCHS + more_epochs)
     source = KafkaSource(release.variant_name(settings.elr), base.changed(features), size=size)
     return Spec(scenario.name, source, title=f"Kafka {release.version}, {label}: {scenario.title}", invariants=(LOSS,))
@@ -172,13 +179,15 @@ def _operations(release: Release, settings: Durability, scenario: Scenario) -> d
         _REPLACE: {"failed_directory": "replaced"},
         _DROP: {"failed_directory": "dropped", **notices_clean_stops},
     }
-    return {name: rule for each in scenario._operations for name, rule in features[each].items()}
+    return {name: rule for operation in scenario._operations for name, rule in features[operation].items()}
 
 
-def combined_scenario(settings: Durability, scenario: Scenario, asked: Iterable[Scenario]) -> Scenario | None:
-    """This scenario together with those others that are likely to be safe even in combination, if there are any."""
+def combined_scenario(settings: Durability, scenario: Scenario, scenarios: Iterable[Scenario]) -> Scenario | None:
+    """Merge the scenario with others that are likely safe even together, so that one proof covers all. Return None
+    if there is nothing to merge.
+    """
 
-    def fits(other: Scenario) -> bool:
+    def can_combine(other: Scenario) -> bool:
         bounds = _bounds(settings, other)
         if (bounds.replicas, bounds.min_insync) != (settings.replicas, settings.min_isr) or _DROP in other._operations:
             return False
@@ -188,16 +197,16 @@ def combined_scenario(settings: Durability, scenario: Scenario, asked: Iterable[
             return not bounds.losses and bool(other.crashes or other._operations)
         return bool(other.losses) and settings.elr and not settings.flushes and other.crashes < settings.min_isr
 
-    parts = list(filter(fits, asked))
+    parts = list(filter(can_combine, scenarios))
     if scenario not in parts or len(parts) == 1:
         return None
-    operations = tuple(name for each in parts for name in each._operations)
-    crashes = max(each.crashes for each in parts)
+    operations = tuple(name for part in parts for name in part._operations)
+    crashes = max(part.crashes for part in parts)
     return Scenario("combined", "several scenarios", crashes, scenario.losses, _operations=operations)
 
 
 def stricter(settings: Durability, release: Release) -> Iterator[Durability]:
-    """Every stricter choice of settings, the fewest changes first; among equals, the cheapest to operate."""
+    """Yield every stricter choice of settings: the fewest changes first, and among equals the cheapest to operate."""
     choices = product(
         {settings.replicas, *range(settings.replicas, USUAL_REPLICATION + 1)},
         {settings.acks, "all"},
@@ -207,12 +216,14 @@ def stricter(settings: Durability, release: Release) -> Iterator[Durability]:
         {settings.ephemeral, False},
     )
     bases = [Durability(choice[0], settings.min_isr, *choice[1:]) for choice in choices]
-    found = [replace(base, min_isr=least) for base in bases for least in range(base.min_isr, base.replicas + 1)]
+    candidates = [
+        replace(base, min_isr=min_isr) for base in bases for min_isr in range(base.min_isr, base.replicas + 1)
+    ]
 
-    def cost(each: Durability) -> tuple[int, tuple[bool, ...], int, int, str]:
-        stops_on_any_outage = each.min_isr == each.replicas
-        changes = each.changes_from(settings)
-        drawbacks = (each.ephemeral, stops_on_any_outage, each.flushes)
-        return len(changes), drawbacks, each.replicas, each.min_isr, str(changes)
+    def cost(candidate: Durability) -> tuple[int, tuple[bool, ...], int, int, str]:
+        stops_on_any_outage = candidate.min_isr == candidate.replicas
+        changes = candidate.changes_from(settings)
+        drawbacks = (candidate.ephemeral, stops_on_any_outage, candidate.flushes)
+        return len(changes), drawbacks, candidate.replicas, candidate.min_isr, str(changes)
 
-    return (each for each in sorted(found, key=cost) if each != settings)
+    return (candidate for candidate in sorted(candidates, key=cost) if candidate != settings)

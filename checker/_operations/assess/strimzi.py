@@ -1,7 +1,11 @@
-"""Strimzi's resources Kafka, KafkaNodePool and KafkaTopic.
+"""Reads settings, storage and topics from the resources of Strimzi, the Kubernetes operator for Kafka.
 
-Source: KafkaClusterSpec, KafkaConfiguration, KafkaBrokerConfigurationBuilder, KafkaTopicSpec and TopicOperatorUtil
-(Strimzi for Kafka 4.3.1, read). `strimzi_harmless` checks all that is not read here.
+`inputs.py` calls `collect_resources` for each file, and then `read_resources` for all together, since a Kafka, its
+KafkaNodePools and its KafkaTopics may be in different files. `strimzi_harmless` checks the remaining fields. Whatever
+goes to `inputs.unclear` keeps `--require` from passing.
+
+The rules were read in Strimzi for Kafka 4.3.1: KafkaClusterSpec, KafkaConfiguration, KafkaBrokerConfigurationBuilder,
+KafkaTopicSpec and TopicOperatorUtil.
 """
 
 from __future__ import annotations
@@ -51,81 +55,94 @@ _IMPLIED: Final = {"rack": "broker.rack", "tieredStorage": "remote.log.storage.s
 
 
 def is_kubernetes(document: Tree) -> bool:
-    return any({"kind", "apiVersion"} <= set(each.pairs or ()) for each in document.items or [document])
+    return any({"kind", "apiVersion"} <= set(resource.pairs or ()) for resource in document.items or [document])
 
 
 def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
-    """Those of one file. Checks the kustomizations beside or above it that list it. Raises `UsageError`."""
-    found = [each for document in documents for each in _flattened(document)]
-    for each in found:
-        kind = each["kind"].text
-        is_strimzi = (each["apiVersion"].text or "").startswith("kafka.strimzi.io/")
+    """Return one file's resources, and check the kustomizations beside or above that list it. Raises `UsageError`."""
+    file_resources = [resource for document in documents for resource in _flattened(document)]
+    for resource in file_resources:
+        kind = resource["kind"].text
+        is_strimzi = (resource["apiVersion"].text or "").startswith("kafka.strimzi.io/")
         if not kind:
-            raise UsageError("this document has no kind", where=each.where, instead="Add it, or remove the document")
+            raise UsageError(
+                "this document has no kind", where=resource.where, instead="Add it, or remove the document"
+            )
         if kind in (*_KINDS, "Topic", "KafkaCluster") and not is_strimzi:
-            what = f"this {kind} resource is not Strimzi's, and assess does not read it"
-            raise with_commands(UsageError(what, where=each["apiVersion"].where, instead=INSTEAD))
+            message = f"this {kind} resource is not Strimzi's, and assess does not read it"
+            raise with_commands(UsageError(message, where=resource["apiVersion"].where, instead=INSTEAD))
         if is_strimzi and kind not in _KINDS and meant(kind, _KINDS):
             instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
-            raise UsageError("this kind of Strimzi resource is not known", where=each["kind"].where, instead=instead)
+            raise UsageError(
+                "this kind of Strimzi resource is not known", where=resource["kind"].where, instead=instead
+            )
     file = Path(documents[0].where.file)
-    listed = {file}  # and the folder of each kustomization that includes it
-    for up, name in product(range(_FOLDERS_ABOVE + 1), _KUSTOMIZATIONS):
-        other = Path(normpath(file.parent / ("../" * up) / name))
-        text = inputs._unasked(other)
-        entries = {relpath(path, other.parent) for path in listed} - {"."}
+    included_paths = {file}  # and the folder of each kustomization that includes it
+    for levels_up, name in product(range(_FOLDERS_ABOVE + 1), _KUSTOMIZATIONS):
+        kustomization = Path(normpath(file.parent / ("../" * levels_up) / name))
+        text = inputs._unasked(kustomization)
+        entries = {relpath(path, kustomization.parent) for path in included_paths} - {"."}
         if not any(entry in text for entry in entries):
             continue
         try:
-            for tree in yaml_tree.documents(text, str(other)):
+            for tree in yaml_tree.documents(text, str(kustomization)):
                 if not entries.isdisjoint(map(normpath, tree.words())):
                     strimzi_harmless.check_other(inputs, tree)
-                    listed.add(other.parent)
+                    included_paths.add(kustomization.parent)
         except UsageError as error:
-            inputs.unclear(error.where or SourceLocation(str(other), 1), "this file may apply too, and cannot be read")
-    return found or list(documents)
+            inputs.unclear(
+                error.where or SourceLocation(str(kustomization), 1), "this file may apply too, and cannot be read"
+            )
+    return file_resources or list(documents)
 
 
 def _flattened(document: Tree) -> Iterator[Tree]:
     """kubectl's lists and OpenShift's templates hold other resources."""
     if document.items is not None:
-        inner = document.items
+        children = document.items
     elif (kind := document["kind"].text or "") == "Template" or (kind.endswith("List") and document["items"]):
-        inner = document["objects" if kind == "Template" else "items"].sequence()
+        children = document["objects" if kind == "Template" else "items"].sequence()
     else:
         yield document
         return
-    for each in inner:
-        yield from _flattened(each)
+    for child in children:
+        yield from _flattened(child)
 
 
-def read_resources(inputs: Inputs, found: Sequence[Tree]) -> None:
-    """The resources of all files. Raises `UsageError`."""
-    kafkas, pools, topics = ([each for each in found if each["kind"].text == kind] for kind in _KINDS)
-    if found and not (kafkas or pools or topics):
-        name = _OTHER_KINDS.get(found[0]["kind"].text or "", "a Kubernetes manifest")
-        what = f"this is {name}; assess reads only Strimzi's {', '.join(_KINDS)}"
-        raise with_commands(UsageError(what, where=found[0].where, instead=INSTEAD))
-    for each in (*pools, *topics):
-        if kafkas and not any(_belongs(each, kafka) for kafka in kafkas):
-            what = f"this {each['kind'].text} is labelled for a cluster other than the one at {kafkas[0].where}"
-            raise UsageError(what, where=_cluster(each).where, instead="Assess each cluster with its own resources")
+def read_resources(inputs: Inputs, all_resources: Sequence[Tree]) -> None:
+    """Add the resources of all files to the inputs. Raises `UsageError`."""
+    kafkas, pools, topics = (
+        [resource for resource in all_resources if resource["kind"].text == kind] for kind in _KINDS
+    )
+    if all_resources and not (kafkas or pools or topics):
+        name = _OTHER_KINDS.get(all_resources[0]["kind"].text or "", "a Kubernetes manifest")
+        message = f"this is {name}; assess reads only Strimzi's {', '.join(_KINDS)}"
+        raise with_commands(UsageError(message, where=all_resources[0].where, instead=INSTEAD))
+    for resource in (*pools, *topics):
+        if kafkas and not any(_belongs(resource, kafka) for kafka in kafkas):
+            message = f"this {resource['kind'].text} is labelled for a cluster other than the one at {kafkas[0].where}"
+            raise UsageError(
+                message, where=_cluster(resource).where, instead="Assess each cluster with its own resources"
+            )
     for kafka in kafkas:
-        _kafka(inputs, kafka, [each for each in pools if _belongs(each, kafka)])
+        _kafka(inputs, kafka, [resource for resource in pools if _belongs(resource, kafka)])
     for pool in filter(_has_nodes, pools):
         _storage(inputs, pool["spec"]["storage"], _has_brokers(pool))
     for topic in topics:
         _topic(inputs, topic)
     if topics and any(map(_creates_topics, kafkas)):
+        # the empty name stands for topics with the defaults
         inputs.declare("", None, {}, kafkas[0].where)
-    elif kafkas and (idle := [each for each in topics if not _has_operator(each, kafkas[0])]):
-        inputs.note(idle[0].where, "no Topic Operator is known to apply this, so the defaults are assessed too")
+    elif kafkas and (unapplied_topics := [resource for resource in topics if not _has_operator(resource, kafkas[0])]):
+        inputs.note(
+            unapplied_topics[0].where, "no Topic Operator is known to apply this, so the defaults are assessed too"
+        )
         inputs.declare("", None, {}, kafkas[0].where)
-    for each in found:
-        if each["kind"].text in _KINDS:
-            strimzi_harmless.check(inputs, each, kafkas, pools)
+    for resource in all_resources:
+        if resource["kind"].text in _KINDS:
+            strimzi_harmless.check(inputs, resource, kafkas, pools)
         else:
-            strimzi_harmless.check_other(inputs, each)
+            strimzi_harmless.check_other(inputs, resource)
     inputs.lacks_storage |= bool(topics) and not (kafkas or pools)
 
 
@@ -166,17 +183,17 @@ def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
     inputs.metadata_versions += _versions(spec["metadataVersion"], status["kafkaMetadataVersion"])
     if spec["metadataVersion"] and not any(_versions(spec["metadataVersion"])):
         inputs.unclear(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
-    counts = [each["spec"]["replicas"].text or "" for each in pools if _has_brokers(each) and _has_nodes(each)]
+    counts = [pool["spec"]["replicas"].text or "" for pool in pools if _has_brokers(pool) and _has_nodes(pool)]
     if not counts:
         _storage(inputs, spec["storage"], has_brokers=True)
-    elif all(re.fullmatch(r"[0-9]{1,9}", each) for each in counts):
+    elif all(re.fullmatch(r"[0-9]{1,9}", count) for count in counts):
         inputs.brokers += sum(map(int, counts))
 
 
 def _versions(*trees: Tree) -> Iterator[Setting]:
     for tree in trees:
-        if found := re.fullmatch(r"([0-9]{1,3}\.[0-9]{1,3}(?:\.[0-9]{1,3})?)(?:-IV[0-9]+)?", tree.text or ""):
-            yield Setting("version", found[1], tree.where)
+        if match := re.fullmatch(r"([0-9]{1,3}\.[0-9]{1,3}(?:\.[0-9]{1,3})?)(?:-IV[0-9]+)?", tree.text or ""):
+            yield Setting("version", match[1], tree.where)
 
 
 def _has_nodes(pool: Tree) -> bool:
@@ -201,10 +218,12 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     volumes = storage["volumes"].sequence() if storage["type"].text == "jbod" else [storage]
     if has_brokers and len(volumes) > 1:
         inputs.note(storage.where, "a failed JBOD volume counts as a replaced disk; offline volumes are not modelled")
-    for name in filter(None, (each[key] for each in volumes for key in ("class", "selector", "volumeAttributesClass"))):
+    for name in filter(
+        None, (volume[key] for volume in volumes for key in ("class", "selector", "volumeAttributesClass"))
+    ):
         remark = inputs.unclear if re.search(f"{VOLATILE.pattern}|tmp", " ".join(name.words())) else inputs.note
         remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
-    for kind in (each["type"] for each in volumes):
+    for kind in (volume["type"] for volume in volumes):
         if kind.text not in ("ephemeral", "persistent-claim"):
             instead = "Write ephemeral or persistent-claim, or jbod with volumes of these"
             raise UsageError("the type of this storage is not known", where=kind.where, instead=instead)
@@ -233,13 +252,15 @@ def _topic(inputs: Inputs, resource: Tree) -> None:
 def _require_in_config(*parents: Tree) -> None:
     for parent in parents:
         for key in (key for key in _MODELLED if parent[key]):
-            what = f"{key} is outside config, where Strimzi does not take it"
+            message = f"{key} is outside config, where Strimzi does not take it"
             instead = "Indent it under config"
-            raise UsageError(what, where=parent[key].where, instead=instead)
+            raise UsageError(message, where=parent[key].where, instead=instead)
 
 
 def _config(inputs: Inputs, config: Tree, known: Collection[str]) -> Values:
-    """A broker ignores a name that it does not know, but a topic with one is rejected."""
+    """Return the modelled settings. A broker ignores a misspelt name, but Kafka rejects a topic that has such a
+    name.
+    """
     values: Values = {}
     for key in config.mapping():
         if key in known:
@@ -247,11 +268,11 @@ def _config(inputs: Inputs, config: Tree, known: Collection[str]) -> Values:
         elif key in NOT_MODELLED:
             inputs.not_modelled.add(key)
         elif name := meant(key, _MODELLED):
-            what = f"this spelling of {name}" if key != name else f"{name} here"
+            message = f"this spelling of {name}" if key != name else f"{name} here"
             if known is TOPIC_SETTINGS:
                 instead = f"A topic has spec.replicas, and in config {', '.join(known)}"
-                raise UsageError(f"Kafka rejects {what}", where=config[key].where, instead=instead)
-            inputs.note(config[key].where, f"Kafka ignores {what}")
+                raise UsageError(f"Kafka rejects {message}", where=config[key].where, instead=instead)
+            inputs.note(config[key].where, f"Kafka ignores {message}")
         else:
             check_setting(inputs, key, ",".join(config.mapping()[key][0].words()), config.mapping()[key][0].where)
     return values

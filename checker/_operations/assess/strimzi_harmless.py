@@ -1,6 +1,9 @@
-"""Whether the spec of a Strimzi resource is all that decides, and is in effect. What is not listed here is unclear.
+"""Checks that the settings which `strimzi.py` reads from Kubernetes resources are really those in effect.
 
-Source: the classes of Strimzi's API, KafkaSpecChecker, KafkaPool and BatchingTopicController (for Kafka 4.3.1, read).
+A custom image, a paused reconciliation or a stale status could make the cluster differ from its spec. So every field,
+annotation and condition must be on an allowlist here. Anything else goes to `inputs.unclear`, which keeps `assess
+--require` from passing. The lists come from reading Strimzi for Kafka 4.3.1: the classes of its API, KafkaSpecChecker,
+KafkaPool and BatchingTopicController.
 """
 
 from __future__ import annotations
@@ -22,7 +25,7 @@ IMAGE: Final = r"(?:.*/)?strimzi/kafka:[\w.]+-kafka-([0-9]{1,3}\.[0-9]{1,3}\.[0-
 _STORAGE: Final = "id type size sizeLimit class volumeAttributesClass selector deleteClaim kraftMetadata"
 _PROCESS: Final = "resources jvmOptions logging startupProbe livenessProbe readinessProbe"
 _CONTAINER: Final = "env securityContext volumeMounts"
-#: The fields under each key, wherever it is; those of `spec` are under the kind. Nothing matters within the others.
+#: The allowed fields under each key, at any depth. The fields of `spec` are listed under the resource's kind.
 _FIELDS: Final = {
     "metadata": """name namespace labels annotations generation uid resourceVersion creationTimestamp finalizers
         managedFields ownerReferences selfLink""",
@@ -52,7 +55,7 @@ _FIELDS: Final = {
         kafkaVersion kafkaMetadataVersion kafkaMetadataState registeredNodeIds autoRebalance clusterSecurity nodeIds
         roles replicas labelSelector topicName topicId""",
 }
-#: Operators and admission hooks take orders from annotations that have their prefix.
+#: The harmless annotations. Operators and admission hooks act on annotations that have their prefix.
 _ANNOTATION: Final = re.compile(
     r"(?s)(?:[^/=]*|[^=]*/(?:owner|team|description|contact|docs?|version))=.*|(?:checksum|prometheus\.io"
     r"|(?:app|kubectl)\.kubernetes\.io|ad\.datadoghq\.com|co\.elastic\.\w+|fluentbit\.io|karpenter\.sh|linkerd\.io"
@@ -74,7 +77,7 @@ _INERT_KINDS: Final = re.compile(
     r"|(?:Cluster)?(?:Role(?:Binding)?|Issuer)|Certificate|NetworkPolicy|(?:Pod|Service)Monitor|PrometheusRule"
     r"|PodDisruptionBudget|CustomResourceDefinition"
 )
-#: Of those kinds. Knative's Service runs a program, for example.
+#: The API groups in which those kinds are harmless. Knative's Service, for example, runs a program.
 _GROUPS: Final = r"v1|.*\b(?:k8s|strimzi|openshift|istio|coreos|bitnami|cert-manager|secrets|traefik|policy)\b.*"
 _BROKEN: Final = re.compile(r"(?![\w.]*jaas\.config=).*[\n\r]")
 _PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
@@ -88,13 +91,13 @@ _CLIENT_KINDS: Final = ("KafkaBridge", "KafkaConnect", "KafkaConnector")
 
 
 def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequence[Tree]) -> None:
-    """A Kafka, KafkaNodePool or KafkaTopic."""
+    """Check a Kafka, a KafkaNodePool or a KafkaTopic."""
     kind = resource["kind"].text or ""
     metadata = resource["metadata"]
     status = resource["status"]
     _check_fields(inputs, resource, "apiVersion kind metadata spec status", kind)
     template = (resource["spec"]["kafka"] if kind == "Kafka" else resource["spec"])["template"]
-    pods = [each["pod"] for each in (template, resource["spec"]["entityOperator"]["template"])]
+    pods = [owner_template["pod"] for owner_template in (template, resource["spec"]["entityOperator"]["template"])]
     harmless.check_grace(inputs, template["pod"]["terminationGracePeriodSeconds"])
     for owner in (resource, *pods, template["podSet"], template["persistentVolumeClaim"]):
         annotations = owner["metadata"]["annotations"]
@@ -108,15 +111,15 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
         inputs.unclear(sign.where, "the operator has not reported that all of this spec is in effect")
     _check_values(inputs, resource["spec"])
     if kind == "Kafka":
-        given = {each["metadata"]["name"].text for each in pools}
-        for each in (each for each in status["kafkaNodePools"].sequence() if each["name"].text not in given):
-            inputs.unclear(each.where, "this node pool was not given, so its storage is not known")
+        pool_names = {pool["metadata"]["name"].text for pool in pools}
+        for pool in (entry for entry in status["kafkaNodePools"].sequence() if entry["name"].text not in pool_names):
+            inputs.unclear(pool.where, "this node pool was not given, so its storage is not known")
     elif not status.pairs and not _is_watched(resource, kafkas):
         inputs.unclear(metadata.where, "by its label strimzi.io/cluster or its namespace, the operator may ignore this")
 
 
 def _check_values(inputs: Inputs, spec: Tree) -> None:
-    """Strimzi copies many values into the properties, and gives every image that it starts full rights."""
+    """Check values outside `config`. Strimzi copies many into the properties, and gives every image full rights."""
     for key, (part, *_) in (*spec.mapping().items(), *spec["kafka"].mapping().items()):
         if key in ("kafka", "config"):
             continue
@@ -135,13 +138,15 @@ def _check_values(inputs: Inputs, spec: Tree) -> None:
 
 
 def check_other(inputs: Inputs, resource: Tree) -> None:
-    """Any other kind. A Kustomize file may only list resources. MirrorMaker copies another cluster's settings."""
+    """Check any other resource. A Kustomize file may only list resources. MirrorMaker is not treated as a client,
+    since it copies another cluster's settings.
+    """
     kind = resource["kind"].text or ""
     if kind in _CLIENT_KINDS and "Mirror" not in (resource["spec"]["class"].text or ""):
         for name, value in _leaves(resource["spec"]):
             check_client(inputs, name, value.text or "", value.where)
     elif kind in ("ConfigMap", "Secret"):  # a client's variables or files
-        for key, value in (each for part in ("data", "stringData", "binaryData") for each in _leaves(resource[part])):
+        for key, value in (leaf for part in ("data", "stringData", "binaryData") for leaf in _leaves(resource[part])):
             letters = re.sub(r"[^A-Za-z0-9+/]", "", value.text or "")  # it may be base64
             decoded = base64.b64decode(f"{letters}{'A' * (-len(letters) % 4)}").decode("latin-1")
             for name, text in _PAIR.findall(f"{key}={value.text}\n{value.text}\n{decoded}"):
@@ -161,14 +166,17 @@ def _leaves(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
     if tree.text is not None:
         yield name, tree
     for key, values in (tree.pairs or {name: tree.items or []}).items():
-        yield from (leaf for each in values for leaf in _leaves(each, key))
+        yield from (leaf for child in values for leaf in _leaves(child, key))
 
 
 def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str, parent: str = "") -> None:
     for where in tree.others(known):
         inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
-    nested = {*_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
-    for key in (key for key in known.split() if key in nested and (key != "volumes" or "tolerations" not in known)):
+    nested_keys = {*_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
+    # A pod, recognised by `tolerations`, has `volumes` of another shape than those of storage.
+    for key in (
+        key for key in known.split() if key in nested_keys and (key != "volumes" or "tolerations" not in known)
+    ):
         for child in filter(None, [tree[key]] if tree[key].items is None else tree[key].sequence()):
             if (fields := _FIELDS.get(kind if key == "spec" else key)) and child.pairs:
                 _check_fields(inputs, child, fields, kind, key)
@@ -186,26 +194,29 @@ def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str, parent: str
 
 
 def _not_in_effect(resource: Tree) -> Iterator[Tree]:
-    """A manifest has no status. A resource from the API server needs a current one. A pool is never called ready."""
+    """Yield the fields which show that the operator has not applied the spec.
+
+    A manifest has no status, but a resource from the API server needs a current status.
+    """
     kind = resource["kind"].text
     metadata = resource["metadata"]
     status = resource["status"]
     config = resource["spec"]["kafka"]["config"]
     is_ready = kind == "KafkaNodePool"  # Strimzi never marks a pool as ready
-    harmless = [*_WARNINGS, *(reason for reason, name in _IF_UNSET.items() if not config[name])]
+    harmless_reasons = [*_WARNINGS, *(reason for reason, name in _IF_UNSET.items() if not config[name])]
     if status["kafkaMetadataVersion"]:
-        harmless.append("KafkaMetadataVersion")
-    for each in status["conditions"].sequence():
-        if (each["type"].text, each["status"].text) == ("Ready", "True"):
+        harmless_reasons.append("KafkaMetadataVersion")
+    for condition in status["conditions"].sequence():
+        if (condition["type"].text, condition["status"].text) == ("Ready", "True"):
             is_ready = True
-        elif each["type"].text != "Warning" or each["reason"].text not in harmless:
-            yield each
-    yield from (each for each in [status["kafkaMetadataState"]] if each.text not in (None, "KRaft"))
-    seen = status["observedGeneration"]
-    latest = metadata["generation"]
-    if latest and seen.text != latest.text:
-        yield seen or latest
-    elif not is_ready and (sign := latest or metadata["uid"] or seen or status["conditions"]):
+        elif condition["type"].text != "Warning" or condition["reason"].text not in harmless_reasons:
+            yield condition
+    yield from (state for state in [status["kafkaMetadataState"]] if state.text not in (None, "KRaft"))
+    observed_generation = status["observedGeneration"]
+    generation = metadata["generation"]
+    if generation and observed_generation.text != generation.text:
+        yield observed_generation or generation
+    elif not is_ready and (sign := generation or metadata["uid"] or observed_generation or status["conditions"]):
         yield sign
 
 
@@ -213,8 +224,8 @@ def _is_watched(resource: Tree, kafkas: Sequence[Tree]) -> bool:
     metadata = resource["metadata"]
     is_topic = resource["kind"].text == "KafkaTopic"
     label = metadata["labels"]["strimzi.io/cluster"].text
-    for kafka in (each for each in kafkas if each["metadata"]["name"].text == label):
-        watched = is_topic and kafka["spec"]["entityOperator"]["topicOperator"]["watchedNamespace"].text
-        if len({watched or kafka["metadata"]["namespace"].text, metadata["namespace"].text} - {None}) < 2:
+    for kafka in (cluster for cluster in kafkas if cluster["metadata"]["name"].text == label):
+        watched_namespace = is_topic and kafka["spec"]["entityOperator"]["topicOperator"]["watchedNamespace"].text
+        if len({watched_namespace or kafka["metadata"]["namespace"].text, metadata["namespace"].text} - {None}) < 2:
             return True
     return bool(label) and not kafkas

@@ -1,7 +1,8 @@
-"""Env files, and the `KAFKA_*` variables of the container images of Apache, Confluent and Bitnami.
+"""Parses env files, and turns `KAFKA_*` variables into broker properties as Kafka's container images do.
 
-Source (read): KafkaDockerWrapper; Confluent's kafka.properties.template; Bitnami's libkafka.sh for 4.0; the Compose
-specification.
+For example, Apache's and Confluent's images read min.insync.replicas from KAFKA_MIN_INSYNC_REPLICAS, and Bitnami's from
+KAFKA_CFG_MIN_INSYNC_REPLICAS. `compose.py` and `inputs.py` call this for `assess`. The rules were read in
+KafkaDockerWrapper, Confluent's kafka.properties.template, Bitnami's libkafka.sh for 4.0 and the Compose specification.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ _ZOOKEEPER: Final = "zookeeper.connect"
 _SIGNS: Final = (ROLES, VOTERS, "node.id", "broker.id", "listeners", "advertised.listeners", "advertised.host.name")
 _MODELLED: Final = (*NODE_SETTINGS, *NOT_OF_NODES)
 _BITNAMI_PREFIX: Final = "KAFKA_CFG_"
-#: Those that Bitnami's image also takes without `CFG_`.
+#: The settings that Bitnami's image also takes without `CFG_`.
 _BITNAMI_ALIASES: Final = (
     *(*_SIGNS[:-1], _ZOOKEEPER, DEFAULT_REPLICATION, "log.dirs", "log.flush.interval.messages"),
     *("log.flush.interval.ms", "log.retention.bytes", "log.retention.hours", "offsets.topic.replication.factor"),
@@ -59,39 +60,39 @@ class Image(enum.Enum):
 
 
 def variable(name: str, text: str | None, where: SourceLocation) -> Setting:
-    """One without a value takes that of the shell which starts the container."""
+    """Return the variable. Without a value it becomes a placeholder, since the starting shell supplies the value."""
     return Setting(name, "${}" if text is None else text, where)
 
 
 def by_name(variables: Iterable[Setting]) -> Values:
     """Raises `UsageError` if a modelled setting has two values."""
-    found: Values = {}
-    for each in variables:
-        if each.name in found and meant(_property(each.name), _MODELLED):
-            _require_equal(found[each.name], each, _property(each.name))
-        found[each.name] = each
-    return found
+    index: Values = {}
+    for env_var in variables:
+        if env_var.name in index and meant(_property(env_var.name), _MODELLED):
+            _require_equal(index[env_var.name], env_var, _property(env_var.name))
+        index[env_var.name] = env_var
+    return index
 
 
 def parse_env(text: str, file: str, is_raw: bool = False) -> Values:
-    """By the rules of Compose; with `is_raw`, quotes and comments are part of a value. Raises `UsageError`."""
+    """Parse an env file as Compose does. With `is_raw`, quotes and comments belong to a value. Raises `UsageError`."""
     if len(text) > SIZE_LIMIT:
         raise UsageError("an env file may have at most 1 MiB", where=SourceLocation(file, 0))
     variables = []
     position = 0
     line = 1
     while position < len(text):
-        found = _ASSIGNMENT.match(text, position)
+        match = _ASSIGNMENT.match(text, position)
         where = SourceLocation(file, line)
-        if found is None:
+        if match is None:
             raise UsageError("this line of an env file is not NAME=VALUE", where=where, instead="Check its quotes")
-        value = found["single"] if found["double"] is None else re.sub(r"\\[nr]", "\n", found["double"])
-        if found["bare"] is not None:
-            value = found["bare"].partition(" #")[0].strip(" \t")
-        if found["name"]:
-            variables.append(variable(found["name"], found[0].partition("=")[2] if is_raw else value, where))
-        position = found.end()
-        line += found[0].count("\n")
+        value = match["single"] if match["double"] is None else re.sub(r"\\[nr]", "\n", match["double"])
+        if match["bare"] is not None:
+            value = match["bare"].partition(" #")[0].strip(" \t")
+        if match["name"]:
+            variables.append(variable(match["name"], match[0].partition("=")[2] if is_raw else value, where))
+        position = match.end()
+        line += match[0].count("\n")
     return by_name(variables)
 
 
@@ -100,101 +101,110 @@ def is_of_node(variables: Mapping[str, Setting]) -> bool:
 
 
 def read_env_file(inputs: Inputs, text: str, file: str) -> None:
-    """One that no Compose file refers to, so the image is not known."""
+    """Read an env file that no Compose file refers to, so that its image is not known."""
     variables = parse_env(text, file)
     if not is_of_node(variables) and not any(_property(name) in NODE_SETTINGS for name in variables):
-        what = "this is an env file without the KAFKA_ variables of a broker"
-        raise with_commands(UsageError(what, where=SourceLocation(file, 1), instead=INSTEAD))
+        message = "this is an env file without the KAFKA_ variables of a broker"
+        raise with_commands(UsageError(message, where=SourceLocation(file, 1), instead=INSTEAD))
     node = node_of(inputs, properties(inputs, variables, None))
     inputs._origins.append(Origin(Syntax.ENV, SourceLocation(file, 0), prefix(variables, None)))
     if is_of_node(variables):
         check_node(inputs, variables)
         inputs.static.append(node)
         return
-    for each in variables.values():  # an application may create topics from these
-        if (name := meant(_property(each.name), NOT_OF_NODES)) and name != ACKS:
-            what = f"a broker ignores {name}, and nothing shows that this env file is a broker's"
-            raise with_commands(UsageError(what, where=each.where, instead=INSTEAD))
+    for env_var in variables.values():  # an application may create topics from these
+        if (name := meant(_property(env_var.name), NOT_OF_NODES)) and name != ACKS:
+            message = f"a broker ignores {name}, and nothing shows that this env file is a broker's"
+            raise with_commands(UsageError(message, where=env_var.where, instead=INSTEAD))
     inputs.fragments.append(node.values)
-    check_application(inputs, {name: each for name, each in variables.items() if _property(name) not in NODE_SETTINGS})
+    check_application(
+        inputs, {name: env_var for name, env_var in variables.items() if _property(name) not in NODE_SETTINGS}
+    )
 
 
 def prefix(names: Iterable[str], image: Image | None) -> str:
-    """Of the variables that the image turns into properties. An unknown one is judged by the variables that it has."""
+    """Return the prefix of the variables that the image reads. For an unknown image, infer it from the names."""
     has_cfg = any(name.startswith(_BITNAMI_PREFIX) for name in names)
     return _BITNAMI_PREFIX if image is Image.BITNAMI or (image is None and has_cfg) else "KAFKA_"
 
 
 def properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | None) -> Values:
-    """What the image writes into server.properties. Modelled settings that it drops are noted."""
-    named = {name: key for name in variables if (key := _property(name))}
-    is_bitnami = prefix(named, image) == _BITNAMI_PREFIX
-    found: Values = {}
-    for name, key in named.items():
+    """Return what the image writes into server.properties, and note the modelled settings that it drops."""
+    key_by_variable = {name: key for name in variables if (key := _property(name))}
+    is_bitnami = prefix(key_by_variable, image) == _BITNAMI_PREFIX
+    settings: Values = {}
+    for name, key in key_by_variable.items():
         setting = replace(variables[name], name=key)
         is_cfg = name.startswith(_BITNAMI_PREFIX)
         where = setting.where or SourceLocation("", 0)
         if is_cfg != is_bitnami and not (is_bitnami and key in _BITNAMI_ALIASES):
             if key in NODE_SETTINGS and image is None:
                 reason = f"whether {key} is set depends on the image: KAFKA_ and KAFKA_CFG_ variables are mixed"
-                found.setdefault(key, Unknown(key, "", where, reason=reason))
+                settings.setdefault(key, Unknown(key, "", where, reason=reason))
             elif key in NODE_SETTINGS and image:
-                right = prefix(named, image) + key.upper().replace(".", "_")
-                inputs.note(where, f"{image.value}'s image ignores this variable; it takes {right}")
+                correct_name = prefix(key_by_variable, image) + key.upper().replace(".", "_")
+                inputs.note(where, f"{image.value}'s image ignores this variable; it takes {correct_name}")
         else:
-            if key in NODE_SETTINGS and key in found and not isinstance(found[key], Unknown):
-                _require_equal(found[key], setting, key)
-            found[key] = setting
-            if key not in NODE_SETTINGS and (like := meant(key, _MODELLED)):
-                inputs.note(where, f"a broker ignores {like if like == key else f'this spelling of {like}'}")
+            if key in NODE_SETTINGS and key in settings and not isinstance(settings[key], Unknown):
+                _require_equal(settings[key], setting, key)
+            settings[key] = setting
+            if key not in NODE_SETTINGS and (intended_name := meant(key, _MODELLED)):
+                inputs.note(
+                    where,
+                    f"a broker ignores {intended_name if intended_name == key else f'this spelling of {intended_name}'}",
+                )
     if image is None:
-        _require_one_reading(variables, named)
-    return found
+        _require_one_reading(variables, key_by_variable)
+    return settings
 
 
-def node_of(inputs: Inputs, found: Values) -> Node:
+def node_of(inputs: Inputs, settings: Values) -> Node:
     """Raises `UsageError` for a broker in ZooKeeper mode."""
-    texts = {name: setting.text.strip() for name, setting in found.items()}
+    texts = {name: setting.text.strip() for name, setting in settings.items()}
     if texts.get(_ZOOKEEPER) and not texts.get(ROLES):
-        raise in_zookeeper_mode(found[_ZOOKEEPER].where)
-    inputs.not_modelled.update(name for name in found if name in NOT_MODELLED)
-    known = {name: text for name, text in texts.items() if not is_placeholder(text)}
-    values = {name: found[name] for name in NODE_SETTINGS if name in found}
-    return Node(values, known.get("node.id") or known.get("broker.id", ""), known.get(ROLES, ""))
+        raise in_zookeeper_mode(settings[_ZOOKEEPER].where)
+    inputs.not_modelled.update(name for name in settings if name in NOT_MODELLED)
+    literal_texts = {name: text for name, text in texts.items() if not is_placeholder(text)}
+    values = {name: settings[name] for name in NODE_SETTINGS if name in settings}
+    return Node(
+        values, literal_texts.get("node.id") or literal_texts.get("broker.id", ""), literal_texts.get(ROLES, "")
+    )
 
 
 def check_node(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
-    for name, each in variables.items():
-        check_variable(inputs, name, each.text, each.where or SourceLocation("", 0), are_properties=True)
+    for name, env_var in variables.items():
+        check_variable(inputs, name, env_var.text, env_var.where or SourceLocation("", 0), are_properties=True)
         if key := _property(name):
-            check_setting(inputs, key, each.text, each.where or SourceLocation("", 0))
+            check_setting(inputs, key, env_var.text, env_var.where or SourceLocation("", 0))
 
 
 def check_application(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
-    """--set can settle a variable that plainly names acks."""
-    for name, each in variables.items():
+    """Check an application's variables. A doubtful acks becomes an `Unknown` value, which --set can settle."""
+    for name, env_var in variables.items():
         is_acks = name.upper().endswith("_ACKS") and re.search("KAFKA|PRODUCER", name.upper())
-        if is_acks and each.text.strip().lower() not in ("all", "-1"):
+        if is_acks and env_var.text.strip().lower() not in ("all", "-1"):
             reason = "this variable may set a producer's acks to something other than all"
-            inputs.producers.append({ACKS: Unknown(ACKS, "", each.where, reason=reason)})
+            inputs.producers.append({ACKS: Unknown(ACKS, "", env_var.where, reason=reason)})
         else:
-            check_client(inputs, name, each.text, each.where or SourceLocation("", 0))
+            check_client(inputs, name, env_var.text, env_var.where or SourceLocation("", 0))
 
 
 def _property(name: str) -> str:
-    """Empty for other variables. No name of interest has the `__` or `___` that stand for `_` and `-`."""
-    found = re.fullmatch(r"KAFKA_(?:CFG_)?(.+)", name)
-    return found[1].lower().replace("_", ".") if found else ""
+    """Return the property for a KAFKA_ variable, or else an empty string. No name of interest has the `__` or `___`
+    that stand for `_` and `-`.
+    """
+    match = re.fullmatch(r"KAFKA_(?:CFG_)?(.+)", name)
+    return match[1].lower().replace("_", ".") if match else ""
 
 
-def _require_one_reading(variables: Mapping[str, Setting], named: Mapping[str, str]) -> None:
-    first: Values = {}
-    for name, key in named.items():
+def _require_one_reading(variables: Mapping[str, Setting], key_by_variable: Mapping[str, str]) -> None:
+    first_values: Values = {}
+    for name, key in key_by_variable.items():
         if key in NODE_SETTINGS:
-            _require_equal(first.setdefault(key, variables[name]), variables[name], key)
+            _require_equal(first_values.setdefault(key, variables[name]), variables[name], key)
 
 
-def _require_equal(first: Setting, second: Setting, name: str) -> None:
-    if first.text.strip().lower() != second.text.strip().lower():
-        what = f"{name} has one value here and another at {first.where}"
-        raise UsageError(what, key=name, where=second.where, instead="Remove one of them")
+def _require_equal(earlier_setting: Setting, later_setting: Setting, name: str) -> None:
+    if earlier_setting.text.strip().lower() != later_setting.text.strip().lower():
+        message = f"{name} has one value here and another at {earlier_setting.where}"
+        raise UsageError(message, key=name, where=later_setting.where, instead="Remove one of them")

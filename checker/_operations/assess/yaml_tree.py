@@ -1,6 +1,7 @@
-"""YAML and JSON as trees of text with line numbers. The only importer of PyYAML.
+"""Parses YAML and JSON into trees of text with line numbers, for the readers of Compose files and Strimzi resources.
 
-Only the library's parser runs, so no tag constructs an object. Its messages are dropped: they quote the file.
+Only PyYAML's parser runs, so no tag constructs an object. Its messages are dropped, because they quote the file, which
+may hold passwords. No other module imports PyYAML.
 """
 
 from __future__ import annotations
@@ -30,9 +31,13 @@ class Tree:
     where: SourceLocation
     text: str | None = None
     items: list[Tree] | None = None
+    # a repeated key has several values
     pairs: dict[str, list[Tree]] | None = None
+    # whether a scalar is unquoted, so that `yes` may mean true
     is_plain: bool = False
+    # whether it has a custom tag, such as !reset
     is_tagged: bool = False
+    # the number of values within, with aliases expanded
     size: int = 1
     #: Where each key of a mapping is.
     places: dict[str, SourceLocation] | None = None
@@ -42,14 +47,14 @@ class Tree:
 
     def __getitem__(self, key: str) -> Tree:
         """Raises `UsageError` unless this is a mapping or null, or if the key has two values."""
-        first, *others = self.mapping().get(key) or [Tree(self.where)]
-        for other in others:
-            if first.text is None or other.text != first.text:
+        value, *duplicates = self.mapping().get(key) or [Tree(self.where)]
+        for duplicate in duplicates:
+            if value.text is None or duplicate.text != value.text:
                 instead = "Remove one, or put --- between two documents"
-                raise UsageError(f"{key} is given here and at {first.where}", where=other.where, instead=instead)
-        if first.is_tagged:
-            raise UsageError(f"{key} has a YAML tag", where=first.where, instead="Write the value that it stands for")
-        return first
+                raise UsageError(f"{key} is given here and at {value.where}", where=duplicate.where, instead=instead)
+        if value.is_tagged:
+            raise UsageError(f"{key} has a YAML tag", where=value.where, instead="Write the value that it stands for")
+        return value
 
     def mapping(self) -> dict[str, list[Tree]]:
         self._require(self.pairs is not None, "a mapping")
@@ -60,15 +65,15 @@ class Tree:
         return [] if self.items is None else self.items
 
     def others(self, known: str) -> Iterator[SourceLocation]:
-        """Where this mapping has a key that is not among the words of `known`, nor an extension that tools ignore."""
+        """Yield the place of each key that is not a word of `known_keys`, nor an `x-` extension that tools ignore."""
         unknown = {key for key in self.mapping() if not re.match("x-(?!develop|podman)", key)} - set(known.split())
         return (where for key, where in (self.places or {}).items() if key in unknown)
 
     def words(self) -> Iterator[str]:
-        """Every scalar value within."""
+        """Yield every scalar value in the tree."""
         if self.text is not None:
             yield self.text
-        for child in self.items or (each for values in (self.pairs or {}).values() for each in values):
+        for child in self.items or (value for values in (self.pairs or {}).values() for value in values):
             yield from child.words()
 
     def _require(self, is_right: bool, expected: str) -> None:
@@ -78,7 +83,7 @@ class Tree:
 
 
 def documents(text: str, file: str, *, as_kubectl: bool = False) -> list[Tree]:
-    """Without the empty ones. Raises `UsageError`."""
+    """Return the documents that are not empty. `as_kubectl` selects kubectl's merge rule. Raises `UsageError`."""
     if len(text) > SIZE_LIMIT:
         raise UsageError("a YAML or JSON file may have at most 16 MiB", where=SourceLocation(file, 0))
     # The parser refuses control characters even in comments, and JSON's tabs and surrogate pairs.
@@ -92,7 +97,7 @@ def documents(text: str, file: str, *, as_kubectl: bool = False) -> list[Tree]:
     except yaml.YAMLError as error:
         marks = [mark for name in ("problem_mark", "context_mark") if (mark := getattr(error, name, None))]
         raise _malformed(text, file, [mark.line for mark in marks] or [0]) from None
-    return [each for each in builder.open[0][0].sequence() if each]
+    return [document for document in builder.open[0][0].sequence() if document]
 
 
 def _malformed(text: str, file: str, indexes: list[int]) -> UsageError:
@@ -105,7 +110,9 @@ def _malformed(text: str, file: str, indexes: list[int]) -> UsageError:
 
 
 class _Builder:
-    """`open` has the unfinished collections with their anchors. Mappings collect keys and values in `items`."""
+    """Builds trees from the parser's events. `stack` has the unfinished collections with their anchors. Until a
+    mapping ends, it collects its keys and values alternately in `items`.
+    """
 
     def __init__(self, file: str, as_kubectl: bool) -> None:
         self.open: list[tuple[Tree, str | None]] = [(Tree(SourceLocation(file, 1), items=[]), None)]
@@ -154,26 +161,29 @@ class _Builder:
 
 
 def _paired(tree: Tree, as_kubectl: bool) -> Tree:
-    """In a list of merged mappings the earlier counts. For Compose a mapping's own keys come before merged ones; for
-    kubectl a merge key replaces the keys above it (both run)."""
+    """Pair up the keys and values, and apply the merge key `<<`.
+
+    In a list of merged mappings, the earlier mapping wins. For Compose a mapping's own keys win over merged keys, but
+    for kubectl a merge replaces the keys above it. Both programs were run to confirm this.
+    """
     items = tree.sequence()
     pairs: dict[str, list[Tree]] = {}
     places: dict[str, SourceLocation] = {}
-    merged: set[str] = set()
+    merged_keys: set[str] = set()
     for key, value in zip(items[::2], items[1::2], strict=True):
         if key.pairs is not None:  # what the parser makes of {{ name }}
             return Tree(tree.where, "{{}}")
         if (name := key.text or "") != "<<" or not key.is_plain:
-            if name in merged or name not in pairs:
+            if name in merged_keys or name not in pairs:
                 pairs[name] = []
                 places[name] = key.where
-                merged.discard(name)
+                merged_keys.discard(name)
             pairs[name].append(value)
             continue
-        kept = set() if as_kubectl else set(pairs)
-        for other in reversed(value.items or [value]):
-            for name in (each for each in other.mapping() if each not in kept):
-                pairs[name] = other.mapping()[name]
-                places[name] = (other.places or {})[name]
-                merged.add(name)
+        protected_keys = set() if as_kubectl else set(pairs)
+        for source in reversed(value.items or [value]):
+            for name in (source_key for source_key in source.mapping() if source_key not in protected_keys):
+                pairs[name] = source.mapping()[name]
+                places[name] = (source.places or {})[name]
+                merged_keys.add(name)
     return Tree(tree.where, pairs=pairs, is_tagged=tree.is_tagged, size=tree.size, places=places)
