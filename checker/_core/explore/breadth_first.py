@@ -1,15 +1,16 @@
-"""Breadth-first search over compiled functions: every reachable state, level by level.
+"""The driver of breadth-first search, which finds every reachable state of a compiled protocol, level by level.
 
-The initial states are level 1, and the new successors of a level are the next one. A state is stored when it is first
-generated, so its stored path is a shortest one, and no state that meets a predicate is nearer than the first. The order
-is fixed: states are expanded in the order in which they were found, and steps in the order of the compiled code. So the
-results do not depend on the clock, on the size of slices and batches, or on memory.
+`_core/search.py` calls `explore`, and gets an `Exploration` with the counts and the first state that met each
+predicate. A state meets a predicate by violating an invariant, or by satisfying a witness (a condition that some run
+should reach).
 
-The search runs in *slices* of about 100 ms. Between them it checks time and memory, reports progress, and handles
+The initial states are level 1, and the new successors of a level form the next level. A state is stored when it is
+first generated, so its stored path is a shortest path. States are expanded in the order in which they were found, and
+steps in the order of the compiled code. So the results do not depend on the clock, on batch sizes or on memory.
+
+A `Store` holds the states and does the work in machine code, and its `cursor` is the next state to expand. This module
+runs the store in slices of about 100 ms. Between slices it checks time and memory, reports progress, and handles
 Ctrl-C, which Python sees only when compiled code returns.
-
-A *predicate* is an invariant or a witness, and a state *meets* it by violating the one or satisfying the other. The
-*store* has the states, and its `cursor` is the next one to expand.
 """
 
 from __future__ import annotations
@@ -85,13 +86,14 @@ class Fault:
 
 @dataclass(frozen=True, slots=True)
 class Exploration:
-    """What a search found. Under symmetry, a state stands for its orbit.
+    """What a search found. Under symmetry, a state stands for all states that differ from it only in names.
 
     level_sizes   the number of new states in each level; if the search was stopped, the last may be unfinished
     steps_taken   how many successors each step generated, new or not
     first         for each predicate, where it was first met, or None
+    stopped       why the search ended early, or None if it is complete
     seconds       the time of this search, without compiling and without any search that it resumes
-    kept          the states that the resumed search had stored
+    kept          how many states were restored from a checkpoint
     """
 
     level_sizes: tuple[int, ...]
@@ -124,7 +126,7 @@ class Exploration:
         return len(self.level_sizes)
 
     def path(self, index: int) -> list[tuple[tuple[int, ...], int | None]]:
-        """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
+        """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
         return self.store.path(index)
 
 
@@ -160,34 +162,49 @@ def explore(
     """
     if storage is not None:
         storage.require()
-    most_states = MOST_STATES if limits.max_states is None else limits.max_states
-    if most_states < 1:
-        raise ValueError(f"max_states must be at least 1, not {most_states}")
+    max_states = MOST_STATES if limits.max_states is None else limits.max_states
+    if max_states < 1:
+        raise ValueError(f"max_states must be at least 1, not {max_states}")
     if not 0 <= predicates <= 64 or stop_mask >> predicates:
         raise ValueError(f"stop_mask {stop_mask:#x} does not fit {predicates} predicates, of which there may be 64")
-    # Creates the store that takes over once the search has `worth_it` states.
-    larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None = None
+    # This creates the store that takes over once the search has `switch_at_states` states.
+    make_shared_store: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None = None
     if cluster is not None:
         from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore
 
-        larger = partial(ClusterStore, functions, most_states=limits.max_states or sys.maxsize, gather=cluster)
+        make_shared_store = partial(
+            ClusterStore, functions, most_states=limits.max_states or sys.maxsize, gather=cluster
+        )
     elif workers > 1 or storage is not None:
-        larger = partial(_sharded, functions, most_states=most_states, threads=workers, storage=storage, cache=cache)
+        make_shared_store = partial(
+            _sharded, functions, most_states=max_states, threads=workers, storage=storage, cache=cache
+        )
     # Created in the call below, since a variable here would keep it alive after a larger store has replaced it.
-    store = partial(VisitedStore, functions, predicates, most_states, cache)
+    make_store = partial(VisitedStore, functions, predicates, max_states, cache)
     if cluster:
-        worth_it = WORTH_SENDING
+        switch_at_states = WORTH_SENDING
     elif storage and storage.last:
-        worth_it = 0  # only the larger store can read a checkpoint
+        switch_at_states = 0  # the search is resumed, and only the shared store can read a checkpoint
     else:
-        worth_it = WORTH_SHARING
-    watch = _Watch(progress)
-    ask = interrupted or (lambda: False)
-    optimiser = None if cluster else optimiser_of(functions.code)  # members compile their own code
-    return _Search(store(), limits, stop_mask, enough, watch, ask, larger, worth_it, optimiser).run(initial_states)
+        switch_at_states = WORTH_SHARING
+    reporter = _Watch(progress)
+    is_interrupted = interrupted or (lambda: False)
+    # a cluster's hosts compile their own code
+    optimiser = None if cluster else optimiser_of(functions.code)
+    return _Search(
+        make_store(),
+        limits,
+        stop_mask,
+        enough,
+        reporter,
+        is_interrupted,
+        make_shared_store,
+        switch_at_states,
+        optimiser,
+    ).run(initial_states)
 
 
-def _sharded(*given: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
+def _sharded(*arguments: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
     """Create a `ShardedStore`. Returns None if the system lacks the memory for it, so that one worker must go on.
 
     It is imported only here, because it loads the code for threads and files.
@@ -195,19 +212,19 @@ def _sharded(*given: Any, storage: Storage | None, **settings: Any) -> SharedSto
     from tidegauge.checker._core.explore.threads.sharded_store import ShardedStore
 
     try:
-        return ShardedStore(*given, storage=storage, **settings)
-    except OSError as refused:
-        if storage is not None or refused.errno != errno.ENOMEM:
+        return ShardedStore(*arguments, storage=storage, **settings)
+    except OSError as error:
+        if storage is not None or error.errno != errno.ENOMEM:
             raise
         return None
 
 
 class _Watch:
-    """The clock of a search, and its reports."""
+    """Times a search, and reports its progress."""
 
     def __init__(self, progress: Callable[[Progress], None] | None) -> None:
         self._progress = progress
-        self.kept = 0  # states that an earlier search has found
+        self.kept = 0  # from a checkpoint
         self.start()
 
     def start(self) -> None:
@@ -222,40 +239,42 @@ class _Watch:
         """Seconds since the search began."""
         return time.perf_counter() - self._started
 
-    def report(self, store: Store, levels: Sequence[int], limit: int | None) -> None:
+    def report(self, store: Store, levels: Sequence[int], memory_limit: int | None) -> None:
         """Report progress, if there is a listener and a report is due.
 
         `levels` has the first state of each level, including the one that is being generated.
         """
         elapsed = self.elapsed
-        distinct = len(store)
+        state_count = len(store)
         if self._progress is None or elapsed - self._last < PROGRESS_SECONDS:
             return
-        rate = (distinct - max(self._distinct, self.kept)) / (elapsed - self._last)
+        rate = (state_count - max(self._distinct, self.kept)) / (elapsed - self._last)
         self._last = elapsed
-        self._distinct = distinct
+        self._distinct = state_count
         generated = sum(store.steps_taken)
-        resident = resident_memory() + store.resident
-        sizes = [end - start for start, end in pairwise(levels)]
-        expected = forecast(
-            sizes,
-            distinct,
+        resident_bytes = resident_memory() + store.resident
+        level_sizes = [end - start for start, end in pairwise(levels)]
+        size_forecast = forecast(
+            level_sizes,
+            state_count,
             kept=self.kept,
             seconds=elapsed,
-            memory=max(0, resident - self._resident),
-            resident=resident,
-            limit=limit,
+            memory=max(0, resident_bytes - self._resident),
+            resident=resident_bytes,
+            limit=memory_limit,
             disk=store.disk,
         )
         frontier = levels[-1] - store.cursor
-        self._progress(Progress(len(sizes), distinct, generated, frontier, rate, resident, elapsed, expected))
+        self._progress(
+            Progress(len(level_sizes), state_count, generated, frontier, rate, resident_bytes, elapsed, size_forecast)
+        )
 
 
 class _Search:
     """A running search.
 
-    It begins with `store`. At the end of the first level with `worth_it` states in all, `larger` creates the store that
-    takes over: one for threads, files or a cluster.
+    It begins with the single-threaded `store`, which starts fastest. After the level that brings it to
+    `switch_at_states` states, `make_shared_store` creates the store that takes over, for threads, files or a cluster.
     """
 
     def __init__(
@@ -264,40 +283,40 @@ class _Search:
         limits: Limits,
         stop_mask: int,
         enough: int,
-        observer: _Watch,
+        reporter: _Watch,
         interrupted: Callable[[], bool],
-        larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None,
-        worth_it: int,
+        make_shared_store: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None,
+        switch_at_states: int,
         optimiser: Optimiser | None,
     ) -> None:
         self._optimiser = optimiser
         self._counted = 0  # states that the optimiser knows of
-        self._compiling = 0.0  # seconds
+        self._compiling = 0.0
         self._store: Store = store
         self._limits = limits
         self._stop_mask = stop_mask
         self._enough = enough
-        self._observer = observer
+        self._observer = reporter
         self._interrupted = interrupted
         self._slice = FIRST_SLICE
         self._next_reading = 0.0  # when the container's spare memory is next read
-        self._taken_before: tuple[int, ...] | None = None  # the counts of steps when the depth limit was reached
+        self._taken_before: tuple[int, ...] | None = None  # each step's count, once that limit is reached
         # Where each level starts among the states. The last entry is the level being generated.
         self._levels = [0]
-        self._larger = larger
-        self._worth_it = worth_it
+        self._larger = make_shared_store
+        self._worth_it = switch_at_states
 
     def run(self, initial_states: Sequence[Sequence[int]]) -> Exploration:
         """Search until no state is left, or until something stops the search."""
         try:
-            stopped = self._out_of_rows() if self._admit(initial_states) is Yielded.FULL else self._search()
+            stop_reason = self._out_of_rows() if self._admit(initial_states) is Yielded.FULL else self._search()
         except KeyboardInterrupt as interruption:
-            stopped = reason_of(interruption)
+            stop_reason = reason_of(interruption)
         except MemoryError:
-            stopped = Stopped.MEMORY_LIMIT
-        except OSError as refused:
-            stopped = Stopped.MEMORY_LIMIT if refused.errno == errno.ENOMEM else Stopped.DISK_FULL
-        return self._exploration(stopped)
+            stop_reason = Stopped.MEMORY_LIMIT
+        except OSError as error:
+            stop_reason = Stopped.MEMORY_LIMIT if error.errno == errno.ENOMEM else Stopped.DISK_FULL
+        return self._exploration(stop_reason)
 
     def _admit(self, initial_states: Sequence[Sequence[int]]) -> Yielded:
         """Compile the search loop, start the clock, and store the initial states."""
@@ -310,35 +329,35 @@ class _Search:
         """Expand level after level. Returns why the search stopped, or None if it is complete."""
         while self._store.cursor < len(self._store):
             self._share_work()
-            stopped = self._found() or self._expand_level()
-            if stopped is not None:
-                return stopped
+            stop_reason = self._found() or self._expand_level()
+            if stop_reason is not None:
+                return stop_reason
         return None
 
     def _found(self) -> Stopped | None:
-        """The reason to stop after this level, if the predicates that were met so far give one."""
-        met = self._store.seen
-        if met & self._stop_mask:
+        """Return the reason to stop after this level, if the predicates that were met so far give a reason."""
+        met_mask = self._store.seen
+        if met_mask & self._stop_mask:
             return Stopped.FAIL_FAST
-        still_sought = self._enough & ~met
+        still_sought = self._enough & ~met_mask
         if self._enough and not still_sought:
             return Stopped.ANSWERED
         return None
 
     def _share_work(self) -> None:
         """At the end of a level: switch to several workers, or to rows on disk, once that pays off."""
-        # `_larger` is None if there is no larger store to switch to, or once that has been tried.
+        # `_make_shared_store` is None if there is no store to switch to, or once switching has been tried.
         if self._larger and isinstance(self._store, VisitedStore) and len(self._store) >= self._worth_it:
-            stored_alone = len(self._store)
-            larger = self._larger
+            states_before = len(self._store)
+            make_shared_store = self._larger
             self._larger = None
-            shared = larger(self._store, self._levels)
-            if shared is None:
+            shared_store = make_shared_store(self._store, self._levels)
+            if shared_store is None:
                 return
-            self._store = shared  # no other reference may keep the old one, which is large
-            if len(self._store) > stored_alone:
-                # A checkpoint has more. The initial states do not count as work done here.
-                self._observer.kept = len(self._store) - (stored_alone if len(self._levels) > 1 else 0)
+            self._store = shared_store  # no other reference may keep the old one, which is large
+            if len(self._store) > states_before:
+                # The further states come from a checkpoint. The initial states do not count as work done here.
+                self._observer.kept = len(self._store) - (states_before if len(self._levels) > 1 else 0)
             self._levels = list(self._store.levels)
 
     def _expand_level(self) -> Stopped | None:
@@ -348,9 +367,9 @@ class _Search:
             self._look_beyond()
         self._levels.append(end)
         while self._store.cursor < end:
-            stopped = self._ended() or self._expand_slice(end)
-            if stopped is not None:
-                return stopped
+            stop_reason = self._ended() or self._expand_slice(end)
+            if stop_reason is not None:
+                return stop_reason
             self._observer.report(self._store, self._levels, None if self._store.on_disk else self._limits.memory_limit)
         return None
 
@@ -360,7 +379,7 @@ class _Search:
         self._store.close()
 
     def _ended(self) -> Stopped | None:
-        """The interruption or limit that ends the search here, if any."""
+        """Return the interruption or limit that ends the search here, if any."""
         if self._interrupted():
             return Stopped.INTERRUPTED
         if self._limits.time_limit is not None and self._observer.elapsed >= self._limits.time_limit:
@@ -368,46 +387,47 @@ class _Search:
         return self._out_of_memory(MEMORY_OF_A_SLICE)
 
     def _out_of_memory(self, wanted: int) -> Stopped | None:
-        """`MEMORY_LIMIT`, unless `wanted` more bytes fit or the store can shrink to make room."""
+        """Return `MEMORY_LIMIT`, unless the needed bytes fit or the store can shrink to make room."""
         limit = self._limits.memory_limit
-        spare = self._spare_memory(wanted)
-        if spare is not None and spare < wanted:
-            limit = min(limit or sys.maxsize, resident_memory() + spare)
+        spare_bytes = self._spare_memory(wanted)
+        if spare_bytes is not None and spare_bytes < wanted:
+            limit = min(limit or sys.maxsize, resident_memory() + spare_bytes)
         if limit is None or resident_memory() + wanted <= limit:
             return None
-        saved = self._store.make_do(limit - MEMORY_OF_A_SLICE)
-        return None if saved else Stopped.MEMORY_LIMIT
+        has_shrunk = self._store.make_do(limit - MEMORY_OF_A_SLICE)
+        return None if has_shrunk else Stopped.MEMORY_LIMIT
 
     def _spare_memory(self, wanted: int) -> int | None:
-        """The bytes that the container has left, or None if that is unknown or was not read this time.
+        """Return the bytes that the container has left, or None if that is unknown or was not read this time.
 
-        Other processes, such as the workers of `gate`, may have filled it since the limit was chosen. Reading its files
-        takes a millisecond, so small searches and very short slices skip that.
+        Other processes, such as parallel checks, may have filled the container since the limit was chosen. Reading its
+        cgroup files takes a millisecond, so small searches and very short slices skip that.
         """
-        now = time.monotonic()
+        current_time = time.monotonic()
         if len(self._store) < WORTH_SHARING:
             return None
-        if wanted <= MEMORY_OF_A_SLICE and now < self._next_reading:
+        if wanted <= MEMORY_OF_A_SLICE and current_time < self._next_reading:
             return None
-        self._next_reading = now + SLICE_SECONDS / 2
+        self._next_reading = current_time + SLICE_SECONDS / 2
         return spare_memory()
 
     def _out_of_rows(self) -> Stopped:
-        """Why the store is full: a limit on the number of states, or this host's memory."""
-        most = min(self._limits.max_states or MOST_STATES, MOST_STATES)
-        return Stopped.MAX_STATES if len(self._store) >= most else Stopped.MEMORY_LIMIT
+        """Return why the store is full, which is either a limit on the number of states or this host's memory."""
+        max_states = min(self._limits.max_states or MOST_STATES, MOST_STATES)
+        return Stopped.MAX_STATES if len(self._store) >= max_states else Stopped.MEMORY_LIMIT
 
     def _expand_slice(self, end: int) -> Stopped | None:
         """Expand the next slice, at most up to state `end`. Returns what has stopped the search, if anything."""
         self._count_work()
-        first = self._store.cursor
-        started = time.perf_counter()
-        yielded = self._store.advance(min(end, first + self._slice))
-        self._set_pace(self._store.cursor - first, time.perf_counter() - started)
-        match yielded:
+        cursor_before = self._store.cursor
+        start_time = time.perf_counter()
+        status = self._store.advance(min(end, cursor_before + self._slice))
+        self._set_pace(self._store.cursor - cursor_before, time.perf_counter() - start_time)
+        match status:
             # Past the depth limit the store is closed, so either only shows that the search could go on.
             case Yielded.FULL | Yielded.FAULT if self._taken_before is not None:
                 return Stopped.DEPTH
+            # the hash table is too full
             case Yielded.CROWDED:
                 return self._grow()
             case Yielded.FULL:
@@ -423,26 +443,26 @@ class _Search:
         The states of a resumed search count, and so do those of earlier searches with the same code.
         """
         if self._optimiser is not None:
-            started = time.perf_counter()
+            start_time = time.perf_counter()
             new_states = len(self._store) - self._counted
             self._counted += new_states
             self._optimiser.count(new_states)
-            self._compiling += time.perf_counter() - started
+            self._compiling += time.perf_counter() - start_time
 
-    def _set_pace(self, expanded: int, seconds: float) -> None:
+    def _set_pace(self, expanded_states: int, seconds: float) -> None:
         """Choose how many states make the next slice. It at most doubles, since one measurement may mislead."""
-        if expanded:
-            fitting = int(expanded * SLICE_SECONDS / max(seconds, 1e-9))
-            self._slice = max(1, min(2 * self._slice, fitting))
+        if expanded_states:
+            ideal_size = int(expanded_states * SLICE_SECONDS / max(seconds, 1e-9))
+            self._slice = max(1, min(2 * self._slice, ideal_size))
 
     def _grow(self) -> Stopped | None:
         """Grow the hash table. Returns the limit or interruption that prevents it, if any."""
-        if stopped := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
-            return stopped
+        if stop_reason := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
+            return stop_reason
         try:
             for _ in self._store.grow():
-                if stopped := self._ended():
-                    return stopped
+                if stop_reason := self._ended():
+                    return stop_reason
         except (MemoryError, OSError):
             return Stopped.MEMORY_LIMIT
         return None
@@ -450,11 +470,11 @@ class _Search:
     def _exploration(self, stopped: Stopped | None) -> Exploration:
         """Collect the results. Steps that were taken beyond the depth limit do not count."""
         store = self._store
-        taken = None if stopped is None else self._taken_before
+        steps_within_limit = None if stopped is None else self._taken_before
         level_bounds = pairwise([*self._levels, len(store)])
         return Exploration(
             level_sizes=tuple(end - start for start, end in level_bounds if end > start),
-            steps_taken=store.steps_taken if taken is None else taken,
+            steps_taken=store.steps_taken if steps_within_limit is None else steps_within_limit,
             first=tuple(self._first_hit(store.first(predicate)) for predicate in range(store.predicates)),
             stopped=stopped,
             fault=Fault(store.cursor, store.faulty_step) if stopped is Stopped.FAULT else None,

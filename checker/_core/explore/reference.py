@@ -1,11 +1,14 @@
-"""The reference search: breadth-first, in Python, on the evaluator. The fast search must find the same results.
+"""A breadth-first search in plain Python, against which tests compare the compiled search.
 
-It keeps every state whole in a dictionary, with the step that led to it, and expands states in the order in which it
-found them. Under symmetry it keeps the least state of each orbit. It is short enough to read, but slow (a few thousand
-states a second), so it is for small bounds and tests.
+    result = search(protocol)
+    result.distinct, result.depth, result.first["StrongIsr"]
 
-    found = search(protocol)
-    found.distinct, found.depth, found.first["StrongIsr"]
+It keeps every state in a dictionary, with the step that led to it, and expands states in the order in which it found
+them. It is short enough to read, but slow (a few thousand states a second), so it is for small bounds.
+
+A state is a tuple with a value for each cell, or scalar variable. Under symmetry, the search keeps the least state of
+each orbit, the states that differ only in the names of replicas. A state meets a predicate by violating an invariant,
+or by satisfying a witness (a condition that some run should reach).
 """
 
 from __future__ import annotations
@@ -57,12 +60,14 @@ class Found:
         return tuple(map(len, self.levels))
 
     def depth_of(self, predicate: str) -> int | None:
-        """The level at which a predicate was first met; 1 is that of the initial states."""
+        """Return the level at which a predicate was first met, where the initial states are level 1."""
         state = self.first[predicate]
         return None if state is None else len(self._path(state))
 
     def shortest(self, predicate: Predicate) -> Trace | None:
-        """A shortest trace to where a predicate is met, in the members' own names; None if it is met nowhere."""
+        """Return a shortest trace that meets a predicate, with symmetry's renamings undone, or None if there is
+        none.
+        """
         state = self.first[predicate.name]
         if state is None:
             return None
@@ -78,63 +83,63 @@ class Found:
 
 
 def search(protocol: Protocol, group: Group | None = None, enough: int | None = None) -> Found:
-    """Walk every reachable state, or one of each orbit under `group`, which is taken on trust here.
+    """Visit every reachable state, or one state of each orbit under `group`, which is not proved to be a symmetry here.
 
-    With more than `enough` states (at least 1), the search ends; the last level is a whole one then, and has not been
-    expanded. Raises `ModelFault` where a step assigns a value outside its domain.
+    With more than `enough` states (at least 1), the search ends, and its last level is complete but not expanded. Raise
+    `ModelFault` if a step assigns a value outside its domain.
     """
-    found = Found(protocol, representative_under(protocol, group or Group()))
-    found.steps_taken = [0] * len(protocol.steps)
-    found.first = dict.fromkeys((*protocol.invariant_names, *protocol.witness_names))
-    level = [state for initial in protocol.initial for state in _kept(found, initial, None)]
+    exploration = Found(protocol, representative_under(protocol, group or Group()))
+    exploration.steps_taken = [0] * len(protocol.steps)
+    exploration.first = dict.fromkeys((*protocol.invariant_names, *protocol.witness_names))
+    level = [state for initial in protocol.initial for state in _kept(exploration, initial, None)]
     while level:
-        found.levels.append(level)
-        if enough is not None and found.distinct > enough:
-            return found
-        level = [successor for state in level for successor in _expanded(found, state)]
-    found.complete = True
-    return found
+        exploration.levels.append(level)
+        if enough is not None and exploration.distinct > enough:
+            return exploration
+        level = [successor for state in level for successor in _expanded(exploration, state)]
+    exploration.complete = True
+    return exploration
 
 
-def _expanded(found: Found, state: State) -> list[State]:
+def _expanded(exploration: Found, state: State) -> list[State]:
     """Take every enabled step, and return the successors that are new."""
     new_states = []
-    for step, after in successors(found.protocol, state):
-        found.steps_taken[step.number] += 1
-        new_states += _kept(found, after, (state, step))
+    for step, successor in successors(exploration.protocol, state):
+        exploration.steps_taken[step.number] += 1
+        new_states += _kept(exploration, successor, (state, step))
     return new_states
 
 
-def _kept(found: Found, reached: State, origin: tuple[State, Step] | None) -> list[State]:
+def _kept(exploration: Found, reached_state: State, origin: tuple[State, Step] | None) -> list[State]:
     """Store a state's representative unless it is known. Returns a list with the stored state, or an empty one."""
-    state = found.representative(reached)
-    if state in found.origins:
+    state = exploration.representative(reached_state)
+    if state in exploration.origins:
         return []
-    found.origins[state] = origin
-    for predicate in predicates_met(found.protocol, state):
-        found.first[predicate] = found.first[predicate] or state  # an earlier state stays
+    exploration.origins[state] = origin
+    for predicate in predicates_met(exploration.protocol, state):
+        exploration.first[predicate] = exploration.first[predicate] or state  # an earlier state stays
     return [state]
 
 
 def predicates_met(protocol: Protocol, state: State) -> list[str]:
-    """The invariants that are false in a state, then the witnesses that are true in it."""
+    """Return the names of the invariants that are false in a state, and then of the witnesses that are true in it."""
     memo: Memo = {}
-    broken = [invariant.name for invariant in protocol.invariants if not evaluate(invariant.expr, state, memo)]
-    return broken + [witness.name for witness in protocol.witnesses if evaluate(witness.expr, state, memo)]
+    violated_names = [invariant.name for invariant in protocol.invariants if not evaluate(invariant.expr, state, memo)]
+    return violated_names + [witness.name for witness in protocol.witnesses if evaluate(witness.expr, state, memo)]
 
 
-# Symmetry, by trying everything
+# Symmetry, by trying every permutation
 
 
 def representative_under(protocol: Protocol, group: Group) -> Callable[[State], State]:
-    """The function from a state to the least state of its orbit."""
+    """Return the function that maps a state to the least state of its orbit."""
     orbit = orbit_under(protocol, group)
     return lambda state: min(orbit(state))
 
 
 def orbit_under(protocol: Protocol, group: Group) -> Callable[[State], set[State]]:
-    """The function from a state to all that the group's permutations make of it, itself included."""
-    renamings = [[_renaming(protocol, part) for part in element] for element in group.elements()]
+    """Return the function that maps a state to all its permutations under the group, itself included."""
+    renamings = [[_renaming(protocol, permutation) for permutation in element] for element in group.elements()]
 
     def orbit(state: State) -> set[State]:
         return {_renamed(state, renaming) for renaming in renamings}
@@ -142,25 +147,25 @@ def orbit_under(protocol: Protocol, group: Group) -> Callable[[State], set[State
     return orbit
 
 
-#: For each cell the cell that its value comes from, and which values become others.
+#: For each cell, the cell that its value comes from, and a mapping of the values that change.
 _Renaming: TypeAlias = list[tuple[int, dict[int, int]]]
 
 
 def _renaming(protocol: Protocol, permutation: Permutation) -> _Renaming:
-    """What `Protocol.permuted` does, as a table."""
+    """Return a table that does the same as `Protocol.permuted`."""
     sources: dict[int, Cell] = dict(zip(protocol.moved_cells(permutation), protocol.cells, strict=True))
     return [(sources[target].number, _renamed_values(sources[target], permutation)) for target in range(len(sources))]
 
 
 def _renamed_values(cell: Cell, permutation: Permutation) -> dict[int, int]:
-    """For a cell that may name a permuted member, the value that each of its values becomes."""
+    """For a cell that may name a permuted replica, return the value that each of its values becomes."""
     if named_by(cell.domain) != permutation.scalarset:
         return {}
     return {code: permutation.code(cell.domain, code) for code in cell.domain.codes()}
 
 
 def _renamed(state: State, parts: Sequence[_Renaming]) -> State:
-    """Apply the tables of one element of the group, which has one for each component."""
-    for part in parts:
-        state = tuple([values.get(state[source], state[source]) for source, values in part])
+    """Apply one element of the group, which has a table for each set of interchangeable members."""
+    for renaming in parts:
+        state = tuple([values.get(state[source], state[source]) for source, values in renaming])
     return state

@@ -1,18 +1,22 @@
-"""The coordinator of a search that the members of a cluster share.
+"""Coordinates a breadth-first search that is spread over several processes, the members of a Ray cluster.
 
-The coordinator searches alone until sharing pays off. The states that it has by then are the *trunk*. From there on it
-keeps only the order: a level is a sequence of *pieces*, each some states of one member (`member.py`), and a round takes
-the next few pieces. A round's new states keep that order, and so does the next level. So a cluster finds every state in
-the same order as one core, and gives exactly the same results.
+`breadth_first.py` searches alone until sharing pays off, and then hands over to `ClusterStore`. The states found up to
+then, the trunk, stay here. All later states are held by the members, and the coordinator knows only their order. It
+describes a level as a list of pieces: `((0, 500), (1, 300))` means that member 0 has the first 500 states, and member 1
+the next 300.
 
-An engine behind the interface `Cluster` carries the messages. If it loses a member, another one is started, all roll
-back to the last mark that every member has, and the work since then is repeated. Callers do not notice.
+Each round takes the next few pieces through three tasks:
 
-`ClusterStore` is the coordinator. `_at` is how far the members are, `_left` has the pieces of this level that are not
-yet sent, and `_pending` the rounds in progress, the oldest first. A *mark* is a point that the members have saved.
+    expand    members generate successors, and send each in a parcel to the shard that its hash selects
+    insert    each shard of the visited set stores the new states, and tells the senders which were new
+    arrange   members append their new states to the next level, in the order of generation
 
-In each round the members *expand* their pieces, send the successors in *parcels* to the *shards* that their hashes
-name, *insert* them there, and *arrange* the new ones in order. A *faulty* step assigns a value outside its domain.
+So a cluster finds every state in the same order as one core, and gives exactly the same results.
+
+Members save a checkpoint, called a mark, now and then. If a member is lost, another is started, all roll back to the
+last mark that every member has, and the work since then is repeated. Callers do not notice.
+
+A predicate is an invariant or a condition to reach, and a faulty step assigns a value outside its domain.
 """
 
 from __future__ import annotations
@@ -65,9 +69,9 @@ class Cluster(Protocol):
     threads: int
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """Have every member call its method `part`, and return a parcel for each member. Does not wait.
+        """Have every member call its method named `part`, which returns a parcel for each member. Do not wait.
 
-        The arguments are `given`, followed by what all members addressed to that one in `parcels`.
+        The arguments are `given`, followed by what all members addressed to that member in `parcels`.
         """
 
     def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
@@ -106,16 +110,16 @@ class Whole:
 
     @property
     def written(self) -> str:
-        """As JSON."""
+        """The progress as JSON, which members store in their checkpoints."""
         return json.dumps(asdict(self))
 
     @classmethod
     def read(cls, written: str) -> Whole:
-        """The inverse of `written`."""
+        """Parse the JSON that `written` gives."""
         return cls(**{name: _tuples(value) for name, value in json.loads(written).items()})
 
     def place(self, number: int) -> tuple[int, int]:
-        """The member that has a state of a shared level, and that member's own number for it."""
+        """Return the member that has a state from after the trunk, and that member's local number for the state."""
         starts = self.starts[-len(self.shared) :]
         level = bisect_right(starts, number) - 1
         offset = number - starts[level]
@@ -133,13 +137,12 @@ class Whole:
 
 
 def _tuples(value: Any) -> Any:
-    """Turn JSON's nested lists into tuples."""
     return tuple(map(_tuples, value)) if isinstance(value, list) else value
 
 
 @dataclass(slots=True)
 class _Round:
-    """A round in progress: its pieces, and what the members have made of them so far."""
+    """A round in progress, with references to the outputs of `expand`, `insert` and `arrange`, in that order."""
 
     number: int
     pieces: Pieces
@@ -149,7 +152,7 @@ class _Round:
 
 
 class ClusterStore:
-    """Distinct states by number, in the order in which breadth-first search finds them; see `VisitedStore`."""
+    """A visited set whose states are held by a cluster's members. It implements `core.store.Store`."""
 
     growth: Final = 0
     on_disk: Final = True
@@ -164,9 +167,9 @@ class ClusterStore:
         *,
         gather: Callable[[], Cluster],
     ) -> None:
-        """Share a search that is at the end of a level, or resume from what the members have kept.
+        """Share a search that is at the end of a level, or resume from the members' checkpoints.
 
-        `levels` has the first state of each level so far.
+        `levels` has the first state of each level so far, and `gather` waits until the members are ready.
         """
         cluster = gather()
         self.capacity = most_states
@@ -178,7 +181,7 @@ class ClusterStore:
         self._functions = functions
         self._trunk = trunk
         self._cluster = cluster
-        first = (trunk.first(predicate) for predicate in range(trunk.predicates))
+        first_hits = (trunk.first(predicate) for predicate in range(trunk.predicates))
         self._trunk_end = Whole(
             starts=(*levels, len(trunk)),
             shared=(_dealt(len(trunk) - levels[-1], cluster.members), ()),
@@ -186,13 +189,13 @@ class ClusterStore:
             states=len(trunk),
             kept=(0,) * cluster.members * cluster.threads,
             steps_taken=trunk.steps_taken,
-            first=tuple(-1 if number is None else number for number in first),
+            first=tuple(-1 if number is None else number for number in first_hits),
         )
         self._due = time.monotonic() + MARK_SECONDS
         self._losses = 0
         self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
         self._gather()
-        # Callers see `_shown`, which unlike `_at` never goes back after a member is lost.
+        # Callers see `_visible_progress`, which unlike `_progress` never goes back after a member is lost.
         self._shown = self._at
         self.capacity = max(self.capacity, self._at.states)  # a resumed search keeps all its states
 
@@ -200,32 +203,33 @@ class ClusterStore:
         """Roll all members back to the last mark that every member has, or to where the search was shared."""
         while True:
             self._pending: deque[_Round] = deque()
-            self._turned: Parcels = None  # the replies to `next_level`, if they are yet to be read
+            self._turned: Parcels = None  # until they are read
             try:
                 self._at = self._gone_back()
-            except MemberLostError as why:
-                self._lost(why)
+            except MemberLostError as error:
+                self._lost(error)
             else:
-                self._left = deque(self._at.shared[-2])  # the level to expand; the last one is being generated
+                # The last level is being generated, so the level before it is to be expanded.
+                self._left = deque(self._at.shared[-2])
                 self._number = 0
                 return
 
     def _gone_back(self) -> Whole:
-        """Do one attempt of `_gather`, and return how far the search then is."""
+        """Make one attempt to roll back, and return how far the search then is."""
         marks = self._all("marks")
         # A mark is a level's number with the progress then, as text. A member may have files from an earlier start, so
         # the number alone would not show that two members have the same mark.
-        common = set(marks[0]).intersection(*marks)
-        if common:
-            number, _ = max(common)
+        common_marks = set(marks[0]).intersection(*marks)
+        if common_marks:
+            number, _ = max(common_marks)
             return Whole.read(self._all("go_back", number)[0])
         start = self._trunk_end
-        kept_by_member = self._all("begin", self._trunk.states, start.cursor, start.shared[0])
-        return replace(start, kept=tuple(count for of_member in kept_by_member for count in of_member))
+        sizes_by_member = self._all("begin", self._trunk.states, start.cursor, start.shared[0])
+        return replace(start, kept=tuple(count for shard_sizes in sizes_by_member for count in shard_sizes))
 
-    def _all(self, part: str, *given: object) -> list[Any]:
+    def _all(self, method: str, *arguments: object) -> list[Any]:
         """Call a method on all members, and wait for their results."""
-        results = self._cluster.barrier(self._cluster.ask(part, *given))
+        results = self._cluster.barrier(self._cluster.ask(method, *arguments))
         assert results is not None, "only a wait with a time limit has no results"
         return results
 
@@ -233,18 +237,20 @@ class ClusterStore:
         """Have lost members replaced. Raises `MissingError` after too many losses in a row."""
         self._losses += 1
         if self._losses > MOST_LOSSES:
-            what = f"the cluster has lost members {MOST_LOSSES} times without making progress"
-            raise MissingError(what, why=f"Last error: {error}" if str(error) else "")
+            message = f"the cluster has lost members {MOST_LOSSES} times without making progress"
+            raise MissingError(message, why=f"Last error: {error}" if str(error) else "")
         self._cluster.mend()
 
     # What a search asks for
 
     def advance(self, end: int) -> Yielded:  # noqa: ARG002  # rounds have a length of their own
-        """Wait briefly for the next round, and move the cursor. FULL and FAULT are as in `VisitedStore.advance`."""
+        """Wait briefly for the next round, and move the cursor. Return FULL at the state limit, or FAULT at a
+        faulty step.
+        """
         try:
             return self._advance()
-        except MemberLostError as why:
-            self._lost(why)
+        except MemberLostError as error:
+            self._lost(error)
             self._gather()
             return Yielded.DONE
 
@@ -261,45 +267,45 @@ class ClusterStore:
         if self._at.cursor == self._at.starts[-1]:
             self._begin_level()
         self._tell()
-        if self._turned is not None:  # the members have long since turned to this level, but may have failed
+        if self._turned is not None:  # a member may have failed while it turned to this level
             self._cluster.barrier(self._turned)
             self._turned = None
-        oldest = self._pending[0]
-        arranged = self._cluster.barrier(oldest.results, LOOK_UP_SECONDS)
-        if arranged is None:
+        oldest_round = self._pending[0]
+        reports = self._cluster.barrier(oldest_round.results, LOOK_UP_SECONDS)
+        if reports is None:
             return Yielded.DONE
-        after, new_by_piece = self._after(oldest.pieces, arranged)
-        if after.states > self.capacity:
-            self._at = self._shown = self._cut(after, oldest, new_by_piece)
+        new_progress, new_by_piece = self._after(oldest_round.pieces, reports)
+        if new_progress.states > self.capacity:
+            self._at = self._shown = self._cut(new_progress, oldest_round, new_by_piece)
             return Yielded.FULL
-        self._at = after
+        self._at = new_progress
         self._pending.popleft()
-        if after.cursor >= self._shown.cursor:  # after a loss it may take a while to be there again
-            self._shown = after
-        generated = sum(int(report.steps_taken.sum()) for report in arranged)
+        if new_progress.cursor >= self._shown.cursor:  # not while lost work is repeated
+            self._shown = new_progress
+        successor_count = sum(int(report.steps_taken.sum()) for report in reports)
         # This round predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.
-        self._fan_out = 1 + 1.1 * generated / max(1, _size(oldest.pieces))
-        self.resident = sum(report.resident for report in arranged)
-        self.sent += sum(report.sent for report in arranged)
+        self._fan_out = 1 + 1.1 * successor_count / max(1, _size(oldest_round.pieces))
+        self.resident = sum(report.resident for report in reports)
+        self.sent += sum(report.sent for report in reports)
         self.rounds += 1
-        faulty = next((report.faulty for report in arranged if report.faulty), None)
-        if faulty is None:
+        model_error = next((report.faulty for report in reports if report.faulty), None)
+        if model_error is None:
             return Yielded.DONE
-        _, _, self.faulty_step = faulty
+        _, _, self.faulty_step = model_error
         return Yielded.FAULT
 
     def _begin_level(self) -> None:
         """Have the members turn to the next level, and write a mark if one is due."""
-        at = self._at
-        self._at = replace(at, starts=(*at.starts, at.states), shared=(*at.shared, ()))
+        progress = self._at
+        self._at = replace(progress, starts=(*progress.starts, progress.states), shared=(*progress.shared, ()))
         self._left = deque(self._at.shared[-2])
-        started = time.monotonic()
-        if started < self._due:
-            self._turned = self._cluster.ask("next_level", "")  # without a text, no mark is written
+        start_time = time.monotonic()
+        if start_time < self._due:
+            self._turned = self._cluster.ask("next_level", "")  # "" means no mark
             return
         self._all("next_level", self._at.written)
         self._losses = 0
-        self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - started) / MARK_SHARE)
+        self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - start_time) / MARK_SHARE)
 
     def _tell(self) -> None:
         """Send the members their next commands.
@@ -307,9 +313,9 @@ class ClusterStore:
         They expand a round before they insert the previous one, so that none waits for parcels that are in transit.
         """
         while self._left and len(self._pending) < ROUNDS:
-            states = max(1, int(ROUND * self._cluster.threads / self._fan_out))
-            pieces = _taken(self._left, self._cluster.members, states)
-            # Outboxes get room for half as many successors again, since their number is only estimated.
+            states_per_member = max(1, int(ROUND * self._cluster.threads / self._fan_out))
+            pieces = _taken(self._left, self._cluster.members, states_per_member)
+            # Buffers get room for half as many successors again, since their number is only estimated.
             parcels = self._cluster.exchange("expand", self._number, pieces, ROUND * 3 // 2)
             self._pending.append(_Round(self._number, pieces, parcels))
             self._number += 1
@@ -324,59 +330,59 @@ class ClusterStore:
         round 5 is expanded while round 4 is inserted and round 3 arranged. Inserting gives `answers`, and arranging
         gives `results`.
         """
-        unseen = sum(1 << predicate for predicate, number in enumerate(self._at.first) if number < 0)
+        unmet_mask = sum(1 << predicate for predicate, number in enumerate(self._at.first) if number < 0)
         for pending in list(self._pending)[: len(self._pending) - behind]:
             if pending.answers is None:
-                pending.answers = self._cluster.exchange("insert", pending.number, unseen, parcels=pending.parcels)
+                pending.answers = self._cluster.exchange("insert", pending.number, unmet_mask, parcels=pending.parcels)
         for pending in list(self._pending)[: len(self._pending) - 2 * behind]:
             if pending.results is None:
                 pending.results = self._cluster.ask("arrange", pending.number, parcels=pending.answers)
 
-    def _after(self, pieces: Pieces, arranged: Sequence[Arranged]) -> tuple[Whole, list[int]]:
-        """The progress after a round, and the number of new states from each of its pieces."""
-        at = self._at
-        new_by_piece = [arranged[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
-        piece_starts = list(accumulate(new_by_piece, initial=at.states))
-        first = list(at.first)
+    def _after(self, pieces: Pieces, reports: Sequence[Arranged]) -> tuple[Whole, list[int]]:
+        """Return the progress after a round, and the number of new states from each of its pieces."""
+        progress = self._at
+        new_by_piece = [reports[member].new.get(piece, 0) for piece, (member, _) in enumerate(pieces)]
+        piece_starts = list(accumulate(new_by_piece, initial=progress.states))
+        first_hits = list(progress.first)
         # For each predicate that is newly met, keep the lowest number that any member reports.
-        for predicate, piece, place in (hit for report in arranged for hit in report.met):
-            if at.first[predicate] < 0:
-                number = piece_starts[piece] + place
-                first[predicate] = number if first[predicate] < 0 else min(first[predicate], number)
-        expanded = _size(pieces)
+        for predicate, piece, offset in (hit for report in reports for hit in report.met):
+            if progress.first[predicate] < 0:
+                number = piece_starts[piece] + offset
+                first_hits[predicate] = number if first_hits[predicate] < 0 else min(first_hits[predicate], number)
+        expanded_states = _size(pieces)
         # A faulty step stops the cursor at its state.
-        for piece, place, _ in (report.faulty for report in arranged if report.faulty):
-            expanded = _size(pieces[:piece]) + place
+        for piece, offset, _ in (report.faulty for report in reports if report.faulty):
+            expanded_states = _size(pieces[:piece]) + offset
         next_pieces = tuple((member, count) for (member, _), count in zip(pieces, new_by_piece, strict=True) if count)
-        steps = sum((report.steps_taken for report in arranged), np.array(at.steps_taken, np.int64))
-        after = replace(
-            at,
-            shared=(*at.shared[:-1], (*at.shared[-1], *next_pieces)),
-            cursor=at.cursor + expanded,
+        step_counts = sum((report.steps_taken for report in reports), np.array(progress.steps_taken, np.int64))
+        new_progress = replace(
+            progress,
+            shared=(*progress.shared[:-1], (*progress.shared[-1], *next_pieces)),
+            cursor=progress.cursor + expanded_states,
             states=piece_starts[-1],
-            kept=tuple(count for report in arranged for count in report.kept),
-            steps_taken=tuple(steps.tolist()),
-            first=tuple(first),
+            kept=tuple(count for report in reports for count in report.kept),
+            steps_taken=tuple(step_counts.tolist()),
+            first=tuple(first_hits),
         )
-        return after, new_by_piece
+        return new_progress, new_by_piece
 
-    def _cut(self, after: Whole, this: _Round, new: Sequence[int]) -> Whole:
+    def _cut(self, after: Whole, last_round: _Round, new_by_piece: Sequence[int]) -> Whole:
         """Cut back a round that passed the limit on states, to exactly what one core would have found."""
         before = self._at
         # Find the first piece whose new states do not all fit, and how many of them do.
         room = self.capacity - before.states
         piece = 0
-        while new[piece] <= room:
-            room -= new[piece]
+        while new_by_piece[piece] <= room:
+            room -= new_by_piece[piece]
             piece += 1
-        cuts = self._all("cut", this.number, piece, room)
-        kept = sum((cut.kept for cut in cuts), np.zeros(len(before.kept), np.int64))
-        steps = sum((cut.steps_taken for cut in cuts), np.array(before.steps_taken, np.int64))
+        cuts = self._all("cut", last_round.number, piece, room)
+        shard_sizes = sum((cut.kept for cut in cuts), np.zeros(len(before.kept), np.int64))
+        step_counts = sum((cut.steps_taken for cut in cuts), np.array(before.steps_taken, np.int64))
         return replace(
             after,
             states=self.capacity,
-            kept=tuple(kept.tolist()),
-            steps_taken=tuple(steps.tolist()),
+            kept=tuple(shard_sizes.tolist()),
+            steps_taken=tuple(step_counts.tolist()),
             first=tuple(-1 if number >= self.capacity else number for number in after.first),
         )
 
@@ -414,12 +420,12 @@ class ClusterStore:
     # Reading the results
 
     def path(self, number: int) -> list[tuple[tuple[int, ...], int | None]]:
-        """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
+        """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
         if number < len(self._trunk):
             return self._trunk.path(number)
-        ways = self._found_again(lambda: self._all("way", *self._at.place(number)))
-        start, steps = next(way for way in ways if way)
-        path = self._trunk.path(start)
+        replies = self._found_again(lambda: self._all("way", *self._at.place(number)))
+        trunk_state, steps = next(reply for reply in replies if reply)
+        path = self._trunk.path(trunk_state)
         for step in steps:
             path.append((dict(successors(self._functions, path[-1][0]))[step], step))
         return path
@@ -429,21 +435,21 @@ class ClusterStore:
         return self.path(number)[-1][0]
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
-        """All states, each once, in no order: one row a state, one column a word."""
-        for shard, kept in enumerate(self._shown.kept):
-            for first in range(0, kept, BLOCK):
-                ask = partial(self._all, "states", shard, first, min(kept, first + BLOCK))
-                yield next(block for block in self._found_again(ask) if block is not None)
+        """Yield all states in no particular order, as arrays with a row for each state and a column for each word."""
+        for shard, shard_size in enumerate(self._shown.kept):
+            for first in range(0, shard_size, BLOCK):
+                request = partial(self._all, "states", shard, first, min(shard_size, first + BLOCK))
+                yield next(block for block in self._found_again(request) if block is not None)
 
     def _found_again(self, ask: Callable[[], list[Any]]) -> list[Any]:
-        """Call `ask` until no member is lost during it. After a loss, the members first repeat the lost work."""
+        """Repeat the request until no member is lost during it. After a loss, the members first redo the lost work."""
         while True:
             while self._at.states < self._shown.states:
                 self.advance(0)
             try:
                 return ask()
-            except MemberLostError as why:
-                self._lost(why)
+            except MemberLostError as error:
+                self._lost(error)
                 self._gather()
 
 
@@ -456,25 +462,25 @@ def _dealt(states: int, members: int) -> Pieces:
 
     The order of members alternates between up and down, since one end of a level may grow faster.
     """
-    turn = [*range(members), *reversed(range(members))]
-    pieces = members * PIECES
-    bounds = pairwise(states * number // pieces for number in range(pieces + 1))
+    member_order = [*range(members), *reversed(range(members))]
+    piece_count = members * PIECES
+    bounds = pairwise(states * number // piece_count for number in range(piece_count + 1))
     return tuple(
-        (member, end - first) for member, (first, end) in zip(cycle(turn), bounds, strict=False) if end > first
+        (member, end - first) for member, (first, end) in zip(cycle(member_order), bounds, strict=False) if end > first
     )
 
 
 def _taken(left: deque[tuple[int, int]], members: int, most: int) -> Pieces:
-    """Take the next pieces, in order, until a member has this many states."""
-    taken = []
+    """Remove and return the next pieces, in order, until some member would get more than `max_states` states."""
+    pieces = []
     loads = [0] * members
     while left:
         member, count = left.popleft()
         room = most - loads[member]
         if room:
-            taken.append((member, min(count, room)))
+            pieces.append((member, min(count, room)))
             loads[member] += min(count, room)
         if count > room:
             left.appendleft((member, count - room))
             break
-    return tuple(taken)
+    return tuple(pieces)

@@ -1,4 +1,8 @@
-"""The configuration of a member of a search: plain data that can be sent to any machine."""
+"""The settings from which a host of a Ray cluster creates its `Member`, the process that does its share of a search.
+
+`_core/search.py` builds a `MemberConfig`, and Ray sends it to every host. So it is plain data, with the protocol as
+LLVM IR that each host compiles for its own processor.
+"""
 
 from __future__ import annotations
 
@@ -24,14 +28,16 @@ PATIENCE_SECONDS: Final = 20.0
 
 @dataclass(frozen=True, slots=True)
 class MemberConfig:
-    """The settings of a search by `members` members, with `threads` threads each.
+    """The settings of a search by `members` processes, with `threads` threads each.
 
-    name       unique to this search; it names the temporary folder
-    cached     whether members use their host's cache of machine code
-    folder     where each member keeps its files, on its own host; by default a temporary folder
-    kept       whether the files stay after the search
-    identity   what is searched, as in `Checkpoint`
-    release    the source hash of the coordinator's tidegauge
+    predicates   the number of invariants and conditions to reach
+    name         unique to this search; it names the temporary folder
+    folder       where each member keeps its files, on its own host; by default a temporary folder
+    kept         whether the files are a checkpoint, which stays after the search
+    resumed      whether to continue from that checkpoint
+    identity     what is searched, so that a checkpoint of another search is refused
+    cached       whether members use their host's cache of machine code
+    release      the hash of tidegauge's source on the user's host
     """
 
     protocol: PortableProtocol
@@ -48,14 +54,14 @@ class MemberConfig:
     memory_limit: int | None = None
 
     def member(self, number: int, sharing: int, *, replacing: bool) -> Member:
-        """Create member `number`, on a host that has `sharing` members.
+        """Create member `number`, on a host whose memory is divided among `sharing` members.
 
-        If it is `replacing` a lost one, it takes over that one's files if they are here. Raises `UsageError` as
-        `Checkpoint` does, and if this host has another version of tidegauge.
+        If it is `replacing` a lost member, it takes over that member's files if they are on this host. Raise
+        `UsageError` if the checkpoint cannot be used, or if this host has another version of tidegauge.
         """
         if self.release != source_hash():
-            what = "a node of the cluster has another version of tidegauge"
-            raise UsageError(what, instead="Install the same one everywhere")
+            message = "a node of the cluster has another version of tidegauge"
+            raise UsageError(message, instead="Install the same one everywhere")
         cache = user_cache() if self.cached else NO_CACHE
         native = self.protocol.compile(cache)
         functions = NativeFunctions(
@@ -68,24 +74,24 @@ class MemberConfig:
             canonical=native.canonical,
             code=native.loaded,
         )
-        limit = self.memory_limit or most_memory(sharing)
-        task = Task(self.members, self.threads, functions, self.predicates, limit)
-        return Member(number, task, self._storage(number, replacing), cache)
+        memory_limit = self.memory_limit or most_memory(sharing)
+        settings = Task(self.members, self.threads, functions, self.predicates, memory_limit)
+        return Member(number, settings, self._storage(number, replacing), cache)
 
     def _storage(self, number: int, replacing: bool) -> Checkpoint:
         """Open the member's checkpoint. A replacement waits for its predecessor to release the lock."""
         folder = self._folder / f"member-{number}"
         identity = {**self.identity, "part": f"{number + 1} of {self.members}, with {self.threads} threads"}
-        resumed = self.resumed
-        patient_until = time.monotonic() + PATIENCE_SECONDS
+        should_resume = self.resumed
+        deadline = time.monotonic() + PATIENCE_SECONDS
         if replacing:
-            resumed = (folder / "identity").exists()
+            should_resume = (folder / "identity").exists()
         while True:
             try:
-                return Checkpoint(folder, identity, resume=resumed)
+                return Checkpoint(folder, identity, resume=should_resume)
             except UsageError as error:
                 is_locked = isinstance(error.__cause__, BlockingIOError)
-                may_wait = replacing and time.monotonic() < patient_until
+                may_wait = replacing and time.monotonic() < deadline
                 if not (is_locked and may_wait):
                     raise
                 time.sleep(0.1)

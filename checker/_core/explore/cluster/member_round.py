@@ -1,7 +1,8 @@
-"""What a member of a cluster remembers about a round while it is in progress; see `member.py`.
+"""What one process of a distributed search (`member.py`) remembers between the three tasks of a round.
 
-A *piece* is a run of consecutive states of the level, and a *round* expands a few pieces. A *lane* is a thread of a
-member, and a *part* is its share of a piece. It puts successors into a *bucket* for each shard of the visited set.
+A round works on a few pieces, which are ranges of consecutive states of the frontier. In `expand`, each thread takes a
+part of the pieces, and puts the successors into a bucket for each shard of the visited set. In `insert`, the shards
+store the new states. In `arrange`, the new states are appended to the next frontier.
 """
 
 from __future__ import annotations
@@ -18,37 +19,36 @@ from tidegauge.checker._core.explore.threads.shards import Worker
 
 @dataclass(slots=True)
 class Expanded:
-    """One lane's share of a piece: its rows of the frontier, where it ends in each bucket, and its counts of steps."""
+    """One thread's part of a piece, after `expand`. `rows` are its rows of the frontier."""
 
     piece: int
     rows: range
+    # where its successors end in each bucket
     ends: NDArray[np.uint64]
+    # how many successors each step generated
     steps: NDArray[np.int64]
 
 
 @dataclass(slots=True)
 class MemberRound:
-    """A round in progress. Each of the three tasks adds to it.
+    """A round in progress. Each of the three tasks fills in some fields."""
 
-    workers, lanes   after `expand`: each lane's worker, and what it generated
-    before           after `insert`: the number of states that each shard had before
-    parts, new       after `insert`: the parts in order, and for each shard the number of new states in each
-    firsts           after `arrange`: the first new state of each piece
-    """
-
+    # From `expand`: each thread's worker, and what it generated.
     workers: list[Worker]
     lanes: list[list[Expanded]]
+    # From `insert`: the shards' earlier sizes, all processes' parts in order, and new states by shard and part.
     before: tuple[int, ...] = ()
     parts: list[Part] = field(default_factory=list)
     new: list[list[int]] = field(default_factory=list)
+    # From `arrange`: the number of each piece's first new state.
     firsts: dict[int, int] = field(default_factory=dict)
 
     def first_row(self, piece: int) -> int:
-        """The row of the frontier at which one of the member's pieces begins."""
-        return next(part.rows.start for lane in self.lanes for part in lane if part.piece == piece)
+        """Return the row of the frontier at which a piece of this process begins."""
+        return next(part.rows.start for thread_parts in self.lanes for part in thread_parts if part.piece == piece)
 
 
 def between(pieces: Iterable[tuple[int, range]], first: int, end: int) -> list[tuple[int, range]]:
-    """The parts of these pieces that lie in the rows from `first` up to `end`."""
-    shares = ((piece, range(max(rows.start, first), min(rows.stop, end))) for piece, rows in pieces)
-    return [(piece, rows) for piece, rows in shares if rows]
+    """Return the parts of these pieces that lie in the rows from `first` up to `end`."""
+    clipped_pieces = ((piece, range(max(rows.start, first), min(rows.stop, end))) for piece, rows in pieces)
+    return [(piece, rows) for piece, rows in clipped_pieces if rows]

@@ -1,11 +1,15 @@
-"""The messages that the members of a cluster send to each other and to the coordinator in a round; see `member.py`.
+"""The messages of a breadth-first search that is spread over several processes, the members of a Ray cluster.
 
-A *piece* is a run of states of one level that one member has. A *lane* is a thread of a member: lane 0 is the first
-thread of the first member. All of this is plain data, to be sent as it is.
+The visited set is divided by hash into shards, which the members own. Each round of the search expands a few pieces,
+which are ranges of consecutive states of a level. The threads of all members are numbered from 0, as lanes. A round has
+three messages, all plain data:
 
-A *shard* is a part of the visited states, chosen by hash, and a *bucket* has a lane's successors for one shard. A lane
-sends a `Parcel` of buckets, gets an `Answer` that says which states were new, and its member then reports `Arranged` to
-the coordinator. A *faulty* step assigns a value outside its domain.
+    Parcel     from a lane to a member: the successors for that member's shards, in a bucket for each shard
+    Answer     the reply, which says which of those states were new
+    Arranged   from a member to the coordinator, once its new states are appended to the next level
+
+`member.py` builds them. A state meets a predicate if it violates an invariant or reaches a sought condition. A faulty
+step assigns a value outside its domain, which ends the search.
 """
 
 from __future__ import annotations
@@ -47,16 +51,16 @@ class Parcel(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """The response of one member's shards to a parcel: the new states of each bucket, and their number in each part."""
+    """The reply to a parcel. `news` has the indices of the new states in each bucket, and `new` counts them by part."""
 
     news: tuple[NDArray[np.uint32], ...]
     new: tuple[int, ...]
 
 
 class Answers(NamedTuple):
-    """One member's responses to all lanes of another.
+    """One member's replies to all lanes of another member.
 
-    `met` has the first state that met each predicate in one of its shards. `last` is the part at which a faulty step
+    `met` has pairs of a predicate and the first state that met it in a shard. `last` is the part at which a faulty step
     ended the round, if any.
     """
 
@@ -87,22 +91,26 @@ class Arranged(NamedTuple):
 
 
 class Cut(NamedTuple):
-    """What a member has of a round that is cut short: successors by step, and states for the shards of all members."""
+    """A member's counts for a round that the limit on states has cut short.
+
+    `steps_taken` has the successors of each step. `kept` has an entry for every shard of the cluster, and its sum over
+    all members gives the shards' sizes.
+    """
 
     steps_taken: NDArray[np.int64]
     kept: NDArray[np.int64]
 
 
 def in_order(lanes: Sequence[Parcel]) -> tuple[list[Part], Part | None]:
-    """Sort the parts of all lanes into the order in which a single lane would have generated them.
+    """Sort the parts of all lanes into the order in which a single thread would have generated them.
 
-    Returns those up to the first faulty step, and the part that has that step, if any.
+    Return the parts up to the first faulty step, and the part that has that step, if any.
     """
     parts = sorted(
-        Part(piece, lane, place) for lane, parcel in enumerate(lanes) for place, piece in enumerate(parcel.pieces)
+        Part(piece, lane, index) for lane, parcel in enumerate(lanes) for index, piece in enumerate(parcel.pieces)
     )
     faulty_parts = {(lane, len(parcel.pieces) - 1) for lane, parcel in enumerate(lanes) if parcel.faulty}
-    last = next((part for part in parts if (part.lane, part.place) in faulty_parts), None)
-    if last is None:
+    first_faulty_part = next((part for part in parts if (part.lane, part.place) in faulty_parts), None)
+    if first_faulty_part is None:
         return parts, None
-    return parts[: parts.index(last) + 1], last
+    return parts[: parts.index(first_faulty_part) + 1], first_faulty_part

@@ -1,15 +1,16 @@
-"""Runs a cluster's engine in a process of its own.
+"""Runs Ray, the engine of a distributed search, in a proxy process apart from the user's process.
 
-An engine takes its process over: it prints, and installs signal handlers. If Ray's own processes die, it even exits
-silently, with the exit code of a violation. So the coordinator talks to a proxy process, which has the engine:
+Ray takes its process over: it prints, and installs signal handlers. If Ray's own processes die, it even exits silently,
+with the exit code that means a violated invariant. So the user's process, which coordinates the search, starts a proxy
+with `carried`, and sends it numbered requests through a `ClusterProxy`:
 
-    coordinator:  (3, "exchange", …)    ->  proxy:   the engine's references are kept under that number
-    coordinator:  (4, "barrier", 3, …)  ->  proxy:   Reply(the members' responses)
+    (3, "exchange", …)      the proxy calls the members, and stores Ray's futures under the number 3
+    (4, "barrier", 3, …)    the proxy waits for those futures, and replies with their values
 
-Only requests that have a result get a response. A proxy whose coordinator is gone, for any reason, cleans up and exits.
+The members are the processes that search. In a request, `part` names a method of theirs, `given` has its arguments, and
+`parcels` is the number of an earlier request whose results are further arguments.
 
-The *engine* is the library that carries messages, which is Ray. The *coordinator* is the user's process, and the
-*members* are the processes that search. A `part` is the name of a method of theirs.
+Only requests that have a result get a reply. A proxy whose coordinator is gone, for any reason, cleans up and exits.
 """
 
 from __future__ import annotations
@@ -33,7 +34,9 @@ from tidegauge.model.errors import MissingError
 
 # The requests that get no response.
 UNANSWERED: Final = ("recruit", "exchange", "ask")
+# how long the proxy waits for results in one request
 LOOK_UP_SECONDS: Final = 1.0
+# how long the proxy may take to exit
 SECONDS_TO_LEAVE: Final = 20.0
 
 #: The environment variable that names the directory for the engine's sockets.
@@ -62,7 +65,7 @@ class Engine(Cluster, Protocol):
 
 
 class ClusterProxy:
-    """The coordinator's view of a cluster; see `Cluster`.
+    """The coordinator's end of the connection to the proxy. It implements `Cluster`.
 
     A thread sends and receives, so that Ctrl-C or a limit interrupts only the waiting, and never a message.
     """
@@ -77,11 +80,11 @@ class ClusterProxy:
         """Start members for a search. Returns a function that waits until they are ready."""
         self._tell("recruit", recruits)
 
-        def joined() -> ClusterProxy:
+        def wait_until_ready() -> ClusterProxy:
             self._ask("join")
             return self
 
-        return joined
+        return wait_until_ready
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method whose results are for the other members. Does not wait."""
@@ -106,13 +109,12 @@ class ClusterProxy:
         self._ask("mend")
 
     def _tell(self, *request: object) -> int:
-        """Make a request, and return its number."""
+        """Send a request without waiting, and return its number."""
         self._number += 1
         self._talking.submit(self._connection.send, (self._number, *request))
         return self._number
 
     def _ask(self, *request: object) -> Any:
-        """Make a request, and wait for its result."""
         self._tell(*request)
         return self._talking.submit(self._reply).result()
 
@@ -120,9 +122,9 @@ class ClusterProxy:
         """Receive the next response. Raises the error that it carries, if any."""
         try:
             value, error = self._connection.recv()
-        except (EOFError, ConnectionError) as gone:
-            what = "lost the cluster: Ray's processes on this machine exited"
-            raise MissingError(what, instead="If the search had --checkpoint, continue it with --resume") from gone
+        except (EOFError, ConnectionError) as cause:
+            message = "lost the cluster: Ray's processes on this machine exited"
+            raise MissingError(message, instead="If the search had --checkpoint, continue it with --resume") from cause
         if error is None:
             return value
         try:
@@ -132,7 +134,9 @@ class ClusterProxy:
 
 
 def starts_cluster(where: str) -> bool:
-    """Whether this is a request for a new cluster. Ray replaces `auto` with `RAY_ADDRESS`, which may say `local`."""
+    """Return whether `where` asks for a new local cluster. Ray replaces `auto` with `RAY_ADDRESS`, which may be
+    `local`.
+    """
     if where.isdecimal():
         return int(where) > 0
     return (os.environ.get("RAY_ADDRESS") if where == "auto" else where) == "local"
@@ -140,43 +144,43 @@ def starts_cluster(where: str) -> bool:
 
 @contextmanager
 def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
-    """Run a cluster for the duration of a `with` block.
+    """Start the proxy process, and yield the connection to it for the duration of a `with` block.
 
-    `engine` is a module with a function `serve(connection, where)`. Its process has a session of its own, because a
-    Ctrl-C for this process must not reach Ray.
+    `engine` names a module with a function `serve(connection, where)`, and `where` says which cluster to use. The
+    process has a session of its own, because a Ctrl-C for this process must not reach Ray.
     """
-    ours, theirs = Pipe()
+    parent_end, child_end = Pipe()
     folder = tempfile.mkdtemp(prefix="tidegauge-")  # for its temporary files; it may die before it removes them
-    fits = len(os.fsencode(folder)) <= LONGEST_SOCKET_FOLDER
-    sockets = folder if fits else tempfile.mkdtemp(prefix="tidegauge-", dir="/tmp")
-    command = [sys.executable, "-c", f"from {__name__} import begin; begin()", engine, where, str(theirs.fileno())]
-    inherited = os.environ | (ON_LOOPBACK if starts_cluster(where) else {})
+    is_short_enough = len(os.fsencode(folder)) <= LONGEST_SOCKET_FOLDER
+    socket_folder = folder if is_short_enough else tempfile.mkdtemp(prefix="tidegauge-", dir="/tmp")
+    command = [sys.executable, "-c", f"from {__name__} import begin; begin()", engine, where, str(child_end.fileno())]
+    environment = os.environ | (ON_LOOPBACK if starts_cluster(where) else {})
     process = subprocess.Popen(
         command,
-        env={**inherited, "PYTHONPATH": os.pathsep.join(sys.path), "TMPDIR": folder, SOCKETS_VARIABLE: sockets},
-        pass_fds=[theirs.fileno()],
+        env={**environment, "PYTHONPATH": os.pathsep.join(sys.path), "TMPDIR": folder, SOCKETS_VARIABLE: socket_folder},
+        pass_fds=[child_end.fileno()],
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
         start_new_session=True,
     )
-    theirs.close()
+    child_end.close()
     try:
-        yield ClusterProxy(ours)
+        yield ClusterProxy(parent_end)
     finally:
-        with socket.socket(fileno=ours.fileno()) as line:  # a thread may be listening still
-            line.shutdown(socket.SHUT_RDWR)
-            line.detach()
+        with socket.socket(fileno=parent_end.fileno()) as parent_socket:  # a thread may be listening still
+            parent_socket.shutdown(socket.SHUT_RDWR)
+            parent_socket.detach()
         with suppress(subprocess.TimeoutExpired):
             process.wait(SECONDS_TO_LEAVE)
         shutil.rmtree(folder, ignore_errors=True)
-        shutil.rmtree(sockets, ignore_errors=True)
+        shutil.rmtree(socket_folder, ignore_errors=True)
 
 
 def begin() -> None:
     """The entry point of the proxy's process."""
-    engine, where, file = sys.argv[1:]
-    connection = Connection(int(file))
+    engine, where, descriptor = sys.argv[1:]
+    connection = Connection(int(descriptor))
     with suppress(EOFError, ConnectionError):  # the coordinator is gone
         try:
             importlib.import_module(engine).serve(connection, where)
@@ -191,26 +195,28 @@ def begin() -> None:
 
 def answer(connection: Connection, engine: Engine) -> None:
     """Serve a coordinator's requests until it is gone (`EOFError`)."""
-    references: dict[int, Parcels] = {}
-    failed: Exception | None = None
+    futures: dict[int, Parcels] = {}
+    pending_error: Exception | None = None
     while True:
-        number, request, *given = connection.recv()
+        number, request, *arguments = connection.recv()
         value = None
         try:
             match request:
                 case "exchange" | "ask":
-                    part, rest, parcels = given
-                    references[number] = getattr(engine, request)(part, *rest, parcels=references.pop(parcels, None))
+                    method, method_arguments, parcels = arguments
+                    futures[number] = getattr(engine, request)(
+                        method, *method_arguments, parcels=futures.pop(parcels, None)
+                    )
                 case "barrier":
-                    results, seconds = given
-                    value = engine.barrier(references[results], seconds)
+                    results, seconds = arguments
+                    value = engine.barrier(futures[results], seconds)
                     if value is not None:
-                        del references[results]
+                        del futures[results]
                 case _:  # recruit, join or mend, after which no earlier result is asked for
-                    references.clear()
-                    getattr(engine, request)(*given)
+                    futures.clear()
+                    getattr(engine, request)(*arguments)
         except Exception as error:  # noqa: BLE001  # it is passed to the waiting caller, now or next time
-            failed = failed or error
+            pending_error = pending_error or error
         if request not in UNANSWERED:
-            connection.send(Reply(value, failed))
-            failed = None
+            connection.send(Reply(value, pending_error))
+            pending_error = None

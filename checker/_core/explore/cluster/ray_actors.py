@@ -1,11 +1,12 @@
-"""Members of a search as Ray actors. Ray starts them, carries their messages, and notices if one dies.
+"""Runs the processes of a distributed search, its members, as Ray actors.
 
-This is the only module that imports ray, and only a proxy's process imports it. An actor runs its calls in order. Its
-results stay in its host's object store, and go straight to the member that needs them, so the coordinator holds only
-references.
+Ray starts the actors, carries their messages, and notices if an actor dies. This is the only module that imports Ray.
+It runs in a proxy process (`proxy.py`), which calls `serve` and relays the requests of the coordinator, the user's
+process.
 
-The *coordinator* is the user's process, and the *members* share its search. A `part` is the name of a method of
-`Member`, and *parcels* are references to what the members have made for each other.
+An actor runs its calls in order. Its results stay in its host's object store, and go straight to the member that needs
+them, so this process holds only references. In a request, `part` names a method of `Member`, and `parcels` are the
+references to what the members have produced for each other.
 """
 
 from __future__ import annotations
@@ -45,24 +46,25 @@ SECONDS_TO_LEAVE: Final = 5.0
 
 
 class _Host:
-    """The actor around a member, for one search after the other."""
+    """The Ray actor that holds a `Member`. It is reused for one search after another."""
 
     def __init__(self) -> None:
         self._config: MemberConfig | None = None
         self._member: Member | None = None
 
-    def join(self, recruits: MemberConfig, number: int, sharing: int, replacing: bool) -> None:
-        """Become a member, on a machine that this many members share."""
+    def join(self, config: MemberConfig, number: int, members_on_host: int, replacing: bool) -> None:
+        """Become member `number` of a search, leaving any earlier search."""
         self.leave()
-        self._config = recruits
-        self._member = recruits.member(number, sharing, replacing=replacing)
+        self._config = config
+        self._member = config.member(number, members_on_host, replacing=replacing)
 
-    def do(self, part: str, *given: Any) -> Any:
-        return getattr(self._member, part)(*given)
+    def do(self, part: str, *arguments: Any) -> Any:
+        """Call the member's method named `part`."""
+        return getattr(self._member, part)(*arguments)
 
-    def exchange(self, part: str, *given: Any) -> Any:
+    def exchange(self, part: str, *arguments: Any) -> Any:
         """Like `do`, for a result with an item for each member. Ray wants a single item without its tuple."""
-        results = self.do(part, *given)
+        results = self.do(part, *arguments)
         return results if len(results) > 1 else results[0]
 
     def leave(self) -> None:
@@ -74,20 +76,20 @@ class _Host:
 
 @dataclass(frozen=True, slots=True)
 class _Place:
-    """A machine of the cluster: Ray's name for it, and its address."""
+    """A host of the cluster, with Ray's node ID and its network address."""
 
     node: str
     address: str
 
 
 class RayCluster:
-    """Members on some machines; see `Cluster`."""
+    """The members of a search as Ray actors. It implements the interface `proxy.Engine`."""
 
-    def __init__(self, places: Sequence[_Place], threads: int) -> None:
-        """Create an actor for each place. It becomes a member when a search recruits it."""
-        self.members = len(places)
+    def __init__(self, nodes: Sequence[_Place], threads: int) -> None:
+        """Create an actor for each entry of `nodes`. It becomes a member when a search recruits it."""
+        self.members = len(nodes)
         self.threads = threads
-        self._places = places
+        self._places = nodes
         self._actors = [self._actor(number, cores=threads) for number in range(self.members)]
         self._config: MemberConfig | None = None
 
@@ -100,40 +102,40 @@ class RayCluster:
         """Wait until the members are ready. An actor that dies meanwhile is lost, which the next request reveals."""
         # `ray.wait` returns the calls that are finished, and then those that are not.
         if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
-            what = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
-            raise MissingError(what, instead="Check it with `ray status`")
+            message = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
+            raise MissingError(message, instead="Check it with `ray status`")
         with contextlib.suppress(MemberLostError):
             self.barrier(self._joining)
 
     def _start_joining(self, numbers: Iterable[int], replacing: bool) -> list[Any]:
-        hosts = [place.address for place in self._places]
+        hosts = [node.address for node in self._places]
         return [
             self._actors[number].join.remote(self._config, number, hosts.count(hosts[number]), replacing)
             for number in numbers
         ]
 
     def _actor(self, number: int, cores: int) -> Any:
-        """The actor for a member, on its machine, or on another if that is gone."""
-        place = NodeAffinitySchedulingStrategy(node_id=self._places[number].node, soft=True)
-        actor = ray.remote(_Host).options(num_cpus=cores, scheduling_strategy=place, max_restarts=0)
-        return actor.remote()
+        """Start the actor for a member on its host, or on another host if that is gone."""
+        strategy = NodeAffinitySchedulingStrategy(node_id=self._places[number].node, soft=True)
+        actor_class = ray.remote(_Host).options(num_cpus=cores, scheduling_strategy=strategy, max_restarts=0)
+        return actor_class.remote()
 
-    def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
+    def exchange(self, part: str, *arguments: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method that returns a parcel for each member. Does not wait."""
-        given_out = self._tell("exchange", self.members, part, given, parcels)
-        return [each if isinstance(each, list) else [each] for each in given_out]
+        references_by_actor = self._tell("exchange", self.members, part, arguments, parcels)
+        return [references if isinstance(references, list) else [references] for references in references_by_actor]
 
-    def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
+    def ask(self, part: str, *arguments: object, parcels: Parcels = None) -> Parcels:
         """Have every member call a method whose result is for the coordinator. Does not wait."""
-        return self._tell("do", 1, part, given, parcels)
+        return self._tell("do", 1, part, arguments, parcels)
 
     def _tell(self, method: str, returns: int, part: str, given: Sequence[object], parcels: Parcels) -> list[Any]:
         """Call a method on every actor, and return each one's references. Arrays are sent only once to each host."""
-        sent = [ray.put(each) if isinstance(each, np.ndarray) else each for each in given]
+        remote_arguments = [ray.put(argument) if isinstance(argument, np.ndarray) else argument for argument in given]
         # `parcels` has a row for each sender, so each receiver gets a column.
         columns = zip(*parcels, strict=True) if parcels else [()] * self.members
         return [
-            getattr(actor, method).options(num_returns=returns).remote(part, *sent, *column)
+            getattr(actor, method).options(num_returns=returns).remote(part, *remote_arguments, *column)
             for actor, column in zip(self._actors, columns, strict=True)
         ]
 
@@ -153,14 +155,14 @@ class RayCluster:
 
     def mend(self) -> None:
         """Replace the members that are lost. One that does not respond for a long time counts as lost too."""
-        answers = [actor.do.remote("marks") for actor in self._actors]
-        ray.wait(answers, num_returns=len(answers), timeout=SECONDS_TO_ANSWER)
-        lost = [number for number, answer in enumerate(answers) if not self._is_there(answer)]
-        for number in lost:
+        pings = [actor.do.remote("marks") for actor in self._actors]
+        ray.wait(pings, num_returns=len(pings), timeout=SECONDS_TO_ANSWER)
+        lost_members = [number for number, ping in enumerate(pings) if not self._is_there(ping)]
+        for number in lost_members:
             ray.kill(self._actors[number])
             self._actors[number] = self._actor(number, cores=0)  # its new host may have no free core
-        if lost:
-            self._joining = self._start_joining(lost, replacing=True)
+        if lost_members:
+            self._joining = self._start_joining(lost_members, replacing=True)
             self.join()
 
     def _is_there(self, answer: Any) -> bool:
@@ -174,9 +176,9 @@ class RayCluster:
         return True
 
     def leave(self) -> None:
-        """Let all members go."""
-        gone = [actor.leave.remote() for actor in self._actors]
-        ray.wait(gone, num_returns=len(gone), timeout=SECONDS_TO_LEAVE)
+        """Have all members remove their temporary files, and then kill the actors."""
+        leave_calls = [actor.leave.remote() for actor in self._actors]
+        ray.wait(leave_calls, num_returns=len(leave_calls), timeout=SECONDS_TO_LEAVE)
         for actor in self._actors:
             ray.kill(actor)
 
@@ -212,8 +214,8 @@ def _connect(where: str, local_members: int) -> None:
     local_settings: dict[str, Any] = {}
     if starts_cluster(where):
         if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
-            what = f"Ray {ray.__version__} would start a cluster without authentication"
-            raise MissingError(what, instead="Upgrade it: pip install 'ray[client]>=2.59'")
+            message = f"Ray {ray.__version__} would start a cluster without authentication"
+            raise MissingError(message, instead="Upgrade it: pip install 'ray[client]>=2.59'")
         local_settings = {
             "num_cpus": local_members or None,
             "object_store_memory": STORE_BYTES,
@@ -227,8 +229,8 @@ def _connect(where: str, local_members: int) -> None:
         _require_listener(where)
         ray.init(address="local" if local_settings else where, **local_settings)
     except (ConnectionError, OSError, RuntimeError, ValueError, RayError) as error:
-        what = "Ray cannot be started here" if local_settings else f"the Ray cluster {where} cannot be used"
-        raise MissingError(f"{what}: {_first_line(error)}") from error
+        message = "Ray cannot be started here" if local_settings else f"the Ray cluster {where} cannot be used"
+        raise MissingError(f"{message}: {_first_line(error)}") from error
 
 
 def private_home(folder: Path) -> dict[str, str]:
@@ -256,14 +258,16 @@ def _require_listener(where: str) -> None:
 
 
 def _places(local_members: int) -> tuple[list[_Place], int]:
-    """Where members go, always in the same order, and how many threads each of them has."""
+    """Return the host of each member, always in the same order, and the number of threads that every member has."""
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
         raise MissingError("no node of the cluster has a CPU")
     nodes.sort(key=lambda node: (node["NodeManagerAddress"], node["NodeManagerPort"]))
-    places = [_Place(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
+    member_nodes = [_Place(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
     return (
-        (places * local_members, 1) if local_members else (places, min(int(node["Resources"]["CPU"]) for node in nodes))
+        (member_nodes * local_members, 1)
+        if local_members
+        else (member_nodes, min(int(node["Resources"]["CPU"]) for node in nodes))
     )
 
 

@@ -1,15 +1,19 @@
-"""The data that the store and the kernels exchange: arrays by address, registers, and reasons to stop.
+"""The memory layouts that a search's Python code shares with its kernels, the inner loops that run as machine code.
 
-These are only layouts. `kernels/kernels.py` explains the hash table and its batches, `threads/shards.py` the shards,
-outboxes and rounds, and `edges.py` the compressed rows.
+Python allocates arrays and groups them in the named tuples below. `addresses` replaces each array by its address, and a
+kernel in `kernels/` receives that tuple. A tuple's `registers` are a small array of counters that last from one call to
+the next, and the constants below index them.
 
-A *kernel* is a compiled loop. A *row* holds one stored state, and a *tag* is the upper half of a state's hash. A
-*shard* is a part of the visited states, chosen by hash. A *round* expands some *pieces* of the frontier, each into an
-outbox. A *predicate* is an invariant or a witness, and a *faulty* step assigns a value outside its domain.
+    Rows, Table, Batch, Counters    breadth-first search, with one row for each stored state
+    Outbox, Bucket, Round, Pieces   the same on several threads, with the visited set divided by hash into shards
+    Links, Choice, Ways             the edges of the state graph, in compressed sparse rows, for liveness
+    Walks, Track                    random walks
 
-A *register* is one word of a small array, in which a kernel keeps a count or a position between calls.
+On several threads, each round cuts some of the frontier into pieces. A piece is expanded into an outbox, its successors
+are inserted into their shards, and the new states are arranged in order as the next frontier.
 
-A number in brackets is the size of an array's items, in bits. Where none is given, it is 64.
+A state meets a predicate if it violates an invariant or reaches a sought condition. A faulty step assigns a value
+outside its domain. A number in brackets is the size of an array's items in bits, which is otherwise 64.
 """
 
 from __future__ import annotations
@@ -27,7 +31,7 @@ STEP: Final = ctypes.c_uint16
 NO_PARENT: Final = 2**32 - 1
 """The parent of an initial state."""
 
-# Why `advance` returned.
+# Why the single-threaded kernel `advance` returned.
 DONE: Final = 0  # it has reached the state that it was to stop at
 CROWDED: Final = 1  # the hash table must grow
 FULL: Final = 2  # no row is left
@@ -41,11 +45,11 @@ FAULTY: Final = 3  # the faulty step
 REGISTERS: Final = 4
 
 # Indices of `Track.registers`.
-GONE: Final = 0  # the walks run
-ENDED: Final = 1  # those that ended where nothing was enabled
-START: Final = 2  # the initial state of the last one
+GONE: Final = 0  # the number of walks that were run
+ENDED: Final = 1  # the number of walks that ended where no step was enabled
+START: Final = 2  # the initial state of the last walk
 AT_FAULT: Final = 3  # the faulty step plus one
-BEFORE: Final = 4  # how many steps came before it
+BEFORE: Final = 4  # how many steps came before the faulty step
 WALK_REGISTERS: Final = 5
 
 # Indices of `Round.registers`.
@@ -58,7 +62,7 @@ AT_WORK: Final = 5  # how many threads are at work
 EXPANDERS: Final = 6  # how many of them are expanding
 ROUND_REGISTERS: Final = 7
 
-# Why `share` returned.
+# Why `share`, the kernel that each thread of a round runs, returned.
 OVER: Final = 0  # the round is over, or the shards whose tables are in memory have nothing left to do
 MORE: Final = 1  # it has done as many tasks as it may in one call
 WAIT: Final = 2  # it must wait for other threads
@@ -86,9 +90,9 @@ class Functions(NamedTuple):
 
 
 class Rows(NamedTuple):
-    """The stored states. Each has its `words`, its parent's row (32) and its step (16).
+    """The stored states. Each has its `words`, its parent's row (32) and the step that led to it (16).
 
-    `most` is the number of rows.
+    `most` is the capacity, in rows.
     """
 
     words: Any
@@ -98,12 +102,12 @@ class Rows(NamedTuple):
 
 
 class Table(NamedTuple):
-    """The hash table. A *line* is eight slots, which fill one cache line.
+    """The hash table. Its slots are grouped in lines of eight, each of which fills one cache line.
 
-    slots   each has a tag and a row
-    shift   how far to shift a hash to get its home line
-    last    the last line
-    most    the most states that it may hold
+    slots   each has a tag, which is the upper half of a state's hash, and the state's row plus one
+    shift   how far to shift a hash right to get the line at which its lookup begins
+    last    the number of the last line
+    most    the most states that the table may hold
     """
 
     slots: Any
@@ -232,11 +236,11 @@ class Links(NamedTuple):
 
 
 class Choice(NamedTuple):
-    """The input and output of `choose_edges`. Both graphs are in compressed rows.
+    """The input and output of `choose_edges`, which extracts a subgraph.
 
     starts, targets (32)                 all edges
     wanted (8), nodes (8)                which edges and nodes to keep
-    met (32)                             scratch space, with an entry for each node
+    met (32)                             for each node, the last source seen with an edge to it
     chosen_starts, chosen_targets (32)   the edges that are kept
     """
 
@@ -250,9 +254,9 @@ class Choice(NamedTuple):
 
 
 class Ways(NamedTuple):
-    """The input of `mark_sources`: edges in compressed rows, and which states are `marked` (8).
+    """The input of `mark_sources`, which marks each state that has an edge to a `marked` (8) state.
 
-    `sources` (32) and `targets` (32) are states.
+    State `sources[i]` (32) has edges to the states `targets[starts[i] : starts[i + 1]]` (32).
     """
 
     sources: Any
@@ -318,7 +322,7 @@ Arrays = TypeVar("Arrays", Rows, Table, Batch, Outbox, Round, Links, Choice, Way
 
 
 def addresses(arrays: Arrays) -> Arrays:
-    """The tuple with addresses in place of arrays, as kernels take it. The arrays must outlive the call."""
+    """Return the tuple with addresses in place of arrays, as kernels take it. The arrays must outlive the call."""
     return type(arrays)(*map(_address, arrays))
 
 
@@ -334,8 +338,8 @@ def _address(array: Any) -> int:
 
 def leaves(arguments: Iterable[Any]) -> Iterator[int]:
     """Yield the integers in nested tuples, in order."""
-    for each in arguments:
-        if isinstance(each, tuple):
-            yield from leaves(each)
+    for argument in arguments:
+        if isinstance(argument, tuple):
+            yield from leaves(argument)
         else:
-            yield int(each)
+            yield int(argument)

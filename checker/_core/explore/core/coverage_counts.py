@@ -1,14 +1,15 @@
-"""Counts coverage over all stored states, with a protocol's compiled functions.
+"""Counts how often each action and each condition of its guard is true, over all states of a finished search.
 
-Under symmetry, every state of every orbit is counted once. Counting only representatives would be wrong, since the
-proof covers whole guards, and a single condition need not be symmetric.
+`_decide/methods/counts.py` uses this for `--coverage`, with the machine code from `compile/coverage.py`.
 
-The states of an orbit are the images of its representative under the whole group. Each occurs as often as there are
-permutations that leave the representative unchanged. So states are grouped by that number, their *repetition*, and the
-counts over all images are divided by it.
+Under symmetry, the search stores only one representative of each orbit, the states that differ only in the names of
+replicas. Counting only representatives would be wrong, since the proof of symmetry covers whole guards, and a single
+condition need not be symmetric. So the code counts over a representative's images under all permutations.
 
-For example, three replicas have six permutations. If B and C are alike in a state, its six images are three different
-states, twice each: its repetition is 2.
+That visits some states several times. For example, three replicas have six permutations. If B and C are alike in a
+state, its six images are three different states, twice each. This repetition, here 2, is the number of permutations
+that leave the state unchanged (the size of its stabiliser). So states are grouped by their repetition, and each group's
+counts are divided by it.
 """
 
 from __future__ import annotations
@@ -33,19 +34,19 @@ _SWAP: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64)
 
 
 class Cover:
-    """Running counters. At any pause, they are correct for the states that were counted so far."""
+    """Accumulates the coverage counters. At any pause, they are correct for the states that were counted so far."""
 
     def __init__(self, native: NativeCoverage, counters: int) -> None:
         self._native = native
         self._length = counters
         self._count: Callable[..., Any] = _COUNT(native.count)
-        self._swaps = [[_SWAP(address) for address in part] for part in native.swaps]
+        self._swaps = [[_SWAP(address) for address in component_swaps] for component_swaps in native.swaps]
         # For each repetition, the counters over all images, and the number of those images.
         self._by_repetition: dict[int, _States] = {}
         self._images: dict[int, int] = {}
 
     def add(self, blocks: Iterable[_States]) -> Iterator[None]:
-        """Count over these blocks of stored states, pausing now and then."""
+        """Count over these blocks of stored states. Yield now and then, so that the caller can stop."""
         for states in blocks:
             for first in range(0, len(states), CHUNK):
                 self._add(states[first : first + CHUNK])
@@ -53,17 +54,17 @@ class Cover:
 
     @property
     def states(self) -> int:
-        """How many states were counted over: those of all orbits."""
-        return sum(images // repetition for repetition, images in self._images.items())
+        """How many states were counted, including the states that symmetry left out of the search."""
+        return sum(image_count // repetition for repetition, image_count in self._images.items())
 
     @property
     def counters(self) -> list[int]:
         """The counts over those states."""
         sums = [0] * self._length
-        for repetition, over_images in self._by_repetition.items():
-            for number, value in enumerate(over_images.tolist()):
-                count, rest = divmod(value, repetition)
-                assert rest == 0, "the images of an orbit do not come up equally often"
+        for repetition, image_counters in self._by_repetition.items():
+            for number, value in enumerate(image_counters.tolist()):
+                count, remainder = divmod(value, repetition)
+                assert remainder == 0, "the images of an orbit do not come up equally often"
                 sums[number] += count
         return sums
 
@@ -76,35 +77,35 @@ class Cover:
             counters = self._by_repetition.setdefault(repetition, np.zeros(self._length, np.uint64))
             for image in images:
                 self._add_to(counters, image[repetitions == repetition])
-            chosen = int((repetitions == repetition).sum())
-            self._images[repetition] = self._images.get(repetition, 0) + chosen * len(images)
+            state_count = int((repetitions == repetition).sum())
+            self._images[repetition] = self._images.get(repetition, 0) + state_count * len(images)
 
     def _add_to(self, counters: _States, states: _States) -> None:
         """Run the compiled counter on these states, padded to whole vectors."""
         length = len(states)
-        vectors = -(-length // LANES)  # rounded up
-        padded = np.zeros((vectors * LANES, self._native.words), np.uint64)
+        vector_count = -(-length // LANES)  # rounded up
+        padded = np.zeros((vector_count * LANES, self._native.words), np.uint64)
         padded[:length] = states
         self._count(padded.ctypes.data, length, counters.ctypes.data)
 
     def _all_images(self, states: _States) -> list[_States]:
-        """The states under each permutation of the group, beginning with the one that changes nothing."""
+        """Return the states under each permutation of the symmetry group, beginning with the identity."""
         images = [np.array(states)]
         for swaps in self._swaps:
-            for last in range(len(swaps)):
-                images += [image for layer in self._layers(images, swaps[: last + 1]) for image in layer]
+            for last_swap in range(len(swaps)):
+                images += [image for layer in self._layers(images, swaps[: last_swap + 1]) for image in layer]
         return images
 
     def _layers(self, images: list[_States], swaps: Sequence[Callable[..., Any]]) -> Iterator[list[_States]]:
-        """Extend the permutations of the first members to one more member.
+        """Extend the permutations of the first members to one more member, as ABC gives ACB and then CAB.
 
-        Each layer that is yielded has that member moved down by one more place.
+        Each list that is yielded has the new member one place further to the left.
         """
         for swap in reversed(swaps):
             images = [self._swapped(image, swap) for image in images]
             yield images
 
     def _swapped(self, states: _States, swap: Callable[..., Any]) -> _States:
-        after = states.copy()
-        swap(after.ctypes.data, len(after))
-        return after
+        swapped_states = states.copy()
+        swap(swapped_states.ctypes.data, len(swapped_states))
+        return swapped_states

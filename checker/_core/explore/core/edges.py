@@ -1,12 +1,12 @@
-"""The edges of a finished search, which say where the steps of stored states lead, in compressed rows.
+"""Recomputes the edges of a finished search's state graph, which liveness checking (`progress/`) needs.
 
-The edges of each source are consecutive, in the order of the compiled code:
+A search stores only each state's parent, so `edges_of` takes the steps of stored states again. Steps that do not change
+the state are left out. The edges are in compressed sparse rows, in the order of the compiled code:
 
-    targets[starts[i] : starts[i + 1]]      the states that the steps of source i lead to
-    steps[starts[i] : starts[i + 1]]        the steps
+    targets[starts[i] : starts[i + 1]]      the states to which source i has an edge
+    steps[starts[i] : starts[i + 1]]        the step of each of those edges
 
-Steps that do not change the state are left out. A search stores no edges, so `edges_of` takes the steps again. The
-work is done by compiled loops (`LinkLoop`), and this file only allocates their arrays.
+The work is done by compiled loops (`LinkLoop`), and this file only allocates their arrays.
 """
 
 from __future__ import annotations
@@ -44,16 +44,16 @@ def chosen(
     nodes: NDArray[np.bool_],
     loop: LinkLoop,
 ) -> tuple[NDArray[np.int64], NDArray[np.int32]]:
-    """The starts and targets of the subgraph with these `nodes` and the `wanted` edges, without parallel edges.
+    """Return the starts and targets of the subgraph with these `nodes` and the `wanted` edges, without parallel edges.
 
-    An edge that leads to no node must not be wanted.
+    Both arguments are Boolean masks. An edge that leads out of the graph must not be wanted.
     """
-    met = np.full(len(nodes), arrays.NO_PARENT, np.uint32)  # for each node, the last source seen with an edge to it
-    kept_starts = np.empty(len(starts), np.int64)
+    last_source = np.full(len(nodes), arrays.NO_PARENT, np.uint32)  # seen with an edge to each node
+    new_starts = np.empty(len(starts), np.int64)
     # One spare entry, since the kernel writes a parallel edge before it discards it.
-    kept_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
-    choice = arrays.Choice(starts, targets, wanted, nodes, met, kept_starts, kept_targets)
-    return kept_starts, kept_targets[: loop.choose_edges(addresses(choice), len(nodes))]
+    new_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
+    kernel_arrays = arrays.Choice(starts, targets, wanted, nodes, last_source, new_starts, new_targets)
+    return new_starts, new_targets[: loop.choose_edges(addresses(kernel_arrays), len(nodes))]
 
 
 def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwards: bool) -> int:
@@ -62,34 +62,44 @@ def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwa
     This is one pass, from the first source or `backwards`. A new mark counts for the rest of it.
     """
     count = len(edges.sources)
-    ways = addresses(arrays.Ways(edges.sources, edges.starts, edges.targets, marked))
+    kernel_arrays = addresses(arrays.Ways(edges.sources, edges.starts, edges.targets, marked))
     # The further arguments are the first source, the direction, and the number of sources.
     if backwards:
-        return loop.mark_sources(ways, count - 1, -1, count)
-    return loop.mark_sources(ways, 0, 1, count)
+        return loop.mark_sources(kernel_arrays, count - 1, -1, count)
+    return loop.mark_sources(kernel_arrays, 0, 1, count)
 
 
 def edges_of(
     store: VisitedStore, sources: NDArray[np.uint32], each: int | None = None, cache: Cache = NO_CACHE
 ) -> Edges:
-    """The edges from these distinct states of a complete search. `each` is the most for one state, if given."""
+    """Return the edges from these distinct states of a complete search, at most `each` from any state if that is
+    given.
+    """
     each = store.native.max_successors if each is None else each
     functions, table, rows = store.parts
     sources = np.ascontiguousarray(sources, np.uint32)
-    most_edges = min(sum(store.steps_taken), len(sources) * each)
-    counts = np.zeros(len(sources), np.uint32)
-    targets = np.empty(most_edges, np.uint32)
-    steps = np.empty(most_edges, np.uint16)
-    longest = BATCH + store.native.max_successors
+    max_edges = min(sum(store.steps_taken), len(sources) * each)
+    edge_counts = np.zeros(len(sources), np.uint32)
+    targets = np.empty(max_edges, np.uint32)
+    steps = np.empty(max_edges, np.uint16)
+    batch_capacity = BATCH + store.native.max_successors
     loop = link_loop(len(functions.width), cache)
-    batch = empty_batch(len(functions.width), longest)
-    done = 0
+    batch = empty_batch(len(functions.width), batch_capacity)
+    edges_written = 0
     for first in range(0, len(sources), SLICE):
         end = min(first + SLICE, len(sources))
-        links = arrays.Links(sources, counts, targets[done:], steps[done:])
-        done += loop.find_edges(
-            functions, addresses(table), addresses(rows), addresses(batch), BATCH, addresses(links), first, end, each
+        kernel_arrays = arrays.Links(sources, edge_counts, targets[edges_written:], steps[edges_written:])
+        edges_written += loop.find_edges(
+            functions,
+            addresses(table),
+            addresses(rows),
+            addresses(batch),
+            BATCH,
+            addresses(kernel_arrays),
+            first,
+            end,
+            each,
         )
     starts = np.zeros(len(sources) + 1, np.int64)
-    np.cumsum(counts, out=starts[1:])
-    return Edges(sources, starts, targets[:done], steps[:done])
+    np.cumsum(edge_counts, out=starts[1:])
+    return Edges(sources, starts, targets[:edges_written], steps[:edges_written])

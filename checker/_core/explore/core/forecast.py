@@ -1,9 +1,11 @@
-"""Estimates how large a search will get, from the sizes of its levels so far.
+"""Estimates how large a breadth-first search will get, from the sizes of its levels so far, for the progress display.
 
 Levels grow more and more slowly, and then shrink. So the last level's share of all states so far indicates how much is
-still to come: 15 to 70 % more at an eighth, and four to forty times as much at two fifths. The bounds are fitted to 33
-models of replication with 50,000 to 10,800,000 states. One of their 652 levels is outside
-(`tests/core/explore/test_forecast.py`).
+still to come. If the share is an eighth, expect 15 to 70 % more states. If it is two fifths, expect four to forty times
+as many.
+
+The bounds are fitted to 33 models of replication with 50,000 to 10,800,000 states. One of their 652 levels is outside
+the bounds (`tests/core/explore/test_forecast.py`).
 """
 
 from __future__ import annotations
@@ -25,25 +27,27 @@ FIRST_STATES: Final = 10_000
 
 
 class Disk(NamedTuple):
-    """The free bytes on the disk that has the states, and the bytes that each state takes there."""
+    """The `free` bytes on the disk that has the states, and the bytes that `a_state` takes there."""
 
     free: int
     a_state: int
 
 
 def expected_states(levels: Sequence[int]) -> tuple[int, int] | None:
-    """The least and the most states that there will be, from the sizes of all whole levels; None if it is too early."""
-    known = sum(levels)
-    if known < FIRST_STATES:
+    """Return a low and a high estimate of all states, given the sizes of the finished levels, or None if it is too
+    early.
+    """
+    states_so_far = sum(levels)
+    if states_so_far < FIRST_STATES:
         return None
-    share = levels[-1] / known
-    growing = levels[-1] > levels[-2]
-    if share > EARLY or (growing and share < SLOW):
+    share = levels[-1] / states_so_far
+    is_growing = levels[-1] > levels[-2]
+    if share > EARLY or (is_growing and share < SLOW):
         return None
     # The coefficients are empirical: they are the fit that is described at the top of this file.
-    least = known * exp(9 * share**2)
-    most = known * exp(2 * share + 18 * share**2)
-    return round(least), round(most)
+    low_estimate = states_so_far * exp(9 * share**2)
+    high_estimate = states_so_far * exp(2 * share + 18 * share**2)
+    return round(low_estimate), round(high_estimate)
 
 
 def forecast(
@@ -57,20 +61,21 @@ def forecast(
     kept: int = 0,
     disk: Disk | None = None,
 ) -> Forecast | None:
-    """Estimate the size and cost of the whole search, assuming that the remaining states are like those so far.
+    """Estimate the size and cost of the whole search, assuming that the remaining states are like the `states` so far.
 
-    Those took `memory` bytes and `seconds`, apart from the ones `kept` from a resumed search. `resident` is the memory
-    in use now, and `limit` the most allowed, if any. With a `disk`, its free space counts instead of memory.
+    These took `memory` bytes and `seconds`, although `kept` of them were restored from a checkpoint and took no time.
+    `resident` is the memory in use now, and `limit` the most allowed. With a `disk`, its free space counts instead.
     """
-    expected = expected_states(levels)
-    if expected is None or states - kept < FIRST_STATES:
+    state_range = expected_states(levels)
+    if state_range is None or states - kept < FIRST_STATES:
         return None
-    # From here on, these two count the states that are still to come.
-    least, most = (max(0, total - states) for total in expected)
+    min_remaining, max_remaining = (max(0, total - states) for total in state_range)
     rate = (states - kept) / seconds
-    times = least / rate, most / rate
+    time_range = min_remaining / rate, max_remaining / rate
     if disk is not None:
-        size = expected[0] * disk.a_state, expected[1] * disk.a_state
-        return Forecast(expected, times, size, fits=least * disk.a_state <= disk.free, on_disk=True)
-    size = resident + least * memory // states, resident + most * memory // states
-    return Forecast(expected, times, size, fits=limit is None or size[0] <= limit)
+        byte_range = state_range[0] * disk.a_state, state_range[1] * disk.a_state
+        return Forecast(
+            state_range, time_range, byte_range, fits=min_remaining * disk.a_state <= disk.free, on_disk=True
+        )
+    byte_range = resident + min_remaining * memory // states, resident + max_remaining * memory // states
+    return Forecast(state_range, time_range, byte_range, fits=limit is None or byte_range[0] <= limit)

@@ -1,4 +1,8 @@
-"""The search loops as LLVM IR, translated from the kernels."""
+"""Produces the LLVM IR of the search's inner loops, for `search_loop.py` to compile.
+
+The loops are written in a subset of Python, and each module's `source` function translates them. A module is imported
+only here, when its machine code is not in the cache.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-#: The module that defines each loop.
+#: The module that defines each group of loops.
 MODULES: Final = {
     "beam_kernels": "tidegauge.compat._beam",
     "kernels": "tidegauge.checker._core.explore.kernels.kernels",
@@ -19,7 +23,7 @@ MODULES: Final = {
 
 @cache
 def loop_ir(module: str, words: int) -> str:
-    """The IR of a loop for states of this many words."""
+    """Return the IR of the loops in `MODULES[module]`, for packed states of this many 64-bit words."""
     return str(importlib.import_module(MODULES[module]).source(words))
 
 

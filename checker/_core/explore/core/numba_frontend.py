@@ -1,4 +1,8 @@
-"""Released names, which the checker no longer uses. Only `intrinsic` needs numba, whose signatures it takes."""
+"""Keeps programs working that were written for the releases in which numba compiled the search's inner loops.
+
+The checker itself now translates those loops, its kernels, with `compile/translator`, and does not use this module.
+Three names are plain aliases. Only `intrinsic` needs numba, because it takes a numba signature.
+"""
 
 from __future__ import annotations
 
@@ -13,22 +17,27 @@ text_of = functions.text_of
 
 
 def intrinsic(signature: Any) -> Callable[[Callable[..., Any]], Any]:
-    """Let kernels call what a function emits, given numba's context, the builder and the arguments of a call."""
+    """Return a decorator that lets kernels call a function `emit(context, builder, *arguments)`, which emits LLVM IR.
+
+    The translator passes every integer in 64 bits, so the wrapper casts each to its type in the signature.
+    """
     from numba.core import registry, types
 
     context = registry.cpu_target.target_context
-    result = signature.return_type
+    return_type = signature.return_type
     context.refresh()
 
     def decorate(emit: Callable[..., Any]) -> Any:
-        def adapted(builder: Any, *arguments: Any) -> Any:
-            converted = (
-                context.cast(builder, each, types.int64, kind) if str(each.type) == "i64" else each
-                for each, kind in zip(arguments, signature.args, strict=True)
+        def emit_with_casts(builder: Any, *arguments: Any) -> Any:
+            cast_arguments = (
+                context.cast(builder, argument, types.int64, numba_type) if str(argument.type) == "i64" else argument
+                for argument, numba_type in zip(arguments, signature.args, strict=True)
             )
-            value = emit(context, builder, *converted)
-            return None if result == types.none else value
+            value = emit(context, builder, *cast_arguments)
+            return None if return_type == types.none else value
 
-        return functions.as_intrinsic(signed=getattr(getattr(result, "dtype", result), "signed", False))(adapted)
+        return functions.as_intrinsic(signed=getattr(getattr(return_type, "dtype", return_type), "signed", False))(
+            emit_with_casts
+        )
 
     return decorate

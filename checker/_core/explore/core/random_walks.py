@@ -1,11 +1,14 @@
-"""Random walks over compiled functions. Only counts and the shortest path to each predicate are kept.
+"""Runs random walks of a compiled protocol, for simulation (`_heuristics/simulate/`).
 
-Each walk depends on the seed and its own number only. So it does not matter how many walkers there are, and a walk that
-found something is replayed to get its steps.
+The caller puts the settings in a `Ground`, calls its `walk`, and gets a `Walked`. That has only counts, and the
+shortest path found to each predicate. A state meets a predicate by violating an invariant, or by satisfying a condition
+that is sought.
 
-A *predicate* is an invariant or a witness, and a state *meets* it by violating the one or satisfying the other. Walks
-run in *rounds* of about 50 ms, between which Python checks the limits. A walker's counts are in its `Track`, which a
-compiled loop fills.
+Each walk depends only on the seed and its own number. So the number of threads does not matter, and no steps need to be
+stored: `Ground.path` repeats a walk that found something.
+
+Walks run in machine code, in rounds of about 50 ms, between which Python checks the limits. Each thread has a
+`_Walker`, whose `Track` holds the arrays of counts that the machine code fills.
 """
 
 from __future__ import annotations
@@ -97,67 +100,75 @@ class Ground:
         """
         # Several walkers could not all stop exactly at the first walk that meets a predicate.
         walkers = [_Walker(self, stop_mask) for _ in range(1 if stop_mask else workers)]
-        started = time.perf_counter()
-        counted = 0
-        done = 0
+        start_time = time.perf_counter()
+        counted_steps = 0
+        walks_done = 0
         round_size = max(1, FIRST_ROUND // max(1, self.depth))
-        stopped = None
+        stop_reason = None
         try:
             with ThreadPoolExecutor(len(walkers)) as pool:  # which waits for all of them, whatever happens
-                while done < walks and stopped is None:
-                    counted = self._count_work(walkers, counted)
-                    began = time.perf_counter()
-                    last = min(walks, done + round_size)
+                while walks_done < walks and stop_reason is None:
+                    counted_steps = self._count_work(walkers, counted_steps)
+                    round_start = time.perf_counter()
+                    round_end = min(walks, walks_done + round_size)
                     # Each walker takes an equal share of the round's walks.
-                    bounds = [done + (last - done) * place // len(walkers) for place in range(len(walkers) + 1)]
+                    bounds = [
+                        walks_done + (round_end - walks_done) * i // len(walkers) for i in range(len(walkers) + 1)
+                    ]
                     tracks_before = [walker.track for walker in walkers]
                     ends = list(pool.map(_Walker.go, walkers, bounds, bounds[1:]))
                     # The register `AT_FAULT` is not zero if the walker stopped at a model error.
-                    faulty = [end for end, walker in zip(ends, walkers, strict=True) if walker.register(AT_FAULT)]
-                    if faulty:
-                        return _up_to_fault(walkers, tracks_before, done, faulty[0], time.perf_counter() - started)
-                    done = last
-                    round_size = _paced(round_size, time.perf_counter() - began)
-                    progress(done)
+                    faulty_walks = [end for end, walker in zip(ends, walkers, strict=True) if walker.register(AT_FAULT)]
+                    if faulty_walks:
+                        return _up_to_fault(
+                            walkers, tracks_before, walks_done, faulty_walks[0], time.perf_counter() - start_time
+                        )
+                    walks_done = round_end
+                    round_size = _paced(round_size, time.perf_counter() - round_start)
+                    progress(walks_done)
                     if any(walker.met & stop_mask for walker in walkers):
-                        stopped = Stopped.FAIL_FAST
-                    elif done < walks:
-                        stopped = _why_over(interrupted, deadline)
+                        stop_reason = Stopped.FAIL_FAST
+                    elif walks_done < walks:
+                        stop_reason = _why_over(interrupted, deadline)
         except KeyboardInterrupt as interruption:
-            stopped = reason_of(interruption)
-        return _together(walkers, time.perf_counter() - started, stopped)
+            stop_reason = reason_of(interruption)
+        return _together(walkers, time.perf_counter() - start_time, stop_reason)
 
-    def _count_work(self, walkers: Sequence[_Walker], counted: int) -> int:
+    def _count_work(self, walkers: Sequence[_Walker], counted_steps: int) -> int:
         """Have the code optimised once that pays off. Returns the number of steps so far."""
-        steps = sum(int(walker.track.taken.sum()) for walker in walkers)
+        total_steps = sum(int(walker.track.taken.sum()) for walker in walkers)
         if optimiser := optimiser_of(self.functions.code):
-            optimiser.count(steps - counted)
-        return steps
+            optimiser.count(total_steps - counted_steps)
+        return total_steps
 
     def path(self, way: Way) -> tuple[int, tuple[int, ...]]:
-        """The index of the initial state that a path begins with, and its steps."""
+        """Repeat a walk, and return the index of the path's initial state and the path's steps."""
         walker = _Walker(self, 0)
         walker.go(way.walk, way.walk + 1)
         return walker.register(START), tuple(walker.track.path[: way.steps].tolist())
 
 
-def _up_to_fault(walkers: Sequence[_Walker], before: Sequence[Track], done: int, faulty: int, seconds: float) -> Walked:
-    """The results up to a model error. Later walks must not count, so the last round is rerun up to the faulty one."""
-    for walker, track in zip(walkers, before, strict=True):
+def _up_to_fault(
+    walkers: Sequence[_Walker], tracks_before: Sequence[Track], walks_done: int, faulty_walk: int, seconds: float
+) -> Walked:
+    """Return the results up to a model error. Later walks must not count, so the last round is rerun up to that
+    walk.
+    """
+    for walker, track in zip(walkers, tracks_before, strict=True):
         walker.track = track
-    walkers[0].go(done, faulty + 1)
+    walkers[0].go(walks_done, faulty_walk + 1)
     steps_before_fault = walkers[0].register(BEFORE)
-    fault = Way(faulty, steps_before_fault)
+    fault = Way(faulty_walk, steps_before_fault)
     return replace(_together(walkers, seconds, Stopped.FAULT), fault=fault)
 
 
 def _paced(size: int, seconds: float) -> int:
-    """The number of walks in the next round, which should take `ROUND_SECONDS`. It at most doubles."""
+    """Return the number of walks in the next round, which should take `ROUND_SECONDS`. It at most doubles."""
     return max(1, min(2 * size, int(size * ROUND_SECONDS / max(seconds, 1e-9))))
 
 
 def _why_over(interrupted: Callable[[], bool], deadline: float | None) -> Stopped | None:
-    """The interruption or the time limit that ends the walks, if any."""
+    """Return the interruption or the time limit that ends the walks, if any."""
     if interrupted():
         return Stopped.INTERRUPTED
     if deadline is not None and time.monotonic() >= deadline:
@@ -168,18 +179,18 @@ def _why_over(interrupted: Callable[[], bool], deadline: float | None) -> Stoppe
 class _Walker:
     """Runs walks one after the other, and keeps their counts."""
 
-    def __init__(self, ground: Ground, stop_mask: int) -> None:
-        functions = ground.functions
-        depth = ground.depth
-        self._loop = walk_loop(functions.words, ground.cache)
+    def __init__(self, settings: Ground, stop_mask: int) -> None:
+        functions = settings.functions
+        depth = settings.depth
+        self._loop = walk_loop(functions.words, settings.cache)
         self._functions = addresses_of(functions)
         self._walks = Walks(
-            initial=np.array(ground.initial, np.uint64),
-            starts=len(ground.initial),
-            actions=np.array(ground.actions, np.uint16),
+            initial=np.array(settings.initial, np.uint64),
+            starts=len(settings.initial),
+            actions=np.array(settings.actions, np.uint16),
             most=depth,
-            seed=ground.seed,
-            predicates=(1 << ground.predicates) - 1,
+            seed=settings.seed,
+            predicates=(1 << settings.predicates) - 1,
             stop=stop_mask,
         )
         self.track = Track(
@@ -188,15 +199,15 @@ class _Walker:
             steps=np.zeros(functions.max_successors, np.uint16),
             path=np.zeros(depth, np.uint16),
             taken=np.zeros(functions.steps, np.uint64),
-            shortest=np.full(ground.predicates, NOT_MET, np.uint64),
-            found=np.zeros(ground.predicates, np.uint64),
+            shortest=np.full(settings.predicates, NOT_MET, np.uint64),
+            found=np.zeros(settings.predicates, np.uint64),
             registers=np.zeros(arrays.WALK_REGISTERS, np.uint64),
         )
 
     def go(self, first: int, end: int) -> int:
-        """Run the walks from `first` up to `end`. Returns `end`, or else the number of the walk with a model error.
+        """Run the walks from `first` up to `end`, and return the number of the first walk that was not completed.
 
-        The old `track` stays unchanged, for callers that still hold it.
+        The counts go to a copy of `track`, so that a caller who holds the old track can undo them.
         """
         self.track = Track(*(array.copy() for array in self.track))
         return self._loop.walk(self._functions, addresses(self._walks), addresses(self.track), first, end)
@@ -207,20 +218,24 @@ class _Walker:
         return sum(1 << predicate for predicate, steps in enumerate(self.track.shortest.tolist()) if steps != NOT_MET)
 
     def register(self, place: int) -> int:
-        """The value of one of `Track.registers`, which `arrays.py` lists."""
+        """Return a counter of the machine code, such as the walks that were run (`GONE`) or that got stuck
+        (`ENDED`).
+        """
         return int(self.track.registers[place])
 
 
 def _together(walkers: Sequence[_Walker], seconds: float, stopped: Stopped | None) -> Walked:
-    """The combined results of all walkers. Among paths of equal length, that of the first walk counts."""
+    """Combine the results of all walkers. Among paths of equal length, the path of the earliest walk counts."""
     # For each walker and predicate: the length of its shortest path, and the number of that walk.
-    by_walker = [zip(walker.track.shortest.tolist(), walker.track.found.tolist(), strict=True) for walker in walkers]
-    shortest = (min(ways) for ways in zip(*by_walker, strict=True))
-    taken = sum((walker.track.taken for walker in walkers[1:]), walkers[0].track.taken)
+    paths_by_walker = [
+        zip(walker.track.shortest.tolist(), walker.track.found.tolist(), strict=True) for walker in walkers
+    ]
+    shortest_paths = (min(paths) for paths in zip(*paths_by_walker, strict=True))
+    step_counts = sum((walker.track.taken for walker in walkers[1:]), walkers[0].track.taken)
     return Walked(
         walks=sum(walker.register(GONE) for walker in walkers),
-        steps_taken=tuple(taken.tolist()),
-        met=tuple(None if steps == NOT_MET else Way(walk, steps) for steps, walk in shortest),
+        steps_taken=tuple(step_counts.tolist()),
+        met=tuple(None if steps == NOT_MET else Way(walk, steps) for steps, walk in shortest_paths),
         ended=sum(walker.register(ENDED) for walker in walkers),
         seconds=seconds,
         stopped=stopped,

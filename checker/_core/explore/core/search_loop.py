@@ -1,7 +1,8 @@
-"""The kernels as machine code, compiled on first use and cached. Each is callable as long as its loop object lives.
+"""Compiles and loads the kernels, the search's inner loops that are translated from Python to machine code.
 
-A *kernel* is a Python loop that is translated to LLVM IR. It is compiled once for each size of a state, in 64-bit
-`words`. `kept` is the cache on disk.
+A caller asks for one group of kernels, as in `search_loop(words, cache).advance(…)`. Each group is compiled on first
+use for a size of state, in 64-bit `words`, and its object file is stored in the disk cache, the parameter `kept`. The
+kernels stay callable as long as the returned object lives.
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ _ENTRY = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
 
 @dataclass(frozen=True, slots=True)
 class SearchLoop:
-    """The kernels of a single-threaded search; see `kernels.py`."""
+    """The kernels of a single-threaded search. `advance` expands states, and `move` rehashes into a larger table."""
 
     advance: Callable[..., int]
     move: Callable[..., int]
@@ -42,7 +43,11 @@ class SearchLoop:
 
 @dataclass(frozen=True, slots=True)
 class ShardLoop:
-    """The kernels of a search over shards; see `shard_kernels.py` and `round_kernels.py`."""
+    """The kernels of a search whose visited set is divided into shards, for several threads or hosts.
+
+    They `expand` states, `insert` successors into a shard, and `arrange` the new states in order. `share` schedules
+    these tasks on a thread. `index` rebuilds a shard's hash table, and `move` rehashes into a larger table.
+    """
 
     expand: Callable[..., int]
     insert: Callable[..., int]
@@ -106,21 +111,21 @@ def walk_loop(words: int, kept: Cache) -> WalkLoop:
 
 @cache
 def beam_loop(kept: Cache) -> _BeamLoop:
-    """A released name, which the checker no longer uses."""
+    """Load the kernel of beam search, which only programs written for earlier releases use."""
     return _loaded(_BeamLoop, "beam_kernels", 0, kept)
 
 
-def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
-    """Compile a module of kernels, or take it from the cache. The fields of the class `loop` name its functions."""
+def _loaded(loop_class: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
+    """Compile a module of kernels, or take it from the cache. The fields of `loop_class` name its functions."""
     identity = code_hash(MODULES[module]), code_hash(__name__), module, str(words)
-    content, _ = kept_object(kept, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
-    names = [name for name in loop.__annotations__ if name != "loaded"]
-    loaded = load_object(content, names)
-    return loop(**{name: _called(loaded.addresses[name]) for name in names}, loaded=loaded)
+    object_file, _ = kept_object(kept, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
+    names = [name for name in loop_class.__annotations__ if name != "loaded"]
+    loaded = load_object(object_file, names)
+    return loop_class(**{name: _called(loaded.addresses[name]) for name in names}, loaded=loaded)
 
 
 def compiled(words: int, module: str = "kernels", written: str | None = None) -> bytes:
-    """The kernels of a module as an object file; `written` is their IR, if the caller has it."""
+    """Compile a module's kernels to an object file, without the cache. `written` is their IR, if the caller has it."""
     return compile_object(written or loop_ir(module, words), speed_level=SPEED_LEVEL)
 
 

@@ -1,8 +1,11 @@
-"""The interface between breadth-first search and the set of visited states.
+"""The interface between breadth-first search (`breadth_first.py`) and the set of visited states.
 
-`advance` returns one of `Yielded`: DONE, CROWDED if the hash table must grow first, FULL if no more states fit, or
-FAULT if a step assigns a value outside its domain. A *predicate* is an invariant or a witness, and a state *meets* it
-if it violates the invariant or satisfies the witness.
+A store is also the search's queue: states are numbered as they are found, and a cursor points to the next state to
+expand. `VisitedStore` implements it for one thread, `ShardedStore` for several threads or a disk, and `ClusterStore`
+for several hosts.
+
+A store tests every new state against the predicates. A state meets a predicate by violating an invariant, or by
+satisfying a witness (a condition that some run should reach).
 """
 
 from __future__ import annotations
@@ -28,7 +31,11 @@ class Store(Protocol):
     # Searching
 
     def advance(self, end: int) -> Yielded:
-        """Expand states from the cursor on, aiming to stop before number `end`."""
+        """Expand states from the cursor on, aiming to stop before number `end`.
+
+        Return DONE normally, CROWDED if the hash table must grow first, FULL if no more states fit, or FAULT if a step
+        assigns a value outside its domain.
+        """
 
     def close(self) -> None:
         """Accept no more states: `advance` returns FULL at the first new one."""
@@ -59,7 +66,7 @@ class Store(Protocol):
         """The number of successors, new or not, that each step generated."""
 
     def first(self, predicate: int) -> int | None:
-        """The number of the first state that met a predicate."""
+        """Return the number of the first state that met a predicate, or None if no state has."""
 
     def state(self, number: int, /) -> tuple[int, ...]:
         """The packed words of a state."""
@@ -80,11 +87,11 @@ class Store(Protocol):
         """Grow the store after `advance` returned CROWDED. Yields wherever the caller may stop."""
 
     def make_do(self, limit: int) -> bool:
-        """Stay within `limit` bytes of resident memory from now on; False if that is impossible."""
+        """Shrink to stay within `limit` bytes of resident memory from now on. Return False if that is impossible."""
 
     @property
     def resident(self) -> int:
-        """Bytes held by other processes."""
+        """The bytes of memory that other processes use for this store."""
 
     @property
     def on_disk(self) -> bool:

@@ -1,22 +1,18 @@
-"""The visited store of a single thread: every state that has been found, whole, with its parent and step.
+"""The visited set of a single-threaded breadth-first search, in memory. Every search (`breadth_first.py`) begins with
+it.
 
-The search uses only the interface in `store.py`:
+States are stored whole, so there are no fingerprint collisions. Three arrays hold a row for each state: its packed
+words, its parent and the step from the parent. The rows are also the search's queue, with a cursor at the next state to
+expand. As many addresses as the host could fill are reserved at the start, and cost nothing until they are touched, so
+rows are never copied.
 
-    admit(states)              store the initial states
-    advance(end)               expand stored states in order, up to an index, and store the new successors
-    close()                    store nothing new from now on
-    grow(), growth             grow when `advance` reports that the table is crowded, and the bytes that takes
-    len(), cursor, seen        states stored, the next one to expand, predicates that some state has met
-    state(), origin(), …       what is stored
+A hash table finds a state's row. Each slot has half of the state's hash and the number of its row, and eight slots fill
+a cache line. At a load of 3/4 the table doubles, and the old table releases its memory bit by bit while its slots are
+moved. A state of two words takes 22 bytes of rows, and 11 to 22 bytes of table.
 
-This store is in memory. Three arrays hold a row for each state: its words, parent and step. As many addresses as the
-host could fill are reserved at the start, and cost nothing until they are touched. So rows are only appended, and never
-copied. Only the hash table is rebuilt: at a load of 3/4 it doubles, and the old one releases its memory while it is
-swept. A state of two words takes 22 bytes of rows, and 11 to 22 bytes of table.
-
-The loops are compiled *kernels*. They look successors up in *batches*, and keep their counts in the `tally`. A *slot*
-of the table has half of a state's hash and the number of its row, and eight slots make a *line* of 64 bytes. A
-*predicate* is an invariant or a witness, and a state *meets* it by violating the one or satisfying the other.
+This module owns the memory, and compiled loops called kernels do the work. They look successors up in batches, and test
+each new state against the predicates. A state meets a predicate by violating an invariant, or by satisfying a condition
+that is sought. The sharded stores reuse the helpers at the end of this file.
 """
 
 from __future__ import annotations
@@ -104,26 +100,32 @@ class NativeFunctions:
 
 
 class Yielded(enum.Enum):
-    """Why the store stopped advancing; see the constants in `arrays.py`."""
+    """Why `advance` returned."""
 
+    # it has expanded the requested states
     DONE = arrays.DONE
+    # the hash table must grow first
     CROWDED = arrays.CROWDED
+    # no more states fit
     FULL = arrays.FULL
+    # a step assigns a value outside its domain
     FAULT = arrays.FAULT
 
 
 def successors(functions: NativeFunctions, state: Sequence[int]) -> Iterator[tuple[int, tuple[int, ...]]]:
-    """Yield each enabled step of a state, in the order of the compiled code, with its successor's representative."""
+    """Yield each enabled step of a state in the order of the compiled code, with its successor as a search stores
+    it.
+    """
     words = functions.words
-    room = functions.max_successors
+    max_successors = functions.max_successors
     packed = (ctypes.c_uint64 * words)(*state)
-    after = (ctypes.c_uint64 * (words * room))()
-    steps = (ctypes.c_uint16 * room)()
-    for number in range(_EXPAND(functions.expand)(packed, after, steps)):
-        reached = (ctypes.c_uint64 * words)(*after[number * words : (number + 1) * words])
+    successor_buffer = (ctypes.c_uint64 * (words * max_successors))()
+    step_ids = (ctypes.c_uint16 * max_successors)()
+    for number in range(_EXPAND(functions.expand)(packed, successor_buffer, step_ids)):
+        successor = (ctypes.c_uint64 * words)(*successor_buffer[number * words : (number + 1) * words])
         if functions.canonical:
-            _CANONICAL(functions.canonical)(reached, reached)
-        yield steps[number], tuple(reached)
+            _CANONICAL(functions.canonical)(successor, successor)
+        yield step_ids[number], tuple(successor)
 
 
 class Slots:
@@ -142,36 +144,37 @@ class Slots:
 
         Raises `OSError` if the system refuses the memory.
         """
-        old = self.table.slots
+        old_slots = self.table.slots
         area = self._area
-        postponed = []
-        self.table, self._area = empty_table(2 * len(old))
-        for slots in side_by_side(partial(self._sweep, move, old, area), range(0, len(old), SWEEP)):
-            postponed += slots
+        postponed_slots = []
+        self.table, self._area = empty_table(2 * len(old_slots))
+        for slots in side_by_side(partial(self._sweep, move, old_slots, area), range(0, len(old_slots), SWEEP)):
+            postponed_slots += slots
             yield
-        for slot in postponed:
+        for slot in postponed_slots:
             self.enter(slot)
 
-    def _sweep(self, move: Callable[..., int], old: Any, area: mmap.mmap, first: int) -> list[int]:
+    def _sweep(self, move: Callable[..., int], old_slots: Any, area: mmap.mmap, first: int) -> list[int]:
         """Move a range of old slots to the new table, and release their memory.
 
         Returns the slots that were not moved, because their new place is where another sweep may be writing.
         """
-        end = min(first + SWEEP, len(old))
+        end = min(first + SWEEP, len(old_slots))
         lines = first // SLOTS_OF_A_LINE, end // SLOTS_OF_A_LINE
-        not_moved = move(ctypes.addressof(old), *lines, addresses(self.table))  # it gathers them at `first`
-        postponed: list[int] = old[first : first + not_moved]
-        size = ctypes.sizeof(WORD)
-        give_back(area, first * size, (end - first) * size)
-        return postponed
+        # The kernel gathers the slots that it does not move at index `first`.
+        postponed_count = move(ctypes.addressof(old_slots), *lines, addresses(self.table))
+        postponed_slots: list[int] = old_slots[first : first + postponed_count]
+        slot_bytes = ctypes.sizeof(WORD)
+        give_back(area, first * slot_bytes, (end - first) * slot_bytes)
+        return postponed_slots
 
     def enter(self, slot: int) -> None:
-        """Put a slot into the first empty place from its home line on."""
+        """Put a slot's value into the first empty place, probing linearly from the line that its hash selects."""
         slots = self.table.slots
-        place = (slot >> self.table.shift) * SLOTS_OF_A_LINE
-        while slots[place]:
-            place = (place + 1) % len(slots)
-        slots[place] = slot
+        index = (slot >> self.table.shift) * SLOTS_OF_A_LINE
+        while slots[index]:
+            index = (index + 1) % len(slots)
+        slots[index] = slot
 
 
 class VisitedStore:
@@ -207,11 +210,11 @@ class VisitedStore:
             self._batch.words[: len(chunk) * self._words] = [word for state in chunk for word in state]
             self._batch.steps[: len(chunk)] = [self._initial] * len(chunk)
             self._batch.parents[: len(chunk)] = [arrays.NO_PARENT] * len(chunk)
-            while (yielded := self._advance(len(chunk), 0)) is Yielded.CROWDED:
+            while (status := self._advance(len(chunk), 0)) is Yielded.CROWDED:
                 for _ in self.grow():
                     pass
-            if yielded is Yielded.FULL:
-                return yielded
+            if status is Yielded.FULL:
+                return status
         return Yielded.DONE
 
     def advance(self, end: int) -> Yielded:
@@ -222,12 +225,12 @@ class VisitedStore:
         return self._advance(0, end)
 
     def _advance(self, given: int, end: int) -> Yielded:
-        """Run the kernel: store the `given` states that are already in the batch, and expand rows up to `end`."""
+        """Store the `initial_count` states that are already in the batch, and expand the rows up to `end`."""
         table = addresses(self._slots.table)
         rows = addresses(self._rows)
-        tally = addresses(self._tally)
+        counters = addresses(self._tally)
         batch = addresses(self._batch)
-        return Yielded(self._loop.advance(self._functions, table, rows, batch, given, self._batch_size, tally, end))
+        return Yielded(self._loop.advance(self._functions, table, rows, batch, given, self._batch_size, counters, end))
 
     def make_do(self, limit: int) -> bool:  # noqa: ARG002  # other stores can
         """Always False: this store cannot shrink to stay within a limit on memory."""
@@ -291,7 +294,7 @@ class VisitedStore:
         return int(self._tally.first[predicate]) if (self.seen >> predicate) & 1 else None
 
     def path(self, index: int) -> list[tuple[tuple[int, ...], int | None]]:
-        """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
+        """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
         states: list[tuple[tuple[int, ...], int | None]] = []
         while (origin := self.origin(index)) is not None:
             parent, step = origin
@@ -306,7 +309,7 @@ class VisitedStore:
         return self._functions, self._slots.table, self._rows
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
-        """All states, each once, as arrays with one row a state and one column a word. Read-only, no copy."""
+        """Yield all states, in a single block."""
         yield self.states
 
     def state(self, index: int) -> tuple[int, ...]:
@@ -320,7 +323,7 @@ class VisitedStore:
 
     @property
     def states(self) -> NDArray[np.uint64]:
-        """All states: one row a state, one column a word. Read-only, no copy."""
+        """A read-only view of all states, with a row for each state and a column for each word."""
         return _rows_of(self._rows.words, len(self) * self._words).reshape(-1, self._words)
 
     @property
@@ -378,9 +381,9 @@ def empty_batch(words: int, length: int) -> Batch:
 
 
 def forget_recent(batch: Batch) -> None:
-    """Empty the cache of recent states.
+    """Empty the small cache in which a batch remembers recently generated states, to skip their lookups.
 
-    Zeros mean empty, except in the first entry: a hash of zero belongs there, and could seem to be present.
+    Zeros mean empty, except in the first entry. A hash of zero belongs there, and could seem to be present.
     """
     ctypes.memset(batch.recent, 0, ctypes.sizeof(batch.recent))
     batch.recent[0] = 2**64 - 1
@@ -408,19 +411,19 @@ def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
 
 
 def _reserve_rows(words: int, most: int) -> Rows:
-    """Reserve rows for `most` states, or for as many as this host has memory for."""
+    """Reserve rows for `max_states` states, or for as many as this host has memory for."""
     row_bytes = 8 * words + 6  # a parent takes 4 bytes, and a step 2
-    rows = max(1, min(most, memory_of_machine() // row_bytes))
-    while rows:
+    row_count = max(1, min(most, memory_of_machine() // row_bytes))
+    while row_count:
         try:
             return Rows(
-                words=reserved(WORD, rows * words),
-                parents=reserved(INDEX, rows),
-                steps=reserved(STEP, rows),
-                most=rows,
+                words=reserved(WORD, row_count * words),
+                parents=reserved(INDEX, row_count),
+                steps=reserved(STEP, row_count),
+                most=row_count,
             )
         except OSError:  # the process may not have that many addresses (ulimit -v)
-            rows //= 2
+            row_count //= 2
     raise MemoryError
 
 

@@ -1,10 +1,13 @@
-"""Checkpoints: rows in named files, and *marks* that say how much of each file counts and what its checksum is.
+"""Keeps a search's states in a folder, so that the search can resume after a crash (`--checkpoint` and `--resume`).
+
+The search appends to memory-mapped arrays, called columns. Now and then, at the start of a level, it adds a mark: a
+record of its progress that says how much of each file counts, with checksums. The folder has these files:
 
     identity           what is searched, as a JSON object
     marks              a line for each mark, with a digest in front, so that a torn line is ignored
-    parents, steps     for every state, the number of its parent, and the step
-    states-N           the words of shard N's states
-    frontier-N         the words of the level that begins with state N, in order
+    parents, steps     for every state, the number of its parent, and the step from there
+    states-N           the packed states in shard N of the visited set
+    frontier-N         the packed states of the level that begins with state N, in order
 
 A mark is written only after its data has reached the disk, and that data never changes afterwards. So after a crash at
 any moment, the files have what the last complete mark says, perhaps followed by more.
@@ -63,19 +66,20 @@ class Checkpoint(Storage):
     """A folder with a search, which one process at a time may resume."""
 
     def __init__(self, folder: Path, identity: Mapping[str, Any], *, resume: bool) -> None:
-        """Start a checkpoint, or resume the one that is there.
+        """Start a checkpoint, or resume the checkpoint that is there.
 
         `identity` says what is searched: `version`, `model` and `symmetry`, which `part` of a cluster this is, if any,
-        and perhaps its `origin`. Raises `UsageError` if the folder has another search, or cannot be used.
+        and perhaps the `origin`, which describes the spec and the release. Raise `UsageError` if the folder has another
+        search, or cannot be used.
         """
         super().__init__(folder)
         self._path = folder
         self._columns: dict[str, Column] = {}
         self._due = 0.0
         # Checksums depend on what is searched, so that files copied from another search's checkpoint fail them.
-        searched = {name: identity.get(name, "") for name in ("model", "symmetry", "part")}
-        self._seed = int(_digest_of(searched)[:8], 16)  # 32 bits, to start each CRC-32
-        # A cluster's member has a subfolder of the one that the user named.
+        search_key = {name: identity.get(name, "") for name in ("model", "symmetry", "part")}
+        self._seed = int(_digest_of(search_key)[:8], 16)  # 32 bits, to start each CRC-32
+        # Each process of a distributed search has a subfolder of the folder that the user named.
         named_folder = folder.parent if "part" in identity else folder
         try:
             if resume:
@@ -86,16 +90,16 @@ class Checkpoint(Storage):
             fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             if not resume:
                 _require_unused(folder, named_folder)  # another process may have been faster
-                stored = {**identity, "checksum": _digest_of(identity)}
-                write_text(folder / _IDENTITY, json.dumps(stored, indent=2) + "\n")
+                stored_identity = {**identity, "checksum": _digest_of(identity)}
+                write_text(folder / _IDENTITY, json.dumps(stored_identity, indent=2) + "\n")
                 _sync(folder / _IDENTITY)
             self._marks = self._usable_marks()
         except BlockingIOError as error:
-            what = f"another process is using the checkpoint in {folder}"
-            raise UsageError(what, instead="Wait until it ends, or name another directory") from error
+            message = f"another process is using the checkpoint in {folder}"
+            raise UsageError(message, instead="Wait until it ends, or name another directory") from error
         except OSError as error:
-            what = f"cannot use {folder} for a checkpoint: {error.strerror}"
-            raise UsageError(what, instead="Name a writable directory") from error
+            message = f"cannot use {folder} for a checkpoint: {error.strerror}"
+            raise UsageError(message, instead="Name a writable directory") from error
 
     def __del__(self) -> None:
         if hasattr(self, "_file"):
@@ -108,7 +112,7 @@ class Checkpoint(Storage):
 
     @property
     def within_reach(self) -> tuple[tuple[int, str], ...]:
-        """The marks whose data is all still there: the number of each, from 1, and a cluster coordinator's note."""
+        """The marks whose data is all still there, each as its number from 1 and the progress of the whole cluster."""
         return tuple((number, mark.whole) for number, mark in enumerate(self._marks, start=1) if self._has(mark))
 
     def go_back(self, number: int) -> Mark | None:
@@ -133,11 +137,11 @@ class Checkpoint(Storage):
         return self.column(name, column.kind, column.width)
 
     def mark(self, at: Mark) -> None:
-        """Write a mark if one is due, and delete old frontiers. Raises `OSError` if the system refuses."""
-        started = time.monotonic()
-        if started >= self._due:
+        """Save the mark `at` if a mark is due, and delete old frontiers. Raise `OSError` if the system refuses."""
+        start_time = time.monotonic()
+        if start_time >= self._due:
             self.keep(at)
-            self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - started) / MARK_SHARE)
+            self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - start_time) / MARK_SHARE)
         self.tidy(at)
 
     def keep(self, at: Mark) -> None:
@@ -155,45 +159,45 @@ class Checkpoint(Storage):
     def tidy(self, at: Mark) -> None:
         """Drop the frontiers of levels that are over, unless one of the last two marks needs them."""
         starts = [mark.start for mark in self._marks[-2:]]
-        needed = {f"{_FRONTIER}{start}" for start in (*starts, at.start, at.end)}
+        needed_names = {f"{_FRONTIER}{start}" for start in (*starts, at.start, at.end)}
         for path in self._path.glob(f"{_FRONTIER}*"):
-            if path.name not in needed:
+            if path.name not in needed_names:
                 self._columns.pop(path.name, None)
                 path.unlink()
 
     def _usable_marks(self) -> list[Mark]:
         """Read the marks up to the last one whose data is all there, and truncate the file after it."""
         marks = []
-        ends = [0]
+        line_ends = [0]
         for line in (self._path / _MARKS).read_bytes().splitlines(keepends=True):
             digest, _, text = line.removesuffix(b"\n").partition(b" ")
             if digest != _digest(text) or not line.endswith(b"\n"):
                 break
             marks.append(Mark.read(text))
-            ends.append(ends[-1] + len(line))
+            line_ends.append(line_ends[-1] + len(line))
         while marks and not self._has(marks[-1]):
             marks.pop()
         if marks:
             self._verify(marks[-1])
-        os.truncate(self._file, ends[len(marks)])
+        os.truncate(self._file, line_ends[len(marks)])
         return marks
 
     def _verify(self, mark: Mark) -> None:
         """Raise `UsageError` if the files do not have what the mark says."""
-        if how := damage(self._path, mark, self._seed):
-            raise _damaged(self._path, how)
+        if problem := damage(self._path, mark, self._seed):
+            raise _damaged(self._path, problem)
 
     def _has(self, mark: Mark) -> bool:
         """Whether the files are as long as a mark says."""
-        paths = {self._path / name: size for name, size in mark.sizes.items()}
-        return all(path.exists() and path.stat().st_size >= size for path, size in paths.items())
+        size_by_path = {self._path / name: size for name, size in mark.sizes.items()}
+        return all(path.exists() and path.stat().st_size >= size for path, size in size_by_path.items())
 
 
 def _require_unused(folder: Path, named_folder: Path) -> None:
     """Create the folder, or raise `UsageError` if it has files. Messages show the `named_folder`."""
     if (folder / _IDENTITY).exists():
-        instead = f"Resume it with {shlex.join(['--resume', str(named_folder)])}, or name another directory"
-        raise UsageError(f"{named_folder} already has a checkpoint", instead=instead)
+        remedy = f"Resume it with {shlex.join(['--resume', str(named_folder)])}, or name another directory"
+        raise UsageError(f"{named_folder} already has a checkpoint", instead=remedy)
     folder.mkdir(parents=True, exist_ok=True)
     # An empty file of marks does not count, since it is created first, as the lock.
     if any(path.name != _MARKS or path.stat().st_size for path in folder.iterdir()):
@@ -203,38 +207,39 @@ def _require_unused(folder: Path, named_folder: Path) -> None:
 def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
     """Raise `UsageError` unless the folder has an intact checkpoint of this search."""
     try:
-        stored = json.loads((folder / _IDENTITY).read_bytes())
-        is_format_1 = stored["version"] == _FORMAT_1
+        stored_identity = json.loads((folder / _IDENTITY).read_bytes())
+        is_format_1 = stored_identity["version"] == _FORMAT_1
         if is_format_1 and identity["version"] == FORMAT:
-            stored |= {"version": FORMAT, "packing": identity.get("packing")}
+            stored_identity |= {"version": FORMAT, "packing": identity.get("packing")}
     except FileNotFoundError as error:
-        what = f"{folder} has no checkpoint to resume: the file {_IDENTITY} is missing"
-        raise UsageError(what, instead="Start one with --checkpoint") from error
+        message = f"{folder} has no checkpoint to resume: the file {_IDENTITY} is missing"
+        raise UsageError(message, instead="Start one with --checkpoint") from error
     except (ValueError, KeyError, TypeError, RecursionError) as error:
         raise _damaged(folder, f"{_IDENTITY} cannot be parsed") from error
-    checksum = stored.pop("checksum", None)  # early releases wrote none
-    if checksum is not None and checksum != _digest_of(stored):
+    checksum = stored_identity.pop("checksum", None)  # early releases wrote none
+    if checksum is not None and checksum != _digest_of(stored_identity):
         raise _damaged(folder, f"{_IDENTITY} does not match its checksum")
-    for name, (other, instead) in _OTHERS.items():
-        if stored.get(name) != identity.get(name):
-            reason = _model_differs(folder, stored, identity, is_format_1) if name == "model" else None
-            instead = f"{instead}, or start again in a new directory"
-            raise reason or UsageError(f"{folder} has a search {other}", instead=instead)
+    for name, (mismatch, remedy) in _OTHERS.items():
+        if stored_identity.get(name) != identity.get(name):
+            detailed_error = _model_differs(folder, stored_identity, identity, is_format_1) if name == "model" else None
+            remedy = f"{remedy}, or start again in a new directory"
+            raise detailed_error or UsageError(f"{folder} has a search {mismatch}", instead=remedy)
 
 
 def _model_differs(
     folder: Path, stored: Mapping[str, Any], identity: Mapping[str, Any], is_format_1: bool
 ) -> UsageError | None:
-    """An error that says how the checkpoint's model differs, if that can be worked out."""
+    """Return an error that says how the checkpoint's model differs, or None if that cannot be worked out."""
     if "origin" not in identity:
         return None
     if "origin" in stored:
         return explained(folder, stored, identity)
+    # The first two releases recorded no origin, so the reason has to be guessed.
     return inferred(folder, stored, identity, "0.1.0" if is_format_1 else "0.2.0", _steps_in(folder))
 
 
 def _steps_in(folder: Path) -> int | None:
-    """How many steps the searched protocol has, if there is a whole mark to say so."""
+    """Return how many steps the checkpoint's protocol has, if there is an intact mark to say so."""
     with suppress(OSError), (folder / _MARKS).open("rb") as file:
         digest, _, text = file.readline().removesuffix(b"\n").partition(b" ")
         if digest == _digest(text):
@@ -242,9 +247,9 @@ def _steps_in(folder: Path) -> int | None:
     return None
 
 
-def _damaged(folder: Path, how: str) -> UsageError:
-    instead = "Restore it from a copy, or start again in a new directory"
-    return UsageError(f"the checkpoint in {folder} is damaged: {how}", instead=instead)
+def _damaged(folder: Path, problem: str) -> UsageError:
+    remedy = "Restore it from a copy, or start again in a new directory"
+    return UsageError(f"the checkpoint in {folder} is damaged: {problem}", instead=remedy)
 
 
 def _digest_of(identity: Mapping[str, Any]) -> str:
@@ -252,7 +257,7 @@ def _digest_of(identity: Mapping[str, Any]) -> str:
 
 
 def _line(mark: Mark) -> bytes:
-    """A mark as a line of the file: its digest, and its JSON."""
+    """Return a mark as a line of the file, with its digest and then its JSON."""
     return _digest(mark.written) + b" " + mark.written + b"\n"
 
 
@@ -262,8 +267,8 @@ def _digest(text: bytes) -> bytes:
 
 def _sync(path: Path) -> None:
     """Flush a file to the disk, or a folder with the names of its new files."""
-    opened = os.open(path, os.O_RDONLY)
+    descriptor = os.open(path, os.O_RDONLY)
     try:
-        os.fsync(opened)
+        os.fsync(descriptor)
     finally:
-        os.close(opened)
+        os.close(descriptor)

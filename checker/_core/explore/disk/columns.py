@@ -1,7 +1,10 @@
-"""Append-only arrays, accessed by address: in memory, or in memory-mapped files.
+"""Append-only arrays for a search's states, either in memory or in memory-mapped files.
 
-A `Column` holds one thing for each of some states, such as their words or their parents. A `Storage` makes the columns
-of a search, and its subclass `Checkpoint` also keeps *marks*: records of how far the search has come.
+A `Column` has a row for each of some states, such as the state's packed words or its parent. Compiled code reads and
+writes it by address, and so works the same in memory and on disk.
+
+A sharded search gets its columns from a `Storage`, which uses memory or temporary files (`--scratch`). The subclass
+`Checkpoint` uses named files, and also saves marks, the records of progress from which a search can resume.
 """
 
 from __future__ import annotations
@@ -47,8 +50,8 @@ class Column:
         self._order = mmap.MADV_SEQUENTIAL
         self.row_bytes = ctypes.sizeof(kind) * width
         if file is None:
-            possible = memory_of_machine() // 4 * 3 // self.row_bytes  # a system may refuse more than it has
-            self._area = reserve(possible * min(UNEVEN, parts) // parts * self.row_bytes)
+            max_rows = memory_of_machine() // 4 * 3 // self.row_bytes  # a system may refuse more than it has
+            self._area = reserve(max_rows * min(UNEVEN, parts) // parts * self.row_bytes)
         else:
             self._area = self._mapped(file, max(os.fstat(file).st_size, STEP))
 
@@ -81,13 +84,13 @@ class Column:
             advise(self._area, self._order, 0, len(self._area))
 
     def make_room(self, rows: int) -> None:
-        """Reserve capacity for this many rows; OSError if there is no space. Addresses may change."""
-        needed = rows * self.row_bytes
-        if needed <= len(self._area):
+        """Reserve capacity for this many rows, which may change `address`. Raise `OSError` or `MemoryError` if full."""
+        needed_bytes = rows * self.row_bytes
+        if needed_bytes <= len(self._area):
             return
         if self._file is None:
             raise MemoryError
-        size = max(needed, len(self._area) * 9 // 8)
+        size = max(needed_bytes, len(self._area) * 9 // 8)
         self._area = self._mapped(self._file, -(-size // STEP) * STEP)  # rounded up
 
     @property
@@ -100,27 +103,27 @@ class Column:
         return tuple((self.kind * self.width).from_buffer(self._area, number * self.row_bytes))
 
     def rows(self, first: int, end: int) -> NDArray[Any]:
-        """Some rows, to be read or written without a copy, for bulk access."""
+        """Return a writable numpy view of the rows from `first` up to `end`."""
         import numpy as np
 
         if first == end:
             return np.empty((0, self.width), self.kind)
-        flat = np.frombuffer(self._area, self.kind, (end - first) * self.width, first * self.row_bytes)
-        return flat.reshape(end - first, self.width)
+        flat_view = np.frombuffer(self._area, self.kind, (end - first) * self.width, first * self.row_bytes)
+        return flat_view.reshape(end - first, self.width)
 
     def write(self, rows: int, source: int) -> None:
-        """Copy this many rows from an address to the first ones here."""
+        """Copy this many rows from the address `source` to the start of the column."""
         self.make_room(rows)
         ctypes.memmove(self.address, source, rows * self.row_bytes)
 
     def find(self, row: Sequence[int], first: int, end: int) -> int:
-        """The number of the first row from `first` up to `end` that equals `row`, or -1."""
-        wanted = bytes((self.kind * self.width)(*row))
+        """Return the number of the first row from `first` up to `end` that equals `row`, or -1."""
+        row_bytes = bytes((self.kind * self.width)(*row))
         stop = end * self.row_bytes
-        place = self._area.find(wanted, first * self.row_bytes, stop)
-        while place > 0 and place % self.row_bytes:  # a match across two rows does not count
-            place = self._area.find(wanted, place + 1, stop)
-        return place // self.row_bytes
+        offset = self._area.find(row_bytes, first * self.row_bytes, stop)
+        while offset > 0 and offset % self.row_bytes:  # a match across two rows does not count
+            offset = self._area.find(row_bytes, offset + 1, stop)
+        return offset // self.row_bytes
 
     def cool(self, first: int, end: int) -> None:
         """Release the memory of these rows, which will rarely be read again, if they are in a file.
@@ -128,14 +131,14 @@ class Column:
         Sequential columns also leave the page cache, which makes room there for those that are read at random.
         """
         # Only whole pages can be released, so the start is rounded up and the end down.
-        start = -(-first * self.row_bytes // mmap.PAGESIZE)
-        stop = end * self.row_bytes // mmap.PAGESIZE
-        if self._file is not None and start < stop:
-            place = start * mmap.PAGESIZE
-            size = (stop - start) * mmap.PAGESIZE
-            give_back(self._area, place, size)
+        first_page = -(-first * self.row_bytes // mmap.PAGESIZE)
+        end_page = end * self.row_bytes // mmap.PAGESIZE
+        if self._file is not None and first_page < end_page:
+            offset = first_page * mmap.PAGESIZE
+            size = (end_page - first_page) * mmap.PAGESIZE
+            give_back(self._area, offset, size)
             if self._order == mmap.MADV_SEQUENTIAL and hasattr(os, "posix_fadvise"):
-                os.posix_fadvise(self._file, place, size, os.POSIX_FADV_DONTNEED)
+                os.posix_fadvise(self._file, offset, size, os.POSIX_FADV_DONTNEED)
 
     def sync(self) -> None:
         """Wait until everything is on the disk."""
@@ -165,17 +168,17 @@ class Storage:
         """Note that a level begins. Only a `Checkpoint` stores that."""
 
     def require(self) -> None:
-        """Raises `UsageError` if nothing can be written there."""
+        """Raise `UsageError` if the folder is not writable."""
         if self.folder is None:
             return
         try:
             self.column("nothing", INDEX)
         except OSError as error:
-            what = f"cannot store states in {self.folder}: {error.strerror}"
-            raise UsageError(what, instead="Name a writable directory") from error
+            message = f"cannot store states in {self.folder}: {error.strerror}"
+            raise UsageError(message, instead="Name a writable directory") from error
 
     def renewed(self, column: Column, name: str) -> Column:  # noqa: ARG002  # files may have names
-        """A column for new rows, to replace one whose rows are no longer needed. Here the same one is reused."""
+        """Return a column for new rows, in place of a column whose rows are no longer needed. This class reuses it."""
         return column
 
     def column(self, name: str, kind: Kind, width: int = 1, parts: int = 1) -> Column:  # noqa: ARG002  # files may have names

@@ -1,7 +1,10 @@
-"""Detect damage in a checkpoint. Resuming from wrong rows would skip states, and could report a false `holds`.
+"""Detects damage in a checkpoint's files. Resuming from wrong data would skip states, and could miss a violation.
 
-A `Mark` says how many bytes of each file count. The visited states are in one file for each *shard*. The *frontier* is
-the level that is being expanded, which has a file of its own too.
+`checkpoint.py` stores `checksums` in each `Mark`, the record of a search's progress that says how many bytes of each
+file count. Before it resumes from a mark, it asks for the `damage`.
+
+The visited states are divided into shards, with a file each. The frontier, the level that is being expanded, is stored
+again in a file of its own. The first checkpoint format had no checksums, so there the two copies are compared instead.
 """
 
 from __future__ import annotations
@@ -17,17 +20,17 @@ _CHUNK: Final = 2**20
 
 
 def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None) -> tuple[int, ...]:
-    """A CRC-32 of each file, as far as the mark counts it.
+    """Return a CRC-32 of each file, beginning with `seed`, as far as the mark counts the file.
 
     Files only grow, so only what was added since the `previous` mark is read.
     """
-    known = {}
+    previous_by_file = {}
     if previous is not None and previous.checksums:
         for (name, size), crc in zip(previous.sizes.items(), previous.checksums, strict=True):
-            known[name] = size, crc
+            previous_by_file[name] = size, crc
     crcs = []
     for name, size in mark.sizes.items():
-        start, crc = known.get(name, (0, seed))
+        start, crc = previous_by_file.get(name, (0, seed))
         crcs.append(_extended(folder / name, start, crc, size))
     return tuple(crcs)
 
@@ -42,29 +45,32 @@ def _extended(path: Path, start: int, crc: int, end: int) -> int:
 
 
 def damage(folder: Path, mark: Mark, seed: int) -> str | None:
-    """What is wrong with the files of a mark, if anything is."""
+    """Describe what is wrong with the files of a mark, or return None if no damage is found."""
     if mark.checksums:
         files = zip(mark.sizes, mark.checksums, checksums(folder, mark, seed), strict=True)
-        return next((f"{name} does not match its checksum" for name, wanted, actual in files if wanted != actual), None)
-    # Only the mark of a cluster's member has `whole`. Its frontier is in other members' shards, and cannot be checked.
+        return next(
+            (f"{name} does not match its checksum" for name, expected, actual in files if expected != actual), None
+        )
+    # `mark.whole` is set only in a distributed search. There the frontier's states are in the shards of other
+    # processes, so they cannot be compared.
     if mark.whole or _frontier_is_in_shards(folder, mark):
         return None
     return f"frontier-{mark.start} does not match the visited states"
 
 
 def _frontier_is_in_shards(folder: Path, mark: Mark) -> bool:
-    """Whether the frontier equals the last rows of the shards. Format 1 has no checksums, but has this redundancy."""
+    """Return whether the frontier has the same states as the last rows of the shards."""
     import numpy as np
 
-    def rows(name: str, count: int) -> Any:
+    def map_states(name: str, count: int) -> Any:
         """Map a file, with each state as one string of bytes, so that states can be sorted."""
         return np.memmap(folder / name, f"S{8 * mark.words}", "r", shape=count)
 
     def is_in_frontier(row: bytes) -> bool:
         return bool(frontier.searchsorted(row) < frontier.searchsorted(row, "right"))
 
-    frontier = np.sort(rows(f"frontier-{mark.start}", mark.end - mark.start))
-    shards = [rows(f"states-{number}", kept) for number, kept in enumerate(mark.kept) if kept]
+    frontier = np.sort(map_states(f"frontier-{mark.start}", mark.end - mark.start))
+    shards = [map_states(f"states-{number}", shard_size) for number, shard_size in enumerate(mark.kept) if shard_size]
     # A shard's rows are in the order of their levels, so bisection finds where those of the frontier begin.
     tails = np.concatenate([shard[bisect_left(shard, True, key=is_in_frontier) :] for shard in shards])
     tails.sort()

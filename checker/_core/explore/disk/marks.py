@@ -1,7 +1,7 @@
-"""Marks: the progress of a search over shards, in a few numbers.
+"""`Mark`, the record of how far a sharded breadth-first search has come.
 
-A checkpoint resumes from its last mark. A *shard* is a part of the visited states, chosen by hash, and a *round*
-expands one stretch of a level. A *predicate* is an invariant or a witness.
+The store makes a new mark after each round of work. A checkpoint saves some marks as lines of JSON, and resumes from
+the last. The names of the fields are the keys of that JSON, so they must not change.
 """
 
 from __future__ import annotations
@@ -10,24 +10,25 @@ import json
 from dataclasses import asdict, dataclass
 from typing import Any, Final
 
-#: The version of the checkpoint format. It covers the files, the choice of an orbit's representative and the hash that
-#: assigns states to shards: raise it, and migrate, when one of them changes.
+#: The version of the checkpoint format. It covers the files, the choice of a state's representative under symmetry, and
+#: the hash that assigns states to shards. Raise it, and migrate, when any of these changes.
 FORMAT: Final = "2"
 
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """How far a search is, between two rounds. States are numbered in the order in which they were found.
+    """How far a search is. States are numbered in the order in which they were found.
 
-    levels        the first state of each level, up to the one being expanded
+    levels        the first state of each level, up to the level that is being expanded
     cursor        the next state to expand
-    end           the state after the last one of that level
+    end           the state after the last state of that level
     states        the number of states
-    words         the size of each
-    kept          the number of states in each shard
+    words         the size of a state, in 64-bit words
+    kept          the number of states in each shard of the visited set
     steps_taken   how many successors each step generated
-    first         the first state that met each predicate, or -1
-    whole         for one member of a cluster, how far the whole search is (`coordinator.py`)
+    first         for each predicate (an invariant, or a condition to reach), the first state that violated or
+                  reached it, or -1
+    whole         in one process of a distributed search, the progress of the whole search as JSON
     """
 
     levels: tuple[int, ...]
@@ -56,13 +57,13 @@ class Mark:
         return {  # a parent's number takes 4 bytes, and a step's 2
             "parents": 4 * self.states,
             "steps": 2 * self.states,
-            **{f"states-{number}": state_bytes * kept for number, kept in enumerate(self.kept)},
+            **{f"states-{number}": state_bytes * shard_size for number, shard_size in enumerate(self.kept)},
             f"frontier-{self.start}": state_bytes * (self.end - self.start),
         }
 
     @classmethod
     def read(cls, written: bytes) -> Mark:
-        """The inverse of `written`."""
+        """Parse the line of JSON that `written` gives."""
         fields = json.loads(written).items()
         values: dict[str, Any] = {name: tuple(value) if isinstance(value, list) else value for name, value in fields}
         return cls(**values)
@@ -74,5 +75,5 @@ class Mark:
 
     @property
     def unseen(self) -> int:
-        """Bit mask of the predicates that no state has met."""
-        return sum(1 << predicate for predicate, first in enumerate(self.first) if first < 0)
+        """The bit mask of the predicates that no state has violated or reached yet."""
+        return sum(1 << predicate for predicate, first_state in enumerate(self.first) if first_state < 0)

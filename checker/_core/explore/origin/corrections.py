@@ -1,9 +1,11 @@
-"""The corrections of wrong results that changed a staged model. A checkpoint from before one of them cannot resume.
+"""The list of bug fixes in tidegauge that changed a model, so that an older checkpoint of that model cannot resume.
 
-Add an entry whenever a correction changes a `Protocol.content_hash`. Checkpoints store the names: never change one.
+If a checkpoint's model has another hash than today's model, `origin.py` uses this list to tell the user which fix is
+the cause. Add an entry whenever a fix changes a `Protocol.content_hash`. Checkpoints store the names, so never change a
+name.
 
-A `Subject` is what the user chose about a model. It `sets` a feature that is not at its default, `customises` one that
-has a rule in the user's Python, and `checks` a property that is selected or that custom code may use.
+Each entry tests the user's `ModelChoices` to see whether it affects a search. Quoted names are features of the Kafka
+model (`"retention"`) or its invariants (`"WeakIsr"`).
 """
 
 from __future__ import annotations
@@ -17,42 +19,48 @@ from tidegauge.checker._core.explore.origin.subject import Subject
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """One correction of the model, and the searches that it changes.
+    """One fix of the model, with a test for the searches that it changes.
 
-    The checkpoints of releases before 0.3.0 do not name their spec. Another state layout or number of steps shows that
-    one is of another spec, unless the correction `changes_layout` or `changes_steps` itself.
+    The checkpoints of releases before 0.3.0 do not name their spec. If such a checkpoint has another state layout or
+    number of steps, it belongs to another spec, unless the fix itself `changes_layout` or `changes_steps`.
     """
 
     name: str
-    release: str  # the first that has it
+    release: str  # the first release with the fix
     sentence: str  # what was wrong
     concerns: Callable[[Subject], bool]  # must be true of every search whose model it changes
     changes_layout: bool = False
     changes_steps: bool = False
 
 
-# Each of these says whether the correction of its name concerns a search.
+# Each of these functions says whether a fix in the list below affects a search.
 
 
-def _reads_before_truncation(subject: Subject) -> bool:
+def _reads_before_truncation(choices: Subject) -> bool:
     # Only with these settings, or with custom rules, does the correction change the two invariants.
-    is_affected = subject.initial or subject.sets("reads") or subject.features.get("answer_fencing") == "none"
-    return subject.checks("NoVisibleRollback", "OnlyCommittedIsRead") and bool(is_affected or subject.customises())
+    is_affected = choices.initial or choices.sets("reads") or choices.features.get("answer_fencing") == "none"
+    return choices.checks("NoVisibleRollback", "OnlyCommittedIsRead") and bool(is_affected or choices.customises())
 
 
-def _deletion_exemptions(subject: Subject) -> bool:
-    changed = ("NoDivergenceBelowHighWatermark", "QuietReplicasAgree", "WeakIsr", "StrongIsr", "LossIsCertain")
-    return subject.sets("retention", "compaction", "batches") and subject.checks(*changed, "LogIsReadable")
+def _deletion_exemptions(choices: Subject) -> bool:
+    changed_invariants = (
+        "NoDivergenceBelowHighWatermark",
+        "QuietReplicasAgree",
+        "WeakIsr",
+        "StrongIsr",
+        "LossIsCertain",
+    )
+    return choices.sets("retention", "compaction", "batches") and choices.checks(*changed_invariants, "LogIsReadable")
 
 
-def _compaction_exemptions(subject: Subject) -> bool:
-    changed = ("NoAcknowledgedLoss", "NoVisibleRollback", "WeakIsr", "StrongIsr", "LossIsCertain")
-    return subject.sets("compaction") and (subject.sets("retention") or subject.checks(*changed))
+def _compaction_exemptions(choices: Subject) -> bool:
+    changed_invariants = ("NoAcknowledgedLoss", "NoVisibleRollback", "WeakIsr", "StrongIsr", "LossIsCertain")
+    return choices.sets("compaction") and (choices.sets("retention") or choices.checks(*changed_invariants))
 
 
-def _consumer_exemptions(subject: Subject) -> bool:
-    changed = ("NoUndetectedTruncation", "ConsumerNeverRewinds")
-    return subject.sets("retention") and subject.sets("consumer") and subject.checks(*changed)
+def _consumer_exemptions(choices: Subject) -> bool:
+    changed_invariants = ("NoUndetectedTruncation", "ConsumerNeverRewinds")
+    return choices.sets("retention") and choices.sets("consumer") and choices.checks(*changed_invariants)
 
 
 CORRECTIONS: Final = (
@@ -60,13 +68,13 @@ CORRECTIONS: Final = (
         "delayed-fetch-responses",
         "0.2.0",
         "A delayed fetch response kept the record of the one that it replaced, and ignored cache_cleaning.",
-        lambda subject: subject.features.get("fetch_answers") == "may-be-late",
+        lambda choices: choices.features.get("fetch_answers") == "may-be-late",
     ),
     Correction(
         "custom-rules",
         "0.2.0",
         "Custom acks, election, restart, crash and positions rules lost behaviour.",
-        lambda subject: subject.customises("acks", "election", "restart", "crash", "positions"),
+        lambda choices: choices.customises("acks", "election", "restart", "crash", "positions"),
         changes_layout=True,
         changes_steps=True,
     ),
@@ -80,19 +88,19 @@ CORRECTIONS: Final = (
         "min-insync-without-producers",
         "0.2.0",
         "min_insync was ignored with acks=unobserved.",
-        lambda subject: not subject.sets("acks") and subject.is_kafka and subject.bounds.get("min_insync", 1) != 1,
+        lambda choices: not choices.sets("acks") and choices.is_kafka and choices.bounds.get("min_insync", 1) != 1,
     ),
     Correction(
         "values-of-different-domains",
         "0.2.0",
         "In custom code, sequences over different ranges compared unequal, and none could be confused with 0.",
-        lambda subject: subject.has_custom_code,
+        lambda choices: choices.has_custom_code,
     ),
     Correction(
         "retry-acknowledgements",
         "0.3.0",
         "A success response to a retry did not count as an acknowledgement.",
-        lambda subject: subject.sets("retries"),
+        lambda choices: choices.sets("retries"),
     ),
     Correction(
         "deletion-exemptions",
@@ -117,36 +125,36 @@ CORRECTIONS: Final = (
         "deletion-during-a-fetch",
         "0.3.0",
         "With tiered storage, a DeleteRecords during a fetch did not count as one.",
-        lambda subject: subject.sets("tiering") and subject.sets("response_log_start"),
+        lambda choices: choices.sets("tiering") and choices.sets("response_log_start"),
     ),
     Correction(
         "custom-handlers",
         "0.3.0",
         "The handlers of custom mechanisms missed some events, or ran before an event was finished.",
-        lambda subject: subject.mechanisms > 0 or subject.customises("positions"),
+        lambda choices: choices.mechanisms > 0 or choices.customises("positions"),
     ),
     Correction(
         "custom-crash-bound",
         "0.3.0",
         "A custom crash rule that did not count its crashes ignored the bound crashes.",
-        lambda subject: subject.customises("crash"),
+        lambda choices: choices.customises("crash"),
     ),
     Correction(
         "python-semantics",
         "0.3.0",
         "In custom code, a value could be clamped, dropped or changed after it was read, without a model error.",
-        lambda subject: subject.has_custom_code,
+        lambda choices: choices.has_custom_code,
     ),
     Correction(
         "custom-proposals",
         "0.4.0",
         "Custom code that assigned a leader's ISR or proposal kept the ISR messages, which bypass it.",
-        lambda _subject: False,  # such a search resumes with them; the name tells the later checkpoints apart
+        lambda _choices: False,  # it resumes with the messages; the name only identifies later checkpoints
     ),
     Correction(
         "custom-commits",
         "0.5.0",
         "A commit by custom code was not acknowledged, and careful-operation excluded an unclean registration.",
-        lambda _subject: False,  # such a search resumes under its original rules
+        lambda _choices: False,  # such a search resumes under its original rules
     ),
 )

@@ -1,10 +1,12 @@
-"""The `origin` in a checkpoint's identity. It says how to rebuild what was searched, and explains a refusal to resume.
+"""Records where a checkpoint's search came from, and uses that record to explain why the search cannot resume.
 
-A checkpoint's *identity* is a JSON file with the hash of the model, its symmetry and its packing. A search resumes only
-if those are the same. If the hash differs, `explained` compares the two origins to say why: other options, other
-reductions, or a correction of the model in a later release.
+A checkpoint has an identity, a JSON file with the hash of the model, its symmetry and its state layout. A search
+resumes only if these are unchanged. A hash cannot say what differs, so the identity also has an `origin`, with the
+release, the user's choices and the state-space reductions in use.
 
-The releases before 0.3.0 write no origin, and ignore it.
+If the hashes differ, `disk/checkpoint.py` calls `explained`, which compares the two origins. Its error names other
+options ("… with epochs=3"), other reductions, or a correction of the model in a later release. The releases before
+0.3.0 write no origin and ignore it, so for their checkpoints `inferred` has to guess.
 """
 
 from __future__ import annotations
@@ -27,28 +29,28 @@ _SAME_OPTIONS: Final = "Use the spec and options that it was started with, or st
 
 
 def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: object) -> dict[str, Any]:
-    """Return the `origin` to add to a checkpoint's identity.
+    """Return the `origin` to add to the identity of a checkpoint, given the protocol that is `searched`.
 
-    It lists the reductions and the predicates that they preserve. So a release that would choose others can still
-    rebuild the protocol that was searched.
+    It lists the reductions and the predicates that they preserve. So a release that would choose other reductions can
+    still rebuild the protocol that was searched.
     """
     if origin is None:
         return {}
     reductions = None
     if isinstance(certificate, ReductionCertificate):
-        reductions = [f"{each.kind} {each.name}" for each in certificate.results if each.is_used]
+        reductions = [f"{reduction.kind} {reduction.name}" for reduction in certificate.results if reduction.is_used]
     predicates = [*searched.invariant_names, *searched.witness_names]
     return {"origin": {**origin, "reductions": reductions, "revised": True, "predicates": predicates}}
 
 
 def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
-    """Return whether the search began with a model's `Revision`, and the reductions that it used.
+    """Return whether the search began with the revised declarations of reductions, and the reductions that it used.
 
-    A `Revision` is a later release's change to the declared reductions. If the checkpoint does not record its
-    reductions, return False and None.
+    A later release revised which reductions a model declares, and older searches need the earlier declarations. If the
+    checkpoint does not record its reductions, return False and None.
     """
     with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
-        # On a cluster, each member has a subfolder with an identity.
+        # In a distributed search, each process has a subfolder with an identity.
         file, *_ = sorted((*checkpoint.glob("identity"), *checkpoint.glob("*/identity")))
         origin = json.loads(file.read_bytes())["origin"]
         return "revised" in origin, list(origin["reductions"])
@@ -56,23 +58,34 @@ def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
 
 
 def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]) -> UsageError | None:
-    """Return an error that says why a stored identity has another model than the wanted one, or None if unknown."""
-    then = stored["origin"]
-    now = wanted["origin"]
-    is_upgraded = then["release"] != now["release"]
-    same_release = f"Resume it with tidegauge {then['release']}, or start again in a new directory"
-    if then["unreduced"] == now["unreduced"]:  # the hash of the model before its reductions
-        what = f"{folder} has a search of this model with other reductions"
-        return UsageError(what, instead=same_release if is_upgraded and now["reductions"] else _SAME_OPTIONS)
-    subject = Subject(**now["subject"])  # what the user chose about the model
-    if differences := subject.differences(then["subject"]):
-        return UsageError(f"{folder} has a search of {then['spec']} with {listed(differences)}", instead=_SAME_OPTIONS)
-    # The spec is the same. But without a digest of its code, that may be what has changed.
-    missed = [fix for fix in CORRECTIONS if fix.name not in then["corrections"] and fix.concerns(subject)]
-    if missed:
-        return _corrected(folder, missed, is_certain=subject.code is not None)
-    if is_upgraded and subject.code is not None:
-        return UsageError(f"{folder} has a search of this spec as another release modelled it", instead=same_release)
+    """Return an error that says why the `stored` identity has another model than the `wanted` one, or None if
+    unknown.
+    """
+    stored_origin = stored["origin"]
+    current_origin = wanted["origin"]
+    is_upgraded = stored_origin["release"] != current_origin["release"]
+    use_same_release = f"Resume it with tidegauge {stored_origin['release']}, or start again in a new directory"
+    if stored_origin["unreduced"] == current_origin["unreduced"]:  # the hash of the model before its reductions
+        message = f"{folder} has a search of this model with other reductions"
+        return UsageError(
+            message, instead=use_same_release if is_upgraded and current_origin["reductions"] else _SAME_OPTIONS
+        )
+    choices = Subject(**current_origin["subject"])
+    if differences := choices.differences(stored_origin["subject"]):
+        return UsageError(
+            f"{folder} has a search of {stored_origin['spec']} with {listed(differences)}", instead=_SAME_OPTIONS
+        )
+    # The spec is the same, so a correction is the likely cause. But without a digest of the user's code
+    # (`choices.code`), that code may be what has changed.
+    missed_fixes = [
+        fix for fix in CORRECTIONS if fix.name not in stored_origin["corrections"] and fix.concerns(choices)
+    ]
+    if missed_fixes:
+        return _corrected(folder, missed_fixes, is_certain=choices.code is not None)
+    if is_upgraded and choices.code is not None:
+        return UsageError(
+            f"{folder} has a search of this spec as another release modelled it", instead=use_same_release
+        )
     return None
 
 
@@ -81,30 +94,30 @@ def inferred(
 ) -> UsageError | None:
     """Guess what `explained` would say, for a checkpoint of an early `release`, which has no origin.
 
-    `steps` is the number of steps that its marks record. Return None if it seems to be of another spec.
+    `steps` is the number of steps in the checkpoint's protocol. Return None if it seems to belong to another spec.
     """
-    now = wanted["origin"]
-    later = (fix for fix in CORRECTIONS if _version(fix.release) > _version(release))
-    missed = [fix for fix in later if fix.concerns(Subject(**now["subject"]))]
+    current_origin = wanted["origin"]
+    later_fixes = (fix for fix in CORRECTIONS if _version(fix.release) > _version(release))
+    missed_fixes = [fix for fix in later_fixes if fix.concerns(Subject(**current_origin["subject"]))]
     # A difference that none of these corrections explains shows another spec.
-    if not missed or stored.get("symmetry") != wanted["symmetry"]:
+    if not missed_fixes or stored.get("symmetry") != wanted["symmetry"]:
         return None
-    if stored.get("packing") != wanted["packing"] and not any(fix.changes_layout for fix in missed):
+    if stored.get("packing") != wanted["packing"] and not any(fix.changes_layout for fix in missed_fixes):
         return None
-    if steps not in (None, now["steps"]) and not any(fix.changes_steps for fix in missed):
+    if steps not in (None, current_origin["steps"]) and not any(fix.changes_steps for fix in missed_fixes):
         return None
-    return _corrected(folder, missed, is_certain=False)
+    return _corrected(folder, missed_fixes, is_certain=False)
 
 
 def _corrected(folder: Path, corrections: Sequence[Correction], *, is_certain: bool) -> UsageError:
     """Return the error for a search from before these corrections. Unless that is certain, it names other causes."""
-    what = f"{folder} has a search from before this model was corrected"
-    why = " ".join(f"Correction {each.name} ({each.release}): {each.sentence}" for each in corrections)
+    message = f"{folder} has a search from before this model was corrected"
+    explanation = " ".join(f"Correction {fix.name} ({fix.release}): {fix.sentence}" for fix in corrections)
     if is_certain:
-        return UsageError(what, why=why, instead=_START_AGAIN)
+        return UsageError(message, why=explanation, instead=_START_AGAIN)
     return UsageError(
-        f"{what}, or of another spec or other options",
-        why=why,
+        f"{message}, or of another spec or other options",
+        why=explanation,
         instead="If it was started with this command, start again in a new directory",
     )
 

@@ -1,10 +1,12 @@
-"""Makes the origin of a search from its spec, and gives a spec the rules with which a stored search began.
+"""Lets a search resume from a checkpoint that an earlier release of tidegauge wrote.
 
-This is apart from `origin.py`, so that the engines do not import specs.
+A search can resume only on the very model that it began with. `origin_of` therefore builds a JSON record for the
+checkpoint, with the release, its corrections of the model, and the choices in the user's spec. On `--resume`,
+`as_begun` reads the record, and undoes some changes that later releases made to the model. For example, a search from
+before 0.3.0 gets the model without the messages that this release added.
 
-The *origin* is a JSON object in a checkpoint, with the release, its corrections (`corrections.py`) and what the user
-chose (`subject.py`). A search can resume only on the very model that it began with. So `as_begun` undoes some changes
-that later releases have made to the model.
+What is specific to Kafka is asked through `traits_of`. This module is apart from `origin.py`, so that the search
+engines do not import specs.
 """
 
 from __future__ import annotations
@@ -37,11 +39,12 @@ _EARLIER: Final = "_earlier"
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
     """Return what a checkpoint records of where its search came from.
 
-    `watched` is the protocol with the situations that exercise its invariants, before any reduction.
+    `watched` is the protocol before any reduction, with the added conditions that show whether its invariants were put
+    to the test.
     """
     return {
         "release": version_of("tidegauge"),
-        "corrections": [each.name for each in CORRECTIONS],
+        "corrections": [correction.name for correction in CORRECTIONS],
         "spec": spec.name if spec else protocol.name,
         "subject": asdict(_subject_of(spec, protocol)),
         "steps": len(protocol.steps),
@@ -57,15 +60,15 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
     with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
         files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
         identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
-        if any("origin" not in each for each in identities):  # it is from before 0.3.0, which added the messages
+        if any("origin" not in identity for identity in identities):  # from before 0.3.0, which added the messages
             return _uncorrected(spec._before_messages())
         origin = identities[0]["origin"]
         spec = _with_earlier_file(spec, origin["subject"]["code"] or ())  # None if no file defines the protocol
         features = origin["subject"]["features"]
         if "custom-proposals" not in origin["corrections"]:
             spec = _with_isr_messages(spec, features)
-        if narrowed := traits_of(spec.protocol_source).narrowed_features(features):
-            spec = spec.changed(features=narrowed)
+        if earlier_features := traits_of(spec.protocol_source).narrowed_features(features):
+            spec = spec.changed(features=earlier_features)
         if "custom-commits" not in origin["corrections"]:
             spec = _uncorrected(spec)
     return spec
@@ -76,20 +79,20 @@ def _with_earlier_file(spec: Spec, digests: Sequence[str]) -> Spec:
     source = spec.protocol_source
     if not isinstance(source, UserSource) or not source.path.resolve().is_relative_to(specs_folder()):
         return spec
-    earlier = specs_folder() / _EARLIER / source.path.name
-    if earlier == source.path or not earlier.is_file() or _digest(earlier) not in digests:
+    earlier_path = specs_folder() / _EARLIER / source.path.name
+    if earlier_path == source.path or not earlier_path.is_file() or _digest(earlier_path) not in digests:
         return spec
-    return replace(spec, protocol_source=replace(source, path=earlier), notes=_KEPT_FILE)
+    return replace(spec, protocol_source=replace(source, path=earlier_path), notes=_KEPT_FILE)
 
 
 def _uncorrected(spec: Spec) -> Spec:
-    """Return the spec as 0.4.0 staged it, and without its expectations, unless that gives the same protocol."""
+    """Return the spec with the model of 0.4.0, if that differs. Its expected results are then dropped."""
     source = spec.protocol_source
     with prints_aside():
-        older = traits_of(source).uncorrected()
-        if older == source or older.protocol().content_hash == source.protocol().content_hash:
+        older_source = traits_of(source).uncorrected()
+        if older_source == source or older_source.protocol().content_hash == source.protocol().content_hash:
             return spec
-    return replace(spec, protocol_source=older, expect={}, counts=None)
+    return replace(spec, protocol_source=older_source, expect={}, counts=None)
 
 
 def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
@@ -98,22 +101,22 @@ def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
     `features` are those that the checkpoint records.
     """
     source = spec.protocol_source
-    name = "isr_messages"
+    feature = "isr_messages"
     # `fallback` has the features that are switched off because custom code conflicts with them.
-    if name not in traits_of(source).fallback():  # it still has the messages
+    if feature not in traits_of(source).fallback():  # it still has the messages
         return spec
     if isinstance(source, UserSource):
-        older = replace(source, _as_in_0_3=True)
-        if name not in traits_of(older).fallback():
-            return replace(spec, protocol_source=older, notes=_KEPT, expect={}, counts=None)
-    if name in features:
-        return replace(spec.changed(features={name: features[name]}), notes=_KEPT)
+        older_source = replace(source, _as_in_0_3=True)
+        if feature not in traits_of(older_source).fallback():
+            return replace(spec, protocol_source=older_source, notes=_KEPT, expect={}, counts=None)
+    if feature in features:
+        return replace(spec.changed(features={feature: features[feature]}), notes=_KEPT)
     return spec
 
 
 def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:
     """Return what the user chose about the model. `protocol` is that of the spec, if there is a spec."""
-    properties = [each.name for each in (*protocol.invariants, *protocol.progress)]
+    properties = [checked_property.name for checked_property in (*protocol.invariants, *protocol.progress)]
     if spec is None:
         return Subject(properties, list(protocol.witness_names), protocol.name)
     traits = traits_of(spec.protocol_source)

@@ -1,4 +1,8 @@
-"""What a checkpoint records about its spec, so that a later release can tell a corrected model from another one."""
+"""The user's choices about a model, as a checkpoint records them.
+
+If a search cannot resume because its model's hash has changed, `origin.py` compares the stored choices with the current
+choices. That tells whether the user changed something, such as a bound, or whether a later release corrected the model.
+"""
 
 from __future__ import annotations
 
@@ -9,19 +13,22 @@ from typing import Any
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """Everything that the user chose about a model, as JSON has it.
+    """Everything that the user chose about a model. The names of the fields are keys in a checkpoint's JSON.
 
-    `features` are those that differ from their defaults, so that a feature added later changes nothing. `code` has a
-    digest of each custom file, and is None for a protocol that no file defines.
+    `features` has only the settings that differ from their defaults, so that a feature added later changes nothing.
+    `code` has a digest of each of the user's Python files, and is None for a protocol that no file defines.
     """
 
     properties: list[str]
+    # the conditions that some run should reach
     witnesses: list[str]
-    protocol: str = ""  # the name of a custom one, or empty for Kafka's
+    protocol: str = ""  # the name of a custom protocol, or empty for Kafka's
     features: dict[str, str] = field(default_factory=dict)
     bounds: dict[str, int | str] = field(default_factory=dict)
+    # the spec's own initial state, if it has one
     initial: Any = None
-    mechanisms: int = 0  # how many custom ones
+    mechanisms: int = 0  # how many extensions of the model the user has added
+    # the names of the user's ad hoc conditions
     queries: list[str] = field(default_factory=list)
     code: list[str] | None = None
 
@@ -35,20 +42,22 @@ class Subject:
         return self.code != [] or bool(self.queries)
 
     def sets(self, *features: str) -> bool:
-        """Whether one of the features is not at its default."""
+        """Return whether any of these features is not at its default."""
         return any(name in self.features for name in features)
 
     def customises(self, *features: str) -> bool:
-        """Whether one of the features has a custom rule; without arguments, whether any has."""
+        """Return whether any of these features has a rule in the user's Python. Without arguments, test all
+        features.
+        """
         # A custom rule is given by the name of its Python file.
         return any(".py" in self.features.get(name, "") for name in features or self.features)
 
     def checks(self, *properties: str) -> bool:
-        """Whether one of the properties is selected, or may be used by a query or custom code."""
+        """Return whether any of these properties is selected, or may be used by a query or custom code."""
         return any(name in self.properties or self.has_custom_code for name in properties)
 
     def differences(self, stored: Mapping[str, Any]) -> list[str]:
-        """Return a phrase for each way in which a stored subject differs, such as `epochs=3`.
+        """Return a phrase for each way in which the stored choices differ, such as `epochs=3`.
 
         Fields and bounds that only one of the two releases knows do not count.
         """
@@ -59,18 +68,18 @@ class Subject:
         if differs("protocol"):
             return [f"the protocol {stored['protocol'] or 'kafka'}"]
         # Each phrase gives the stored value.
-        features = stored.get("features", self.features)
-        changed = [
-            f"{name}={features[name]}" if name in features else f"the default {name}"
-            for name in features | self.features
-            if features.get(name) != self.features.get(name)
+        stored_features = stored.get("features", self.features)
+        phrases = [
+            f"{name}={stored_features[name]}" if name in stored_features else f"the default {name}"
+            for name in stored_features | self.features
+            if stored_features.get(name) != self.features.get(name)
         ]
         for name, value in stored.get("bounds", {}).items():
             if name in self.bounds and self.bounds[name] != value:
-                changed.append(f"{name}={value}")
-        changed += [f"the {name} [{', '.join(stored[name])}]" for name in ("properties", "witnesses") if differs(name)]
+                phrases.append(f"{name}={value}")
+        phrases += [f"the {name} [{', '.join(stored[name])}]" for name in ("properties", "witnesses") if differs(name)]
         if differs("initial"):
-            changed.append("another initial state")
+            phrases.append("another initial state")
         if differs("code"):
-            changed.append("other custom code")
-        return changed
+            phrases.append("other custom code")
+        return phrases

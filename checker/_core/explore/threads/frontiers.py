@@ -1,11 +1,14 @@
-"""The frontiers of a search over shards: the states of the level being expanded, and those of the next one.
+"""Stores the two frontiers of a sharded breadth-first search: the level that is being expanded, and the next level.
 
-Kernels index a frontier by a state's number in the whole search. So they are given the address that state 0 would have
-if the frontier held all states.
+`ShardedStore` divides its visited states among shards by hash, which loses their order. So it also keeps both levels in
+order, each in a `Column`, an array in memory or in a file. With a single shard no copy is needed. The two classes here
+serve these two cases through the same methods.
 
-A *shard* is a part of the visited states, and a `Column` is an array of rows in memory or in a file. The two classes
-have the same methods, and a store uses one or the other. A `Mark` says how far the search is: the level that is being
-expanded has the states from `start` up to `end`, and the next one those from there up to `states`.
+Compiled code indexes a frontier by a state's number in the whole search. So it gets the address that state 0 would
+have: for a level that begins with state 100, that is 100 rows before the column.
+
+The parameter `at` is the search's progress. The current level has the states from `at.start` up to `at.end`, and the
+next level goes on up to `at.states`.
 """
 
 from __future__ import annotations
@@ -44,14 +47,14 @@ class LevelsInShard:
         """Begin the next level, for which nothing has to move."""
 
     def cool(self, at: Mark) -> None:
-        """Do nothing, since this store is in memory."""
+        """Release no memory, since a store with one shard has no files to page out to."""
 
 
 class LevelsInColumns:
     """The frontiers of a store with several shards. Each is a column, into which new states are copied in order."""
 
     def __init__(self, storage: Storage, words: int, at: Mark) -> None:
-        """Open the two columns, with any rows that the storage has kept. Raises `OSError` if the system refuses."""
+        """Open the two columns, with any rows that a checkpoint has. Raise `OSError` if the system refuses."""
         self._storage = storage
         self._start = at.start
         self._end = at.end
@@ -81,9 +84,9 @@ class LevelsInColumns:
 
     def begin(self, end: int) -> None:
         """Begin to expand the next level. The states that it finds are numbered from `end`."""
-        renewed = self._storage.renewed(self._this, _name(end))
+        fresh_column = self._storage.renewed(self._this, _name(end))
         self._this = self._next
-        self._next = renewed
+        self._next = fresh_column
         self._start = self._end
         self._end = end
 
@@ -97,5 +100,5 @@ Levels: TypeAlias = "LevelsInShard | LevelsInColumns"
 
 
 def _name(start: int) -> str:
-    """The name of the column for the level that begins with this state."""
+    """Return the name of the column for the level that begins with this state."""
     return f"frontier-{start}"

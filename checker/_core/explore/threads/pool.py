@@ -1,8 +1,12 @@
-"""The threads that share a round of a search over shards. The loop of each is in `round_kernels.py`.
+"""Runs one round of a parallel breadth-first search on several threads, for `ShardedStore`.
 
-A *shard* is a part of the visited states, chosen by hash. A *round* expands a stretch of the frontier, in *pieces*. A
-piece's successors go into an *outbox*, which has a *bucket* for each shard. The shards insert those, and the new states
-are then *arranged* in the order of their generation. *Registers* are the counters that the threads share.
+The visited set is divided by hash into shards. A round cuts a range of the frontier into pieces, and each piece goes
+through three tasks. It is expanded into an outbox, which has a bucket of successors for each shard. Each shard inserts
+its bucket. Then the new states are arranged in the order of their generation, as part of the next frontier.
+
+The threads pick their tasks in machine code, the kernel `share` of `round_kernels.py`. This module allocates their
+buffers, sets up the counters that they share (`registers`), and reads the result. If memory is short, the shards take
+turns: only some have their hash tables in memory at a time, and the threads are started once for each group.
 """
 
 from __future__ import annotations
@@ -60,7 +64,10 @@ class WorkerPool:
     def __init__(
         self, functions: NativeFunctions, shards: int, threads: int, side_by_side: SideBySide, piece: int, cache: Cache
     ) -> None:
-        """Allocate for pieces of the frontier with about `piece` successors each. One piece may have twice as many."""
+        """Allocate buffers for pieces with about `piece` successors each. A single piece may have twice as many.
+
+        `side_by_side` is the `map` function that runs its calls on the threads.
+        """
         self._loop = shard_loop(functions.words, cache)
         self._map = side_by_side
         self._piece = piece
@@ -69,8 +76,10 @@ class WorkerPool:
         self._fan_out = 1.0 + functions.max_successors  # an estimate of the successors of one state
         self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
         self._taken = [self._no_steps() for _ in range(threads)]
-        longest = self._batches[0].longest
-        self._outboxes = [empty_outbox(functions.words, shards, 2 * piece, longest) for _ in range(threads * SLOTS)]
+        batch_capacity = self._batches[0].longest
+        self._outboxes = [
+            empty_outbox(functions.words, shards, 2 * piece, batch_capacity) for _ in range(threads * SLOTS)
+        ]
         self._taken_by_piece = [self._no_steps() for _ in self._outboxes]
         # The kernel reads the outboxes and their buckets as flat arrays of words; see `round_kernels.py`.
         self._given = _flat(
@@ -78,10 +87,9 @@ class WorkerPool:
         )
         self._buckets = _flat((bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards))
         self.bytes = len(self._outboxes) * piece * outbox_bytes(functions.words)
-        self.bucket = int(self._outboxes[0].room)  # the most states in one
+        self.bucket = int(self._outboxes[0].room)  # the capacity of a bucket, in states
 
     def _no_steps(self) -> Any:
-        """A count of zero for each step."""
         return reserved(WORD, self._steps)
 
     def work(
@@ -102,9 +110,9 @@ class WorkerPool:
         shard_count = len(shards.each)
         # Pieces are smaller if there would be fewer than four for each thread, so that the work is spread evenly.
         piece_states = max(1, min(int(self._piece / self._fan_out), len(states) // (4 * threads)))
-        pieces = -(-len(states) // piece_states)  # rounded up
+        piece_count = -(-len(states) // piece_states)  # rounded up
         if shards.take_turns:  # then each piece keeps its outbox until the last shard has had its turn
-            pieces = min(pieces, len(self._outboxes))
+            piece_count = min(piece_count, len(self._outboxes))
         layout = Pieces(
             first=states.start,
             end=states.stop,
@@ -113,32 +121,37 @@ class WorkerPool:
             room=shards.room,
             at_a_time=1 if shards.take_turns else 2**32,  # 2**32 is no limit
         )
-        shared = self._round(shard_count)
-        shared.registers[arrays.PIECES] = pieces
-        shared.registers[arrays.ROW] = first  # the row for the next new state
+        round_state = self._round(shard_count)
+        round_state.registers[arrays.PIECES] = piece_count
+        round_state.registers[arrays.ROW] = first  # the row for the next new state
         # For each shard, the most new states that it can get.
-        most = [min(shards.room, len(states) * self._most_successors)] * shard_count
-        for in_memory in shards.in_turn():
+        max_new_states = [min(shards.room, len(states) * self._most_successors)] * shard_count
+        for loaded_shards in shards.in_turn():
             # A shard whose table is not in memory counts as busy, so that no thread takes it.
-            shared.busy[:] = [number not in in_memory for number in range(shard_count)]
+            round_state.busy[:] = [number not in loaded_shards for number in range(shard_count)]
             # Nothing is arranged until the last shards have their turn.
-            rows = room_for(sum(most)) if in_memory.stop == shard_count else _NO_ROWS
-            parts = _flat(shard.parts(most[i]) if i in in_memory else _NO_PARTS for i, shard in enumerate(shards.each))
+            rows = room_for(sum(max_new_states)) if loaded_shards.stop == shard_count else _NO_ROWS
+            shard_records = _flat(
+                shard.parts(max_new_states[i]) if i in loaded_shards else _NO_PARTS
+                for i, shard in enumerate(shards.each)
+            )
             owners = shards, room_for
-            task = partial(self._share, owners, functions, frontier, layout, shared._replace(shards=parts), rows)
+            task = partial(
+                self._share, owners, functions, frontier, layout, round_state._replace(shards=shard_records), rows
+            )
             try:
                 list(self._map(task, range(threads)))
             except BaseException:
-                shared.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
+                round_state.registers[arrays.PIECES] = 0  # after Ctrl-C, threads only finish their current task
                 raise
-            most = shared.posted[:]  # the states that each shard's buckets really got
-        last_piece = states.start + (shared.registers[arrays.PIECES] - 1) * piece_states
-        return self._done(shared, last_piece)
+            max_new_states = round_state.posted[:]  # the states that each shard's buckets really got
+        last_piece = states.start + (round_state.registers[arrays.PIECES] - 1) * piece_states
+        return self._done(round_state, last_piece)
 
     def _round(self, shards: int) -> Round:
-        """The shared data for a new round, in which nothing is done and every outbox is free."""
-        for taken in self._taken:
-            ctypes.memset(taken, 0, ctypes.sizeof(taken))
+        """Return the shared data for a new round, in which nothing is done and every outbox is free."""
+        for step_counts in self._taken:
+            ctypes.memset(step_counts, 0, ctypes.sizeof(step_counts))
         # Stage 2p reserves an outbox for piece p. At first, outbox p is reserved for piece p.
         first_stages = range(0, 2 * len(self._outboxes), 2)
         return Round(
@@ -155,46 +168,51 @@ class WorkerPool:
 
     def _share(
         self,
-        _held: object,
+        _owners: object,
         functions: Functions,
         frontier: int,
         layout: Pieces,
-        shared: Round,
+        round_state: Round,
         rows: Rows,
         thread: int,
     ) -> None:
-        """Do one thread's part of a round. It begins with its own shards, whose tables may still be in its cache.
+        """Do one thread's part of a round. It prefers its own shards, whose tables may still be in its processor's
+        cache.
 
-        `_held` keeps the owners of the addresses alive, since after Ctrl-C there may be no other reference to them.
+        `_owners` keeps the memory behind the addresses alive, since after Ctrl-C there may be no other reference to it.
         """
         batch = addresses(self._batches[thread])
-        taken = ctypes.addressof(self._taken[thread])
-        start = thread * len(shared.next) // len(self._batches)
+        step_counts = ctypes.addressof(self._taken[thread])
+        first_shard = thread * len(round_state.next) // len(self._batches)
         while True:
-            stopped = self._loop.share(functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start)
-            if stopped == arrays.OVER:  # this thread has nothing left to do
+            status = self._loop.share(
+                functions, frontier, layout, addresses(round_state), batch, BATCH, rows, step_counts, first_shard
+            )
+            if status == arrays.OVER:  # this thread has nothing left to do
                 return
-            if stopped == arrays.WAIT:
+            if status == arrays.WAIT:
                 time.sleep(0)  # lets the system run another thread
 
-    def _done(self, shared: Round, last_piece: int) -> Done:
+    def _done(self, round_state: Round, last_piece: int) -> Done:
         """Read the result of a round. `last_piece` is the first state of the last piece that counts."""
-        assert shared.registers[arrays.ARRANGING] == shared.registers[arrays.PIECES], "every shard had its turn"
+        assert round_state.registers[arrays.ARRANGING] == round_state.registers[arrays.PIECES], (
+            "every shard had its turn"
+        )
         # The last piece's registers: its successors (`COUNT`), where it stopped (`CURSOR`), and its faulty step plus
         # one (`FAULTY`).
-        last = self._outboxes[(shared.registers[arrays.PIECES] - 1) % len(self._outboxes)].registers
+        last_registers = self._outboxes[(round_state.registers[arrays.PIECES] - 1) % len(self._outboxes)].registers
         # If the round ended early, threads may have expanded pieces beyond its end.
-        if shared.registers[arrays.EXPANDING] > shared.registers[arrays.PIECES]:
+        if round_state.registers[arrays.EXPANDING] > round_state.registers[arrays.PIECES]:
             for batch in self._batches:  # states that were not inserted must not count as known
                 forget_recent(batch)
-        expanded = max(1, last[arrays.CURSOR] - last_piece)
+        expanded_states = max(1, last_registers[arrays.CURSOR] - last_piece)
         # The last piece predicts the next. A tenth is added as a margin, and 1 so that the estimate is never zero.
-        self._fan_out = 1.0 + 1.1 * last[arrays.COUNT] / expanded
+        self._fan_out = 1.0 + 1.1 * last_registers[arrays.COUNT] / expanded_states
         return Done(
-            cursor=last[arrays.CURSOR],
-            states=shared.registers[arrays.ROW],
+            cursor=last_registers[arrays.CURSOR],
+            states=round_state.registers[arrays.ROW],
             steps_taken=tuple(map(sum, zip(*self._taken, strict=True))),
-            faulty_step=last[arrays.FAULTY] - 1 if last[arrays.FAULTY] else None,
+            faulty_step=last_registers[arrays.FAULTY] - 1 if last_registers[arrays.FAULTY] else None,
         )
 
 

@@ -1,16 +1,15 @@
-"""The visited store for several workers, for rows on a disk, and for more states than memory can hold.
+"""The visited set of a breadth-first search that uses several threads, or has more states than memory can hold.
 
-It does in rounds what `VisitedStore` does in one go, and answers the same questions. A *round* expands a stretch of the
-frontier, in *pieces*. A piece's successors go into an *outbox*, which has a *bucket* for each shard (`shards.py`). The
-store has these parts:
+`breadth_first.py` switches from the single-threaded `VisitedStore` to this store once a search is large, and gets
+exactly the same results. The states are divided by hash into shards, each with its own hash table. Parents, steps and
+the frontier are stored in order, in columns that are in memory or in files.
 
-    _shards            the words of all states, divided by hash, each shard with its table
-    _parents, _steps   how each state was first reached, by the state's number
-    _levels            the frontier that is being expanded, and the next one
-    _pool              the threads that run a round
-    _at                the `Mark` after the last round, from which every question is answered
+The search proceeds in rounds. In each round a `WorkerPool` expands a range of the frontier in pieces, and passes each
+piece's successors to the shards through an outbox, which has a bucket for each shard. A round cannot stop at an exact
+number of states, so if it passes the limit, the excess is subtracted from the counts.
 
-A round cannot stop at an exact number of states. If it passes the limit, `_cut` takes the excess back from the counts.
+The progress after the last round is a `Mark`, which is also what a checkpoint saves. Its `kept` has the shards' sizes.
+Its `first` has the first state that met each predicate, by violating an invariant or reaching a sought condition.
 """
 
 from __future__ import annotations
@@ -69,7 +68,7 @@ SHARDS_IN_FILES: Final = 32
 
 
 class ShardedStore:
-    """Distinct states by number, in the order in which breadth-first search finds them; see `VisitedStore`."""
+    """Distinct states, numbered in the order in which a single thread would find them. It implements `Store`."""
 
     resident: Final = 0
 
@@ -84,9 +83,9 @@ class ShardedStore:
         storage: Storage | None = None,
         cache: Cache = NO_CACHE,
     ) -> None:
-        """Take over from a store that is at the end of a level, or resume from what the storage has kept.
+        """Take over from a store that is at the end of a level, or resume from the checkpoint in `storage.last`.
 
-        `levels` has the first state of each level so far. Raises `OSError` if the system refuses.
+        `levels` has the first state of each level so far. Raise `OSError` if the system refuses memory or disk space.
         """
         storage = storage or Storage()
         self._functions = addresses_of(functions)
@@ -102,11 +101,14 @@ class ShardedStore:
             shard_count = 1
         else:
             shard_count = threads * SHARDS_EACH
-        kept = storage.last.kept if storage.last else [0] * shard_count
-        columns = [storage.column(f"states-{number}", WORD, functions.words, len(kept)) for number in range(len(kept))]
+        shard_sizes = storage.last.kept if storage.last else [0] * shard_count
+        columns = [
+            storage.column(f"states-{number}", WORD, functions.words, len(shard_sizes))
+            for number in range(len(shard_sizes))
+        ]
         shards = [
-            Shard(functions, column, visited.predicates, cache, rows)
-            for column, rows in zip(columns, kept, strict=True)
+            Shard(functions, column, visited.predicates, cache, shard_size)
+            for column, shard_size in zip(columns, shard_sizes, strict=True)
         ]
         self._shards = Shards(shards, self._map, threads)
         self._storage = storage
@@ -115,19 +117,20 @@ class ShardedStore:
         first_level_end = levels[1] if len(levels) > 1 else len(visited)
         self._initial = [visited.state(number) for number in range(first_level_end)]
         self._threads = threads
-        pieces = max(4, min(PIECES, BUCKETS // len(kept)))  # each has a bucket for every shard
+        pieces = max(4, min(PIECES, BUCKETS // len(shard_sizes)))  # each has a bucket for every shard
         self._start_pool(ROUND, pieces)
-        self._others: int | None = None  # the bytes in use, apart from tables, when memory first got short
-        self._warm = [self._shards.kept] * 2  # how many states each shard had at the start of the last two levels
-        at = storage.last or self._taken_over(visited, tuple(levels))
-        self._levels = self._levels_at(at, addresses(visited.parts[2]).words)  # the third part is its `Rows`
+        self._others: int | None = None  # measured when memory first got short
+        self._warm = [self._shards.kept] * 2  # at the start of the last two levels
+        progress = storage.last or self._taken_over(visited, tuple(levels))
+        # `visited.parts[2]` has the arrays of the old store's states.
+        self._levels = self._levels_at(progress, addresses(visited.parts[2]).words)
         if storage.last is None:
-            storage.mark(at)
-        self._at = at
-        self.capacity = max(self.capacity, at.states)  # a resumed search keeps all its states
+            storage.mark(progress)
+        self._at = progress
+        self.capacity = max(self.capacity, progress.states)  # a resumed search keeps all its states
 
     def _start_pool(self, most: int, pieces: int) -> None:
-        """Create a pool for rounds in which each thread generates `most` successors, in this many pieces."""
+        """Create a pool for rounds in which each thread generates `max_successors`, in this many pieces."""
         shards = len(self._shards.each)
         self._pool = WorkerPool(self._native, shards, self._threads, self._map, -(-most // pieces), self._cache)
         self._plan(most * self._threads)
@@ -138,50 +141,53 @@ class ShardedStore:
         self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
 
     def _levels_at(self, at: Mark, words: int) -> Levels:
-        """The frontiers at a mark. Unless the search is resumed, the first is copied from the rows at `words`."""
+        """Open the current and the next frontier. Unless the search is resumed, copy the current one from the old
+        store.
+        """
         if self._shards.is_one:
             return LevelsInShard(self._shards.each[0].words)
-        levels = LevelsInColumns(self._storage, self._native.words, at)
+        frontiers = LevelsInColumns(self._storage, self._native.words, at)
         if self._storage.last is None:
-            levels.write(at.end - at.start, words + at.start * 8 * self._native.words)
-        return levels
+            frontiers.write(at.end - at.start, words + at.start * 8 * self._native.words)
+        return frontiers
 
     def _taken_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
         """Copy all states from the single-threaded store, and return the mark at which it stands."""
-        states = len(visited)
+        state_count = len(visited)
         rows = addresses(visited.parts[2])
-        self._parents.write(states, rows.parents)
-        self._steps.write(states, rows.steps)
-        self._keep(rows.words, states)
+        self._parents.write(state_count, rows.parents)
+        self._steps.write(state_count, rows.steps)
+        self._keep(rows.words, state_count)
         return Mark(
             levels=levels,
             cursor=levels[-1],
-            end=states,
-            states=states,
+            end=state_count,
+            states=state_count,
             words=self._native.words,
             kept=self._shards.kept,
             steps_taken=visited.steps_taken,
             first=tuple(-1 if row is None else row for row in map(visited.first, range(visited.predicates))),
         )
 
-    def _keep(self, words: int, states: int) -> None:
+    def _keep(self, words: int, state_count: int) -> None:
         """Hand this many distinct states, whose words are at an address, to the shards."""
         if self._shards.is_one:
-            self._shards.each[0].have(words, states)
+            self._shards.each[0].have(words, state_count)
             return
         # Without `expand`, each state is its own only successor.
-        itself = self._functions._replace(expand=0, canonical=0)
-        done = 0
+        identity_functions = self._functions._replace(expand=0, canonical=0)
+        next_row = 0
         worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
-        while done < states:
-            done = worker.expand(itself, words, range(done, states), 0)
+        while next_row < state_count:
+            next_row = worker.expand(identity_functions, words, range(next_row, state_count), 0)
             self._shards.grow()
             self._shards.insert(worker)
 
     def advance(self, end: int) -> Yielded:
         """Run one round on the states from the cursor up to at most `end`, and move the cursor.
 
-        Returns CROWDED if the store must grow first, and otherwise the same as `VisitedStore.advance`.
+        Return CROWDED if the tables must grow first, FULL at the limit on states, FAULT if a step assigns a value
+        outside its domain, and otherwise DONE.
         """
         if self.growth:
             return Yielded.CROWDED
@@ -190,41 +196,43 @@ class ShardedStore:
         for shard in self._shards.each:
             shard.look_for(self._at.unseen)
         self._cool()
-        done = self._work(self._at.end if self._shards.take_turns else min(end, self._at.end))
-        after = replace(
+        # If evicted tables have to be rebuilt in every round, the round is made as long as possible.
+        round_result = self._work(self._at.end if self._shards.take_turns else min(end, self._at.end))
+        new_progress = replace(
             self._at,
-            cursor=done.cursor,
-            states=done.states,
+            cursor=round_result.cursor,
+            states=round_result.states,
             kept=self._shards.kept,
-            steps_taken=_summed(self._at.steps_taken, done.steps_taken),
-            first=self._first(done.states),
+            steps_taken=_summed(self._at.steps_taken, round_result.steps_taken),
+            first=self._first(round_result.states),
         )
-        if after.states > self.capacity:
-            self._at = self._cut(after)
+        if new_progress.states > self.capacity:
+            self._at = self._cut(new_progress)
             return Yielded.FULL
-        self._at = after
+        self._at = new_progress
         if self._others is None:
             # Until memory gets short, rounds grow with the search: to an eighth of its states, within limits.
-            shortest = self._threads * ROUND
-            self._plan(min(LONGER * shortest, max(shortest, after.states // 8)))
-        if done.faulty_step is None:
+            min_round_size = self._threads * ROUND
+            self._plan(min(LONGER * min_round_size, max(min_round_size, new_progress.states // 8)))
+        if round_result.faulty_step is None:
             return Yielded.DONE
-        self.faulty_step = done.faulty_step
+        self.faulty_step = round_result.faulty_step
         return Yielded.FAULT
 
     def _work(self, end: int) -> Done:
-        """Run one round on the states from the cursor up to at most `end`."""
         states = range(self._at.cursor, end)
         return self._pool.work(
             self._functions, self._levels.expanded, states, self._at.states, self._shards, self._room_for
         )
 
-    def _room_for(self, new: int) -> Rows:
+    def _room_for(self, new_states: int) -> Rows:
         """Reserve rows for this many more states. Raises `OSError` if there is no space."""
-        most = self._at.states + new
-        self._parents.make_room(most)
-        self._steps.make_room(most)
-        return Rows(self._levels.found(most), self._parents.address, self._steps.address, 2**32 - 1)  # no limit on rows
+        total_states = self._at.states + new_states
+        self._parents.make_room(total_states)
+        self._steps.make_room(total_states)
+        return Rows(
+            self._levels.found(total_states), self._parents.address, self._steps.address, 2**32 - 1
+        )  # no limit on rows
 
     def close(self) -> None:
         """From now on `advance` gives FULL as soon as it meets a new state."""
@@ -232,9 +240,9 @@ class ShardedStore:
 
     def _begin_level(self) -> None:
         """Turn to the next level, and give the storage a chance to write a checkpoint."""
-        at = self._at
-        self._levels.begin(at.states)
-        self._at = replace(at, levels=(*at.levels, at.end), end=at.states)
+        progress = self._at
+        self._levels.begin(progress.states)
+        self._at = replace(progress, levels=(*progress.levels, progress.end), end=progress.states)
         self._storage.mark(self._at)
         self._warm = [self._warm[1], self._at.kept]
 
@@ -243,8 +251,8 @@ class ShardedStore:
         self._parents.cool(0, self._at.states)
         self._steps.cool(0, self._at.states)
         self._levels.cool(self._at)
-        for shard, kept in zip(self._shards.each, self._warm[0], strict=True):
-            shard.words.cool(0, kept)
+        for shard, old_rows in zip(self._shards.each, self._warm[0], strict=True):
+            shard.words.cool(0, old_rows)
 
     @property
     def on_disk(self) -> bool:
@@ -272,51 +280,56 @@ class ShardedStore:
             self._others = resident_memory() - self._shards.table_bytes
             successors_per_thread = (limit - self._others) // 4 // self._threads // outbox_bytes(self._native.words)
             self._start_pool(max(ROUND // 4, successors_per_thread), SLOTS)
-        others = resident_memory() - self._shards.table_bytes
-        return self._shards.make_do(limit - max(others, self._others + self._pool.bytes))
+        non_table_bytes = resident_memory() - self._shards.table_bytes
+        return self._shards.make_do(limit - max(non_table_bytes, self._others + self._pool.bytes))
 
     def _first(self, states: int) -> tuple[int, ...]:
-        """For each predicate, the first state that met it, among the first `states` states."""
-        at = self._at
-        first = list(at.first)
+        """Return the first state that met each predicate, or -1, after a round that ended with `states` states."""
+        progress = self._at
+        first_hits = list(progress.first)
         for shard in self._shards.each:
-            for predicate, row in shard.met(at.unseen):
+            for predicate, row in shard.met(progress.unseen):
                 number = self._number(shard, row, states)
-                first[predicate] = number if first[predicate] < 0 else min(first[predicate], number)
-        return tuple(first)
+                first_hits[predicate] = number if first_hits[predicate] < 0 else min(first_hits[predicate], number)
+        return tuple(first_hits)
 
     def _number(self, shard: Shard, row: int, states: int) -> int:
-        """The number of a shard's row that was new in this round, after which there are `states` states."""
+        """Return the number of the state in a shard's row. It must be new in this round, which ended at `states`."""
         return self._levels.number(shard.words, row, range(self._at.states, states))
 
-    def _cut(self, after: Mark) -> Mark:
+    def _cut(self, new_progress: Mark) -> Mark:
         """Cut back a round that passed the limit on states, to exactly what a single worker would have found.
 
         Nothing counts that was generated from the first state beyond the limit on.
         """
-        at = self._at
+        progress = self._at
         # Count the steps again: those of all states before the parent of the first state that does not fit, and then
         # the parent's own, up to the step that led there.
         first_beyond = self.capacity
         parent, step = self._stored_origin(first_beyond)
-        steps = at.steps_taken
+        step_counts = progress.steps_taken
         worker = Worker(self._native, 1, ROUND, self._cache)
-        row = at.cursor
+        row = progress.cursor
         while row < parent:
             row = worker.expand(self._functions, self._levels.expanded, range(row, parent), row)
-            steps = _summed(steps, worker.steps_taken)
-        taken = [taken for taken, _ in successors(self._native, self._levels.state(parent))]
-        earlier_steps = Counter(taken[: taken.index(step)])
+            step_counts = _summed(step_counts, worker.steps_taken)
+        enabled_steps = [taken for taken, _ in successors(self._native, self._levels.state(parent))]
+        earlier_steps = Counter(enabled_steps[: enabled_steps.index(step)])
         # A shard's rows are in the order of their numbers, so bisection finds how many of them stay.
         return replace(
-            after,
+            new_progress,
             states=first_beyond,
             kept=tuple(
-                bisect_left(range(rows), first_beyond, lo=kept, key=partial(self._number, shard, states=after.states))
-                for shard, kept, rows in zip(self._shards.each, at.kept, after.kept, strict=True)
+                bisect_left(
+                    range(new_size),
+                    first_beyond,
+                    lo=old_size,
+                    key=partial(self._number, shard, states=new_progress.states),
+                )
+                for shard, old_size, new_size in zip(self._shards.each, progress.kept, new_progress.kept, strict=True)
             ),
-            steps_taken=tuple(count + earlier_steps[number] for number, count in enumerate(steps)),
-            first=tuple(-1 if number >= first_beyond else number for number in after.first),
+            steps_taken=tuple(count + earlier_steps[number] for number, count in enumerate(step_counts)),
+            first=tuple(-1 if number >= first_beyond else number for number in new_progress.first),
         )
 
     def origin(self, number: int) -> tuple[int, int] | None:
@@ -324,7 +337,6 @@ class ShardedStore:
         return None if number < len(self._initial) else self._stored_origin(number)
 
     def _stored_origin(self, number: int) -> tuple[int, int]:
-        """The parent and step that are stored for a state."""
         return self._parents.row(number)[0], self._steps.row(number)[0]
 
     @property
@@ -365,7 +377,7 @@ class ShardedStore:
         return None if self._at.first[predicate] < 0 else self._at.first[predicate]
 
     def path(self, number: int) -> list[tuple[tuple[int, ...], int | None]]:
-        """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
+        """Return a shortest path to a state, as pairs of a state and the step that led to it (None for the first)."""
         steps: list[int] = []
         while (origin := self.origin(number)) is not None:
             number, step = origin
@@ -381,11 +393,10 @@ class ShardedStore:
         return self.path(number)[-1][0]
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
-        """All states, each once, in no order: one row a state, one column a word. Read-only, no copy."""
-        for shard, kept in zip(self._shards.each, self._at.kept, strict=True):
-            yield frozen(shard.words.rows(0, kept))
+        """Yield a read-only view of each shard's states, with a row for each state and a column for each word."""
+        for shard, shard_size in zip(self._shards.each, self._at.kept, strict=True):
+            yield frozen(shard.words.rows(0, shard_size))
 
 
 def _summed(*counts: Sequence[int]) -> tuple[int, ...]:
-    """Add up counts of successors, step by step."""
     return tuple(map(sum, zip(*counts, strict=True)))

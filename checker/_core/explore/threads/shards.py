@@ -1,23 +1,19 @@
-"""The visited store in shards: for several workers, for rows on a disk, and for more states than memory can hold.
+"""The building blocks of a parallel breadth-first search: shards of the visited set, and workers that feed them.
 
-    shard      a part of the visited states, chosen by hash: their words in rows, and the table that finds them
-    frontier   the states of one level, in the order in which they were found
-    origins    for every state, the number of its parent, and the step
-    outbox     the successors of a piece of the frontier, in a bucket for each shard, and their origins
-    mark       how far the search is; what is written after a mark does not count until the next one
+A state's hash selects its `Shard`, and only one thread uses a shard at a time. The search proceeds in rounds. A round
+cuts the next states of the frontier into pieces, and does three tasks for each piece:
 
-The search proceeds in *rounds*. A round takes the next states of the frontier, in pieces, and does this for each:
-
-    expand     fill an outbox with its successors
-    insert     each shard goes through its buckets in the order of the pieces, stores and checks the new states, and
+    expand     put its successors into an outbox, which has a bucket for each shard
+    insert     each shard goes through its buckets in the order of the pieces, stores the new states, and
                responds with their indices in the bucket
     arrange    append the piece's new states to the next frontier, in the order in which they were generated
 
-So of equal successors, the one that is generated first is stored. All states, origins and counts are therefore those
-that a single worker finds (`visited.py`), whatever the number of workers or shards.
+So among equal successors, the first to be generated is stored. All states, parents and counts are therefore the same as
+with a single thread, whatever the number of workers or shards. A shard also records the first state that meets each
+predicate, by violating an invariant or reaching a sought condition.
 
-The threads of one process take whichever task is ready, piece by piece (`pool.py`). On a cluster, each of the three
-tasks is done for a whole round, and the next begins when its messages have arrived (`coordinator.py`).
+These classes own the memory, and compiled loops called kernels do the work. `sharded_store.py` uses them for the
+threads of one process, and `cluster/member.py` for several hosts. A `side_by_side` is a parallel `map`.
 """
 
 from __future__ import annotations
@@ -77,6 +73,7 @@ class Shard:
     ) -> None:
         """Begin with the first `kept` rows of the column, which must be distinct states."""
         self.words = words
+        # tells the system to expect random reads
         words.scatter()
         self._loop = shard_loop(functions.words, cache)
         # A shard only tests predicates, so it gets no `expand` and no `canonical`.
@@ -107,6 +104,7 @@ class Shard:
         """Return the table. If it was evicted, rebuild it with room for this many more states. May raise `OSError`."""
         if self._slots is None:
             self._slots = Slots(slots_for(len(self) + more))
+            # prefetches the rows from disk
             self.words.expect(len(self))
             table = addresses(self._slots.table)
             self._loop.index(self._judging, table, self.words.address, 0, len(self))
@@ -114,18 +112,18 @@ class Shard:
 
     def grow(self, more: int, side_by_side: SideBySide = map) -> None:
         """Grow the table to hold this many more states; OSError if the system refuses."""
-        slots = self.open(more)
+        hash_table = self.open(more)
         while self.table_bytes < self.bytes_for(more):
-            for _ in slots.grow(self._loop.move, side_by_side):
+            for _ in hash_table.grow(self._loop.move, side_by_side):
                 pass
 
     def close(self) -> None:
-        """Evict the table."""
+        """Evict the table, and page out the states."""
         self._slots = None
         self.words.cool(0, len(self))
 
     def look_for(self, unseen: int) -> None:
-        """Check new states against these predicates only."""
+        """Test new states only against the predicates in the mask `unseen`."""
         self._tally.registers[arrays.UNSEEN] = unseen
 
     def met(self, unseen: int) -> Iterator[tuple[int, int]]:
@@ -154,18 +152,21 @@ class Shard:
 
         The table must be open, with room for all of them. Raises `OSError` if there is no space for their words.
         """
-        table, rows, tally = self._with_room(sum(bucket.end - bucket.first for bucket in buckets))
+        table, rows, counters = self._with_room(sum(bucket.end - bucket.first for bucket in buckets))
         batch = addresses(self._batch)
-        fields = len(Bucket._fields) + 1  # the last one is how many states were new
-        given = (WORD * (len(buckets) * fields))(*(number for bucket in buckets for number in (*bucket, 0)))
-        self._loop.insert(self._judging, table, rows, batch, addressof(given), len(buckets), BATCH, tally)
-        return given[fields - 1 :: fields]
+        record_words = len(Bucket._fields) + 1  # the last one is how many states were new
+        bucket_records = (WORD * (len(buckets) * record_words))(
+            *(number for bucket in buckets for number in (*bucket, 0))
+        )
+        self._loop.insert(self._judging, table, rows, batch, addressof(bucket_records), len(buckets), BATCH, counters)
+        return bucket_records[record_words - 1 :: record_words]
 
 
 class Shards:
-    """All shards of a store.
+    """All shards of a store, which are listed in `each`.
 
-    If memory is short, only some keep their tables. The others take turns, and rebuild them in each round.
+    If memory is short, only some shards keep their hash tables. The others take turns, and rebuild their tables in each
+    round.
     """
 
     def __init__(self, shards: Sequence[Shard], side_by_side: SideBySide, threads: int) -> None:
@@ -183,7 +184,7 @@ class Shards:
 
     @property
     def kept(self) -> tuple[int, ...]:
-        """How many states each one has."""
+        """The number of states in each shard."""
         return tuple(map(len, self.each))
 
     @property
@@ -215,8 +216,8 @@ class Shards:
     @property
     def growth(self) -> int:
         """The bytes by which the tables in memory must grow before the next round."""
-        staying = self.each[: self._staying]
-        return sum(max(0, shard.bytes_for(self.room) - shard.table_bytes) for shard in staying)
+        resident_shards = self.each[: self._staying]
+        return sum(max(0, shard.bytes_for(self.room) - shard.table_bytes) for shard in resident_shards)
 
     def grow(self) -> None:
         """Grow those tables. Raises `OSError` if the system refuses."""
@@ -229,15 +230,15 @@ class Shards:
             shard.grow(self.room, self._map)
 
     def in_turn(self) -> Iterator[range]:
-        """Yield the shards in groups, each while its tables are in memory.
+        """Yield the shards' numbers in groups, each group while its tables are in memory.
 
-        First come all that stay, which must already have grown. The others follow, as many at a time as there are
-        threads.
+        First come the shards that are never evicted, which must already have grown. The others follow, as many at a
+        time as there are threads.
         """
-        staying = self._staying
+        resident_count = self._staying
         count = len(self.each)
-        yield range(staying)
-        for first in range(staying, count, self._threads):
+        yield range(resident_count)
+        for first in range(resident_count, count, self._threads):
             numbers = range(first, min(first + self._threads, count))
             self._open(numbers)
             yield numbers
@@ -250,7 +251,7 @@ class Shards:
 
 
 class Worker:
-    """Expands pieces of the frontier; owns an outbox."""
+    """Expands pieces of the frontier into its outbox, and later writes out the successors that were new."""
 
     def __init__(self, functions: NativeFunctions, shards: int, most: int, cache: Cache) -> None:
         """Allocate an outbox for `most` successors, after which the worker stops."""
@@ -263,30 +264,30 @@ class Worker:
     @property
     def steps_taken(self) -> list[int]:
         """How often each step was taken in the last piece."""
-        taken: list[int] = self._tally.steps[:-1]
-        return taken
+        step_counts: list[int] = self._tally.steps[:-1]
+        return step_counts
 
     @property
     def faulty_step(self) -> int | None:
-        """The step that is enabled in the state at which the worker stopped, and leaves the domains."""
-        stored = int(self._outbox.registers[arrays.FAULTY])  # the step plus one
-        return stored - 1 if stored else None
+        """The step that stopped the worker by assigning a value outside its domain, or None."""
+        step_plus_one = int(self._outbox.registers[arrays.FAULTY])
+        return step_plus_one - 1 if step_plus_one else None
 
     def expand(self, functions: Functions, frontier: int, piece: range, number: int) -> int:
         """Empty the outbox, and expand a piece of the frontier at this address. Its first row is state `number`.
 
         Returns the row at which it stopped, which is early if a step is faulty or the outbox is full.
         """
-        for used in (self._outbox.filled, self._outbox.new_count, self._outbox.registers, self._tally.steps):
-            memset(used, 0, sizeof(used))
+        for array in (self._outbox.filled, self._outbox.new_count, self._outbox.registers, self._tally.steps):
+            memset(array, 0, sizeof(array))
         return self.expand_more(functions, frontier, piece, number)
 
     def expand_more(self, functions: Functions, frontier: int, piece: range, number: int) -> int:
         """Like `expand`, but append to the outbox."""
         batch = addresses(self._batch)
         outbox = addresses(self._outbox)
-        tally = addresses(self._tally)
-        self._loop.expand(functions, frontier, piece.start, piece.stop, number, batch, BATCH, outbox, tally)
+        counters = addresses(self._tally)
+        self._loop.expand(functions, frontier, piece.start, piece.stop, number, batch, BATCH, outbox, counters)
         return int(self._outbox.registers[arrays.CURSOR])
 
     def forget(self) -> None:
@@ -296,8 +297,8 @@ class Worker:
     @property
     def filled(self) -> list[int]:
         """How many states there are in each bucket."""
-        filled: list[int] = self._outbox.filled[:]
-        return filled
+        bucket_sizes: list[int] = self._outbox.filled[:]
+        return bucket_sizes
 
     def bucket(self, shard: int) -> Bucket:
         """The bucket for a shard."""
@@ -316,9 +317,9 @@ class Worker:
         from numpy import ctypeslib
 
         start = shard * (self._outbox.room + 1)
-        places = ctypeslib.as_array(self._outbox.news)
-        places[start : start + len(news)] = news
-        places[start + len(news)] = arrays.NO_PARENT  # ends the list
+        responses = ctypeslib.as_array(self._outbox.news)
+        responses[start : start + len(news)] = news
+        responses[start + len(news)] = arrays.NO_PARENT  # ends the list
 
     def arrange(self, functions: Functions, rows: Rows, first: int, end: int) -> None:
         """Write the new states to these rows, once all shards have answered."""
@@ -328,13 +329,13 @@ class Worker:
 
 def bucket_of(outbox: Outbox, shard: int) -> Bucket:
     """An outbox's bucket for a shard."""
-    size = sizeof(outbox.words) // outbox.shards
-    room = outbox.room
+    bucket_bytes = sizeof(outbox.words) // outbox.shards
+    capacity = outbox.room
     return Bucket(
-        words=addressof(outbox.words) + shard * size,
+        words=addressof(outbox.words) + shard * bucket_bytes,
         first=0,
         end=int(outbox.filled[shard]),
-        news=addressof(outbox.news) + shard * (room + 1) * 4,  # 4 bytes an entry, and one entry to end the list
+        news=addressof(outbox.news) + shard * (capacity + 1) * 4,  # 4 bytes an entry, and one entry to end the list
         new_count=addressof(outbox.new_count) + shard * 8,
     )
 
@@ -346,17 +347,17 @@ def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
     since two threads that write to one cache line would wait for each other.
     """
     # A bucket holds a quarter more than its even share, since hashes spread unevenly, and two batches.
-    room = most * 5 // 4 // shards + 2 * longest
+    bucket_capacity = most * 5 // 4 // shards + 2 * longest
     return Outbox(
-        words=reserved(WORD, shards * room * words, sparse=True),
+        words=reserved(WORD, shards * bucket_capacity * words, sparse=True),
         filled=reserved(WORD, shards),
         origins=reserved(WORD, most + longest),
-        news=reserved(INDEX, shards * (room + 1), sparse=True),
+        news=reserved(INDEX, shards * (bucket_capacity + 1), sparse=True),
         new_count=reserved(WORD, shards),
         read=reserved(WORD, 2 * shards),
         registers=reserved(WORD, arrays.REGISTERS),
         shards=shards,
-        room=room,
+        room=bucket_capacity,
         most=most,
     )
 
