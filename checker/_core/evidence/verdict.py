@@ -1,6 +1,6 @@
 """The kinds of evidence that searches and proofs yield, and `judged`, the one function that turns them into a verdict.
 
-`_decide` collects the evidence and asks for the verdicts, so this is the only place that can say that a property holds.
+`_decide` collects the evidence and asks for the verdicts. No search or prover says by itself that a property holds.
 Each piece of evidence names its goals, which are properties or witnesses (conditions that some run must reach). It also
 names its scope, the set of runs that it is about: those at fixed bounds, or those at all sizes. `a <= b` says that
 scope `b` includes all runs of `a`. So a counterexample with three epochs refutes a property for all sizes, but a

@@ -73,7 +73,10 @@ class _LateAdvice:
 
     def suggestion(self, earlier_action: str, late: str) -> Suggestion:
         """Return advice for a proof in which `late_action` could not be moved before `earlier_action`."""
-        cause = f"A late step of {late} cannot be moved before {self._named(earlier_action)}.{self._conflict(earlier_action, late)}"
+        cause = (
+            f"A late step of {late} cannot be moved before {self._named(earlier_action)}."
+            f"{self._conflict(earlier_action, late)}"
+        )
         trial = self._extended((), earlier_action)
         if trial is None:
             trials_note = (

@@ -362,7 +362,7 @@ def _at_its_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Drop
 
 
 def breaks(protocol: Protocol, step: Step, claim: Predicate | None, state: State) -> bool:
-    """Whether the evaluator finds that the step makes the claim false or, without a claim, leaves a domain."""
+    """Run the step in Python. Return whether it makes the claim false or, without a claim, leaves a domain."""
     if not enabled(step, state):
         return False
     try:

@@ -150,9 +150,7 @@ class StepPool:
         self._team.kill()
 
     def check(self, steps: Sequence[int], kept: tuple[int, ...], left: Left = None) -> Failures:
-        """Return which of the surviving claims (`kept`) the first step breaks. Idle workers start on the other
-        steps.
-        """
+        """Return which of the surviving claims (`kept`) the first step breaks. Idle workers check the others."""
         work = len(self._local.now.circuit.gates) * len(steps)
         is_worth_sharing = work >= WORTH_SHARING and len(steps) > 1
         # Workers that have started stay in use. If a worker fails, `_workers` becomes 1, which ends the loop.

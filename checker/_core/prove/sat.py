@@ -21,7 +21,7 @@ from tidegauge.checker._core.prove.clauses import Clauses, implied
 from tidegauge.checker._core.prove.symbolic import Symbolic
 from tidegauge.model.language.protocol import State
 
-#: Conflicts for one question. Unlike seconds, they are the same on every machine.
+#: Conflicts for one question. Unlike seconds, they are the same on every computer.
 BUDGET: Final = 1_000_000
 
 #: Conflicts between two chances for Python to notice Ctrl-C or the time limit.

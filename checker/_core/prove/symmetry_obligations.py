@@ -108,7 +108,7 @@ class Trial:
                 return Obligation(kind, predicate.name, 1, Finding.REFUTED, counterexample)
 
     def _confirmed(self, name: str, is_counterexample: Test, state: State) -> State:
-        """Return the state to report, once the evaluator agrees with the solver that it breaks the symmetry."""
+        """Return the state to report, once evaluation agrees with the solver that it breaks the symmetry."""
         if not is_counterexample(state):
             raise InternalError(f"the solver refutes {name} with the state {state}, and the evaluator does not agree")
         return self._simplified(is_counterexample, state)

@@ -314,9 +314,7 @@ def _differences(spec: Spec, without: Collection[str] = ()) -> list[Difference]:
 
 
 def _restrictions_of(spec: Spec, edits: Edits, all_differences: Iterable[Difference]) -> list[Difference]:
-    """Return an edited machine's restrictions with their lines, and the modelling assumptions that its steps may
-    break.
-    """
+    """Return an edited machine's restrictions with their lines, and the modelling rules that it may break."""
     from tidegauge.checker._core.restrictions.steps import weakened
 
     return [

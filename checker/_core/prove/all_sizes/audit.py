@@ -22,7 +22,7 @@ from tidegauge.model.language.protocol import Protocol
 
 #: The limit on constants. The time of a comparison grows with the cube of the bounds.
 LARGEST_CONSTANT: Final = 30
-#: The most replicas that a machine can be staged with.
+#: The most replicas that the bounded encoding of an edited model can have.
 MOST_REPLICAS: Final = 8
 
 #: Takes changed bounds and the actions that are needed. Returns the bounded encoding, and all of its bounds.

@@ -144,7 +144,7 @@ class Circuits:
         if not indices:
             return entries.get(known, c.constant(0))
         value = c.constant(0)
-        for index, is_reached in indices[0].rungs():  # ascending, so the highest value that is reached wins
+        for index, is_reached in indices[0].rungs():  # each value with "at least that", so the highest true wins
             value = self._circuit.choose(is_reached, self._read(entries, (*known, index), indices[1:]), value)
         return value
 

@@ -115,14 +115,14 @@ class Goals(ExitStack):
     #: Whether SAT has shown that the latest goal does not follow, so that no other attempt could prove it.
     is_refuted = False
 
-    def __init__(self, shared: Shared, claims: Mapping[str, Formula], situation: Situation) -> None:
+    def __init__(self, shared: Shared, claims: Mapping[str, Formula], step_context: Situation) -> None:
         super().__init__()
         self._shared = shared
         self._claims = claims
-        self._situation = situation
-        self._condition = situation.condition
-        self._hints = situation.hints
-        self._records = situation.records
+        self._situation = step_context
+        self._condition = step_context.condition
+        self._hints = step_context.hints
+        self._records = step_context.records
         self._given = f.both(*claims.values())
         self._is_costly = shared.context.axioms.is_costly
         # Goals that need no proof. Without claims, as for an initial step, there are none.

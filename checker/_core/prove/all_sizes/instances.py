@@ -224,14 +224,14 @@ class Round:
         axioms: Axioms,
         unknowns: Collection[Formula],
         model: Callable[[Formula], Any],
-        used: Mapping[Formula, Sequence[Formula]],
-        unfolds: bool,
+        instantiated_at: Mapping[Formula, Sequence[Formula]],
+        expands_folds: bool,
     ) -> None:
         self._axioms = axioms
         self._unknowns = unknowns
         self._model = model
-        self._used = used
-        self._unfolds = unfolds
+        self._used = instantiated_at
+        self._unfolds = expands_folds
         self._values: dict[Formula, Any] = {}
         # For each unknown function, the reads that the solver has seen, by the values of their arguments
         self._tables: dict[Cell, dict[tuple[int, ...], Formula]] = {}

@@ -330,7 +330,7 @@ class Lowering:
             _want_no_strays(collection)
             low, high = limits(element)
         has_fixed_limits = low.kind is high.kind is f.CONSTANT
-        # A map must have the shape of its domain, which may ask for a hole.
+        # A map must have the shape of its domain, which may ask for the entry `HOLE`.
         if has_fixed_limits and (term.op is not Op.MAPPED or HOLE not in keys_of(element)):
             keys = (Key(INT, code) for code in range(low.value, high.value))
             return self._unrolled(term, given, {key: has(members, key.formula) for key in keys})

@@ -135,14 +135,14 @@ def _ranges_of_cells(in_domains: Formula) -> dict[object, list[Formula]]:
 class Solver:
     """Refutes one question after another. `hypothesis` and `in_domains` are assumed in every question."""
 
-    def __init__(self, context: Context, given: Formula, in_domains: Formula) -> None:
+    def __init__(self, context: Context, hypothesis: Formula, in_domains: Formula) -> None:
         self._context = context
         self._axioms = context.axioms
         self._z3 = z3.SimpleSolver(ctx=context.z3)
         # The arguments are pairs of a name and a value. Solver 2 is z3's older one for arithmetic, based on simplex.
         self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
         self._z3.set("ctrl_c", False)  # z3 would swallow it. Python gets it after the call, which `rlimit` bounds
-        self._plain = f.both(*(conjunct for conjunct in f.conjuncts(given) if not conjunct.height))
+        self._plain = f.both(*(conjunct for conjunct in f.conjuncts(hypothesis) if not conjunct.height))
         # What `_assert_axioms` has visited, with its polarity, and the terms whose values z3 chooses. Both are ordered
         # sets, so that what a question has added can be removed from their ends.
         self._seen: dict[tuple[Formula, bool], None] = {}
@@ -151,7 +151,7 @@ class Solver:
         #: The quantifier instances and set-size comparisons of the latest question.
         self.moves: dict[Move, None] = {}
         self._used: dict[Formula, list[Formula]] = defaultdict(list)
-        self._state(f.both(given, in_domains))
+        self._state(f.both(hypothesis, in_domains))
 
     def _state(self, formula: Formula, provided: Formula = f.TRUE) -> None:
         """Assert that the formula holds if `provided` does, and the axioms of its new parts."""

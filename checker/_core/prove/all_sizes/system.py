@@ -146,7 +146,7 @@ class System:
         self.steps = [step for action in self.actions[1:] for step in self._steps(action)]
 
     def _steps(self, action: Action) -> Iterator[Step]:
-        """Yield the action's steps that need a proof, for each of its staged cases and each choice of arguments."""
+        """Yield the action's steps that need a proof, for each of its cases and each choice of arguments."""
         for case in action.cases:
             choices = [self._choices(action, case, position) for position in range(len(case.arguments))]
             for arguments in product(*choices):
@@ -237,7 +237,7 @@ class System:
 
 
 def _path(keys: tuple[Any, ...]) -> tuple[Any, ...]:
-    """Return the path of the unknown at these keys of a tree, with "*" for each hole."""
+    """Return the path of the unknown at these keys of a tree, with "*" for each `HOLE`."""
     return tuple("*" if key is HOLE else key for key in keys)
 
 

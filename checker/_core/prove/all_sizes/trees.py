@@ -80,5 +80,5 @@ def put(tree: Tree, variable: Formula, value: Formula) -> Tree:
 
 
 def entry(whole: Tree, key: Formula) -> Tree:
-    """Return the entry for this key, of a container whose keys share a hole."""
+    """Return the entry for this key, of a container whose keys share the entry `HOLE`."""
     return put(whole[HOLE], hole_above(whole[HOLE]), key)
