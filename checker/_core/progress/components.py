@@ -1,4 +1,4 @@
-"""Strongly connected components, by scipy."""
+"""Finds the strongly connected components of a graph with scipy, for the search for fair cycles in `fair.py`."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ def components(graph: Graph) -> Nodes:
     from scipy.sparse import csr_array
     from scipy.sparse.csgraph import connected_components
 
-    size = len(graph)
-    edges = len(graph.targets)
+    node_count = len(graph)
+    edge_count = len(graph.targets)
     # With weights of any other type, scipy would copy the matrix and sort it.
-    weights = np.broadcast_to(np.float64(1), edges)
-    starts = graph.starts.astype(np.int32) if edges < 2**31 else graph.starts
-    matrix = csr_array((weights, graph.targets, starts), (size, size))
+    weights = np.broadcast_to(np.float64(1), edge_count)
+    starts = graph.starts.astype(np.int32) if edge_count < 2**31 else graph.starts
+    matrix = csr_array((weights, graph.targets, starts), (node_count, node_count))
     _, labels = connected_components(matrix, directed=True, connection="strong")
-    found: Nodes = labels
-    return found
+    typed_labels: Nodes = labels
+    return typed_labels

@@ -1,14 +1,15 @@
 """Finds the strongly connected components in which a fair run can stay forever (Emerson and Lei, 1987).
 
-A step is *awaited* in a state if it is enabled there and fairness applies to it. Consider a run that visits all of a
-component forever. It is fair to each step that it takes. It neglects any other step that is awaited in every state of
-the component (weak fairness), or in some state (strong fairness).
+If a liveness property's goal is false in such a component, `lasso.py` turns the component into a counterexample.
 
-No fair run can keep returning to a state in which a neglected step is awaited. So those states are removed, and the
-rest is split into components again.
+Consider a run that visits all of a component forever. It is fair to each step that it takes. It is unfair to any other
+step with fairness that is enabled in every state of the component (weak fairness), or in some state (strong fairness).
+No fair run within the component can keep returning to a state in which such a step is enabled. So those states are
+removed, and the rest is split into components again.
 
-A `Region` is the graph to search (`region.py`). All work is on whole numpy arrays. `Marks` has a Boolean for each node
-or edge, and `labels` has each node's component. So `flags[labels]` gives each node the flag of its component.
+The graph is `region.whole`. `region.awaited` has each edge's fairness condition, or `OUTSIDE` (-1) for none, and
+`region.missed` marks the nodes in which the goal is false. All work is on whole numpy arrays. `Marks` is a Boolean
+mask, and `labels` has each node's component, so `flags[labels]` gives each node the flag of its component.
 """
 
 from __future__ import annotations
@@ -32,47 +33,47 @@ def fair_parts(region: Region, allowed: Marks) -> Nodes | None:
     Returns the number of each node's component, with -1 for the other nodes, or None if there is no such component.
     Each has at least two nodes.
     """
-    alive = allowed.copy()
+    is_remaining = allowed.copy()
     while True:
-        labels = components(region.bonds(alive))  # of the graph on the nodes that have not been removed
-        alive &= _in_candidate_component(labels, alive, region.missed)
-        if not alive.any():
+        labels = components(region.bonds(is_remaining))  # `bonds` is the subgraph on these nodes
+        is_remaining &= _in_candidate_component(labels, is_remaining, region.missed)
+        if not is_remaining.any():
             return None
-        unfair = _unfair_nodes(region, labels, alive)
+        unfair_nodes = _unfair_nodes(region, labels, is_remaining)
         has_unfair_node = np.zeros(len(labels), np.bool_)
-        has_unfair_node[labels[unfair]] = True
-        fair = alive & ~has_unfair_node[labels]
-        if fair.any():
-            return np.where(fair, labels, OUTSIDE)
-        alive[unfair] = False
+        has_unfair_node[labels[unfair_nodes]] = True
+        is_fair = is_remaining & ~has_unfair_node[labels]
+        if is_fair.any():
+            return np.where(is_fair, labels, OUTSIDE)
+        is_remaining[unfair_nodes] = False
 
 
-def _in_candidate_component(labels: Nodes, alive: Marks, missed: Marks) -> Marks:
+def _in_candidate_component(labels: Nodes, is_remaining: Marks, is_goal_false: Marks) -> Marks:
     """For each node, whether its component has at least two nodes, and a node at which the goal is false."""
-    sizes = np.bincount(labels[alive], minlength=len(labels))
+    sizes = np.bincount(labels[is_remaining], minlength=len(labels))
     misses_goal = np.zeros(len(labels), np.bool_)
-    misses_goal[labels[alive & missed]] = True
+    misses_goal[labels[is_remaining & is_goal_false]] = True
     return (sizes[labels] > 1) & misses_goal[labels]
 
 
-def _unfair_nodes(region: Region, labels: Nodes, alive: Marks) -> Nodes:
-    """The nodes in which a step is awaited that every run within the node's component neglects."""
+def _unfair_nodes(region: Region, labels: Nodes, is_remaining: Marks) -> Nodes:
+    """Return the nodes that enable a step to which a run through all of the node's component would be unfair."""
     sources = region.whole.sources
     targets = region.whole.targets
-    # From here on, the arrays have an entry for each awaited edge that starts at a node that is alive.
-    waiting = np.flatnonzero((region.awaited != OUTSIDE) & alive[sources])
-    nodes = sources[waiting]
-    steps = region.awaited[waiting]  # each as the number of its fairness condition
-    successors = targets[waiting]
-    parts, sizes = _renumbered(labels, alive)
-    keys = parts[nodes] * len(region.is_strong) + steps  # one for each pair of a component and a step
-    is_taken = (successors != OUTSIDE) & alive[successors] & (labels[successors] == labels[nodes])
+    # From here on, the arrays have an entry for each edge with fairness that starts at a remaining node.
+    fair_edges = np.flatnonzero((region.awaited != OUTSIDE) & is_remaining[sources])
+    nodes = sources[fair_edges]
+    conditions = region.awaited[fair_edges]
+    successors = targets[fair_edges]
+    component_of, sizes = _renumbered(labels, is_remaining)
+    keys = component_of[nodes] * len(region.is_strong) + conditions  # one for each component and condition
+    is_taken = (successors != OUTSIDE) & is_remaining[successors] & (labels[successors] == labels[nodes])
     # Steps that share a fairness condition share a key, and their node must count only once.
     counted_edges = _first_of_each(nodes, keys) if region.any_will_do else None
-    is_everywhere = _counted(keys, counted_edges) == sizes[parts[nodes]]
+    is_everywhere = _counted(keys, counted_edges) == sizes[component_of[nodes]]
     is_never_taken = _counted(keys, is_taken) == 0
-    unfair: Nodes = nodes[is_never_taken & (region.is_strong[steps] | is_everywhere)]
-    return unfair
+    unfair_nodes: Nodes = nodes[is_never_taken & (region.is_strong[conditions] | is_everywhere)]
+    return unfair_nodes
 
 
 def _first_of_each(nodes: Nodes, keys: NDArray[np.int64]) -> Marks:
@@ -83,16 +84,20 @@ def _first_of_each(nodes: Nodes, keys: NDArray[np.int64]) -> Marks:
     return is_first
 
 
-def _renumbered(labels: Nodes, alive: Marks) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
-    """Renumber the components that are alive. Returns each node's new number, and each component's size."""
-    sizes = np.bincount(labels[alive], minlength=len(labels))
+def _renumbered(labels: Nodes, is_remaining: Marks) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
+    """Number the remaining components from 0. Return the new number of each node's component, and the components'
+    sizes.
+    """
+    sizes = np.bincount(labels[is_remaining], minlength=len(labels))
     numbers = np.cumsum(sizes > 0) - 1
     return numbers[labels], sizes[sizes > 0]
 
 
-def _counted(keys: NDArray[np.int64], which: Marks | None = None) -> NDArray[np.int64]:
-    """For each entry of `keys`, how often its value occurs: among all entries, or among those that `which` marks."""
+def _counted(keys: NDArray[np.int64], mask: Marks | None = None) -> NDArray[np.int64]:
+    """For each entry of `keys`, count how often its value occurs among all entries, or among those that `mask`
+    marks.
+    """
     if len(keys) and keys.max() > MOST_COUNTED:
         _, keys = np.unique(keys, return_inverse=True)
     limit = int(keys.max()) + 1 if len(keys) else 0
-    return np.bincount(keys if which is None else keys[which], minlength=limit)[keys]
+    return np.bincount(keys if mask is None else keys[mask], minlength=limit)[keys]

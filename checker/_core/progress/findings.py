@@ -1,8 +1,11 @@
-"""Checks liveness properties on the graph of a finished search. The evaluator replays every counterexample.
+"""Checks liveness properties on the state graph of a complete search. `_decide/methods/searches.py` calls this.
 
-There are two kinds. One that does not depend on fairness asks that its goal stays reachable (`reaching.py`). Its
-counterexample ends in a *trap*, a set of states that cannot be left and lacks the goal. Any other asks about all fair
-runs, and its counterexample is a lasso (`lasso.py`).
+There are two kinds of property. The first does not depend on fairness, and asks that its goal stays reachable from
+every state. Its counterexample leads into a trap, a set of states that cannot be left and lacks the goal. The second
+kind asks about all fair runs. Its counterexample is a lasso, a path followed by a cycle that repeats forever.
+
+Each check gives evidence, which `judged` turns into a verdict. `Exhausted` says that the whole graph has no
+counterexample, and `Reached` carries a counterexample that the Python evaluator has replayed.
 """
 
 from __future__ import annotations
@@ -37,9 +40,9 @@ _Found: TypeAlias = tuple[Trace, int] | str
 def progress_outcomes(
     search: Search, options: Options, clock: Clock
 ) -> tuple[list[InvariantOutcome], InconclusiveReason | None]:
-    """The outcome of each liveness property, and the reason if time or memory ran out before all were checked.
+    """Return the outcome of each liveness property, and the reason if time or memory ran out before all were checked.
 
-    Raises `InternalError` if the evaluator rejects a counterexample.
+    Raise `InternalError` if the evaluator rejects a counterexample.
     """
     scope = Scope.of(search.protocol)
     evidence, reason = Findings(search, options.kept())._evidence(scope, clock)
@@ -48,7 +51,7 @@ def progress_outcomes(
 
 @dataclass(frozen=True)
 class Findings:
-    """A complete search, queried for one property after the other."""
+    """Checks one liveness property after another on a complete search, and shares the graph among them."""
 
     search: Search
     cache: Cache = field(repr=False)
@@ -59,31 +62,33 @@ class Findings:
         return judged(scope, liveness, [self._about(liveness, scope)])
 
     def _evidence(self, scope: Scope, clock: Clock) -> tuple[list[Evidence], InconclusiveReason | None]:
-        """The evidence on each property, and the reason if that was interrupted. An incomplete search gives none."""
+        """Return the evidence on each property, and the reason for any interruption. An incomplete search gives
+        none.
+        """
         evidence: list[Evidence] = []
         if self.search.exploration.complete and self.search.protocol.progress:
             try:
                 with clock.phase("looking for progress"):
-                    evidence.extend(self._about(each, scope) for each in self.search.protocol.progress)
+                    evidence.extend(self._about(liveness, scope) for liveness in self.search.protocol.progress)
             except KeyboardInterrupt as interruption:
-                stopped = reason_of(interruption)
-                why = f"The liveness check is not complete: {stopped.text}."
-                return evidence, InconclusiveReason(ReasonKind.REQUEST, why, stopped)
+                stop_reason = reason_of(interruption)
+                message = f"The liveness check is not complete: {stop_reason.text}."
+                return evidence, InconclusiveReason(ReasonKind.REQUEST, message, stop_reason)
         return evidence, None
 
     def _about(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
-        """The evidence on one property."""
-        if isinstance(liveness, Recovery):  # the graph has faults among its steps, and no spare epochs
+        # Recovery asks about runs without further failures and with spare epochs, so this graph cannot decide it.
+        if isinstance(liveness, Recovery):
             return Exhausted(scope, ())  # evidence that settles no property
         try:
             result = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_reachability(liveness)
         except StaleTraceError as error:
-            what = f"the search says that {liveness.name} is violated, and the evaluator does not agree: {error}"
-            raise InternalError(what) from error
+            message = f"the search says that {liveness.name} is violated, and the evaluator does not agree: {error}"
+            raise InternalError(message) from error
         if isinstance(result, str):
             return Exhausted(scope, (liveness,), remark=result)
-        trace, trap = result
-        return Reached(scope, (liveness,), trace, trap=trap)
+        trace, trap_states = result
+        return Reached(scope, (liveness,), trace, trap=trap_states)
 
     @cached_property
     def _graph(self) -> StoredGraph:
@@ -94,13 +99,15 @@ class Findings:
         return FairSteps.of(self.search.protocol, self._graph)
 
     def _of_reachability(self, liveness: LivenessProperty) -> _Found:
-        """Check that the goal is reachable from every state. A counterexample leads to the nearest where it is not."""
-        (goal,) = self._graph.marks([liveness.expr])
-        lost = lost_states(self._graph, goal)
-        if not len(lost):
+        """Check that the goal is reachable from every state. A counterexample leads to the nearest state where it
+        is not.
+        """
+        (is_goal,) = self._graph.marks([liveness.expr])
+        stuck_states = lost_states(self._graph, is_goal)
+        if not len(stuck_states):
             return ""
-        nearest = int(lost[0])
-        return self.search.trace_to_state(liveness, nearest), trap_size(self._graph, lost, nearest)
+        nearest_state = int(stuck_states[0])
+        return self.search.trace_to_state(liveness, nearest_state), trap_size(self._graph, stuck_states, nearest_state)
 
     def _of_conjuncts(self, liveness: LivenessProperty) -> _Found:
         """Check each conjunct, up to the first violation. A remark is kept only if it is true of all of them."""
@@ -113,6 +120,8 @@ class Findings:
 
     def _of_runs(self, liveness: LivenessProperty) -> _Found:
         """Check that every fair run satisfies the property. A counterexample is a lasso."""
+        # The region has the states in which a run can put the goal off. `goes_on` forbids stopping while a step is
+        # enabled.
         region = region_of(self._graph, liveness, self._fair, self.search.protocol.goes_on)
         lasso = find_lasso(self._graph, region)
         if lasso is None:
@@ -123,10 +132,10 @@ class Findings:
         return replay(protocol, liveness, initial, steps, lasso.loop), lasso.size
 
     def _remark(self, liveness: LivenessProperty, region: Region) -> str:
-        """A caveat on a property that holds, if the result may mean less than it seems to."""
+        """Return a remark on a property that holds, if it holds vacuously or needs less fairness than is declared."""
         if liveness.premise is not None and not region.premised.any():
-            (premised,) = self._graph.marks([liveness.premise.expr])
-            if not premised.any():
+            (has_premise,) = self._graph.marks([liveness.premise.expr])
+            if not has_premise.any():
                 return "vacuous: its premise is true in no reachable state"
         is_too_strong = self._fair.is_strong.any() and find_lasso(self._graph, region.with_weak_fairness) is None
         return "weak fairness is sufficient" if is_too_strong else ""

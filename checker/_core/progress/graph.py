@@ -1,6 +1,8 @@
-"""Graphs as compressed rows, and breadth-first search over whole levels at once.
+"""A directed graph in compressed sparse rows, on which the liveness checks of this package run.
 
-The nodes are 0, 1, …; the edges of node i lead to targets[starts[i] : starts[i + 1]].
+The nodes are 0, 1, …, and the edges of node i lead to `targets[starts[i] : starts[i + 1]]`. An edge is known by its
+index in `targets`. Graphs can have millions of nodes, so the breadth-first searches handle a whole level at a time with
+numpy.
 """
 
 from __future__ import annotations
@@ -33,11 +35,11 @@ class Graph:
         return np.repeat(np.arange(len(self), dtype=np.int32), np.diff(self.starts))
 
     def source_of(self, edge: int) -> int:
-        """The node that an edge starts from."""
+        """Return the node that an edge starts from."""
         return int(np.searchsorted(self.starts, edge, side="right")) - 1
 
     def keeping(self, wanted: Marks) -> Graph:
-        """The graph with only some of its edges."""
+        """Return the graph with only the edges that `wanted` marks."""
         if wanted.all():
             return self
         kept_before = np.zeros(len(wanted) + 1, np.int64)
@@ -45,14 +47,14 @@ class Graph:
         return Graph(kept_before[self.starts], self.targets[wanted])
 
     def reversed(self) -> Graph:
-        """The same edges, reversed."""
+        """Return the graph with every edge reversed."""
         order = np.argsort(self.targets, kind="stable")
         starts = np.zeros(len(self) + 1, np.int64)
         np.cumsum(np.bincount(self.targets, minlength=len(self)), out=starts[1:])
         return Graph(starts, self.sources[order])
 
     def edges_from(self, nodes: Nodes) -> NDArray[np.int64]:
-        """The indices of all edges that start from these nodes, in the order of the nodes."""
+        """Return the indices of all edges that start from these nodes, in the order of the nodes."""
         counts = self.starts[nodes + 1] - self.starts[nodes]
         ends = np.cumsum(counts)
         # A node's edges begin at `ends - counts` in the result, and at `starts` in the graph.
@@ -63,43 +65,43 @@ class Graph:
     def ahead(self, first: Nodes) -> Marks:
         """Mark the nodes that can be reached from `first`, themselves included."""
         is_reached = np.zeros(len(self), np.bool_)
-        place = np.empty(len(self), np.int32)
+        position_of = np.empty(len(self), np.int32)
         is_reached[first] = True
         level = first
         while len(level):
-            reached = self.targets[self.edges_from(level)]
-            reached = reached[~is_reached[reached]]
-            is_reached[reached] = True
-            # Drop duplicates without sorting: only one write to each entry of `place` survives.
-            numbers = np.arange(len(reached), dtype=np.int32)
-            place[reached] = numbers
-            level = reached[place[reached] == numbers]
+            new_nodes = self.targets[self.edges_from(level)]
+            new_nodes = new_nodes[~is_reached[new_nodes]]
+            is_reached[new_nodes] = True
+            # Drop duplicates without sorting: only one write to each entry of `position_of` survives.
+            positions = np.arange(len(new_nodes), dtype=np.int32)
+            position_of[new_nodes] = positions
+            level = new_nodes[position_of[new_nodes] == positions]
         return is_reached
 
     def way(self, start: int, goals: Marks) -> list[int] | None:
-        """The edges of a shortest path from `start` to one of the goals, by index, or None if there is no path.
+        """Return the edges of a shortest path from `start` to any of the goals, or None if there is no path.
 
         The path is empty if `start` is a goal.
         """
-        arrived = np.full(len(self), -1, np.int64)  # by which edge
+        incoming_edge = np.full(len(self), -1, np.int64)
         level = np.array([start], np.int32)
-        known = np.zeros(len(self), np.bool_)
-        known[start] = True
+        is_visited = np.zeros(len(self), np.bool_)
+        is_visited[start] = True
         while len(level) and not goals[level].any():
             edges = self.edges_from(level)
-            edges = edges[~known[self.targets[edges]]]
-            reached, first = np.unique(self.targets[edges], return_index=True)
-            arrived[reached] = edges[first]
-            known[reached] = True
-            level = reached
+            edges = edges[~is_visited[self.targets[edges]]]
+            new_nodes, first_indices = np.unique(self.targets[edges], return_index=True)
+            incoming_edge[new_nodes] = edges[first_indices]
+            is_visited[new_nodes] = True
+            level = new_nodes
         if not len(level):
             return None
-        return self._walked_back(int(level[goals[level]][0]), start, arrived)
+        return self._walked_back(int(level[goals[level]][0]), start, incoming_edge)
 
-    def _walked_back(self, node: int, start: int, arrived: NDArray[np.int64]) -> list[int]:
-        """The path from `start` to the node, given the edge by which each node was reached."""
+    def _walked_back(self, node: int, start: int, incoming_edge: NDArray[np.int64]) -> list[int]:
+        """Return the path from `start` to the node, given the edge by which each node was reached."""
         path: list[int] = []
         while node != start:
-            path.append(int(arrived[node]))
+            path.append(int(incoming_edge[node]))
             node = self.source_of(path[-1])
         return path[::-1]

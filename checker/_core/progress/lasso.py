@@ -1,14 +1,13 @@
-"""Finds a lasso: a stem to a state where a property's goal is pending, and a fair cycle that violates the property.
+"""Finds a counterexample to a liveness property, for `findings.py`. It is a lasso: a stem, and then a fair cycle
+forever.
 
-The stem is a shortest path to such a cycle. In a state where no fair step is enabled, the cycle is empty, since the
-system may simply stop there.
+Take `leads_to(P, Q)`, with the premise P and the goal Q. The stem is a shortest path that passes through a state with
+P, and has no Q from there on. The cycle must avoid Q too. If no step with fairness is enabled at the end of the stem,
+the cycle is empty, since the system may simply stop there.
 
-The `Region` (`region.py`) has the states in which the goal is *pending*, as nodes. For `leads_to(P, Q)`, the stem must
-pass through a state with the premise P, and have no Q from there on. `fair.py` finds the components in which a fair run
-can stay, and `cycle.py` a cycle in one of them.
-
-A step is *awaited* where it is enabled and fairness applies to it. `OUTSIDE` is -1, and stands for "none" in an array
-of nodes, edges or distances.
+The search runs in a `Region`, whose graph `whole` has the states in which the goal may be pending. Its masks say where
+the goal is false (`missed`), where the premise is true (`premised`), and where a fair run may stop (`resting`).
+`awaited` has each edge's fairness condition. `OUTSIDE` is -1, and stands for "none" in every array.
 """
 
 from __future__ import annotations
@@ -56,37 +55,39 @@ class Stems:
 
 
 def find_lasso(graph: StoredGraph, region: Region) -> Lasso | None:
-    """A fair run that violates the property, or None if there is none. Of a stop and a cycle, the shorter is chosen."""
+    """Return a fair run that violates the property, or None. Of a run that stops and one that cycles, choose the
+    shorter.
+    """
     stems = _stems(graph, region)
-    pending = stems.distances >= 0
-    # A run may end where no step is awaited. That violates the property if the goal is false there.
-    stops = pending & region.resting & region.missed
-    if not stops.any():
+    has_stem = stems.distances >= 0
+    # A run that stops violates the property if the goal is false there.
+    is_bad_stop = has_stem & region.resting & region.missed
+    if not is_bad_stop.any():
         return _cycling_run(graph, region, stems)
-    initial, stem = _stem(graph, region, stems, _nearest(stems, stops))
-    stop = Lasso(initial, stem, loop=len(stem), size=1)
+    initial, stem = _stem(graph, region, stems, _nearest(stems, is_bad_stop))
+    stopping_run = Lasso(initial, stem, loop=len(stem), size=1)
     if len(stem) > SHORTEST_ROUND:  # otherwise no run with a cycle is shorter
-        cycle = _cycling_run(graph, region, stems)
-        if cycle and len(cycle.steps) < len(stem):
-            return cycle
-    return stop
+        cycling_run = _cycling_run(graph, region, stems)
+        if cycling_run and len(cycling_run.steps) < len(stem):
+            return cycling_run
+    return stopping_run
 
 
 def _cycling_run(graph: StoredGraph, region: Region, stems: Stems) -> Lasso | None:
-    """A fair run that ends in a cycle, or None if there is none."""
-    parts = fair_parts(region, stems.distances >= 0)
-    if parts is None:
+    """Return a fair run that ends in a cycle, or None if there is none."""
+    component_labels = fair_parts(region, stems.distances >= 0)
+    if component_labels is None:
         return None
-    start = _nearest(stems, (parts != OUTSIDE) & region.missed)
-    nodes = parts == parts[start]
-    part, steps = _part(region, nodes)
+    start = _nearest(stems, (component_labels != OUTSIDE) & region.missed)
+    in_component = component_labels == component_labels[start]
+    component, steps = _part(region, in_component)
     initial, stem = _stem(graph, region, stems, start)
-    cycle = map(int, steps[part.cycle(start)])
-    return Lasso(initial, (*stem, *cycle), loop=len(stem), size=int(nodes.sum()))
+    cycle = map(int, steps[component.cycle(start)])
+    return Lasso(initial, (*stem, *cycle), loop=len(stem), size=int(in_component.sum()))
 
 
 def _nearest(stems: Stems, wanted: Marks) -> int:
-    """The first of the wanted nodes that have the shortest stem."""
+    """Return the first of the candidate nodes that have the shortest stem."""
     nodes = nodes_of(wanted)
     return int(nodes[stems.distances[nodes].argmin()])
 
@@ -94,51 +95,55 @@ def _nearest(stems: Stems, wanted: Marks) -> int:
 def _stems(graph: StoredGraph, region: Region) -> Stems:
     """Find the stems by a breadth-first search in the region. A node with the premise joins it at its own depth."""
     depths = (np.searchsorted(graph.levels, region.states, side="right") - 1).astype(np.int32)
-    edges = np.full(len(depths), OUTSIDE, np.int64)
+    last_edges = np.full(len(depths), OUTSIDE, np.int64)
     if region.premised.all():
-        return Stems(depths, edges)
+        return Stems(depths, last_edges)
     distances = np.full(len(depths), OUTSIDE, np.int32)
     distance = 0
-    starts = nodes_of(region.premised)
-    starts_by_depth = {int(depth): starts[depths[starts] == depth] for depth in np.unique(depths[starts])}
-    level: Nodes = starts[:0]
+    premise_nodes = nodes_of(region.premised)
+    starts_by_depth = {
+        int(depth): premise_nodes[depths[premise_nodes] == depth] for depth in np.unique(depths[premise_nodes])
+    }
+    level: Nodes = premise_nodes[:0]
     while starts_by_depth or len(level):
         # Add the nodes with the premise at this depth, unless they have a stem already. Then take one step.
-        joining = starts_by_depth.pop(distance, starts[:0])
-        joining = joining[distances[joining] == OUTSIDE]
-        distances[joining] = distance
-        leaving = region.whole.edges_from(np.concatenate((level, joining)))
-        leaving = leaving[region.inside[leaving]]
-        leaving = leaving[distances[region.whole.targets[leaving]] == OUTSIDE]
-        level, first = np.unique(region.whole.targets[leaving], return_index=True)
+        joining_nodes = starts_by_depth.pop(distance, premise_nodes[:0])
+        joining_nodes = joining_nodes[distances[joining_nodes] == OUTSIDE]
+        distances[joining_nodes] = distance
+        out_edges = region.whole.edges_from(np.concatenate((level, joining_nodes)))
+        out_edges = out_edges[region.inside[out_edges]]
+        out_edges = out_edges[distances[region.whole.targets[out_edges]] == OUTSIDE]
+        level, first_indices = np.unique(region.whole.targets[out_edges], return_index=True)
         distance += 1
         distances[level] = distance
-        edges[level] = leaving[first]
-    return Stems(distances, edges)
+        last_edges[level] = out_edges[first_indices]
+    return Stems(distances, last_edges)
 
 
 def _stem(graph: StoredGraph, region: Region, stems: Stems, node: int) -> tuple[Words, tuple[int, ...]]:
-    """The initial state and the steps from there to a node."""
+    """Return the initial state and the steps from there to a node."""
     # Walk back within the region to a node with the premise. The path that the search stored leads to that one.
-    last: list[int] = []
+    final_steps: list[int] = []
     while (edge := int(stems.edges[node])) != OUTSIDE:
-        last.append(int(region.steps[edge]))
+        final_steps.append(int(region.steps[edge]))
         node = region.whole.source_of(edge)
     path = graph.store.path(int(region.states[node]))
     # Each entry of the path is a state, and the step that led to it.
-    return path[0][0], (*(step for _, step in path if step is not None), *reversed(last))
+    return path[0][0], (*(step for _, step in path if step is not None), *reversed(final_steps))
 
 
 def _part(region: Region, nodes: Marks) -> tuple[Part, NDArray[np.uint16]]:
-    """A strongly connected part, and the step of each of its edges."""
+    """Return the strongly connected component with these nodes, and the step of each of its edges."""
     sources = region.whole.sources
     targets = region.whole.targets
     # `rounds` are the edges that a cycle may use.
-    inner = region.rounds & nodes[sources] & nodes[targets]
-    # For each fairness condition, by its number, the nodes at which it awaits a step.
-    waiting = np.flatnonzero((region.awaited != OUTSIDE) & nodes[sources])
-    places = sources[waiting]
-    numbers = region.awaited[waiting]
-    waits = {int(number): places[numbers == number] for number in np.unique(numbers)}
-    part = Part(region.whole.keeping(inner), nodes, region.awaited[inner], waits, region.is_strong)
-    return part, region.steps[inner]
+    is_inner_edge = region.rounds & nodes[sources] & nodes[targets]
+    # For each fairness condition, find the nodes in which it is enabled.
+    fair_edges = np.flatnonzero((region.awaited != OUTSIDE) & nodes[sources])
+    fair_sources = sources[fair_edges]
+    conditions = region.awaited[fair_edges]
+    enabled_nodes = {int(condition): fair_sources[conditions == condition] for condition in np.unique(conditions)}
+    component = Part(
+        region.whole.keeping(is_inner_edge), nodes, region.awaited[is_inner_edge], enabled_nodes, region.is_strong
+    )
+    return component, region.steps[is_inner_edge]

@@ -1,7 +1,11 @@
-"""Finds the states from which a goal can no longer be reached. They are called *lost*, and the others *good*.
+"""Finds the states from which a goal can no longer be reached. `findings.py` reports the nearest as a counterexample.
 
-Nearly every state is good, and the search's tree of parents usually shows it, since the parent of a good state is good.
-That takes one pass over an array. A few passes over the edges of the remaining states find the rest.
+A plain backward search would need all edges, which a search does not store. So the states that can reach the goal are
+marked in three stages, the cheapest first:
+
+    1. Mark the ancestors of goal states in the search's tree of parents. This usually covers nearly every state.
+    2. Compute the edges of the remaining states, and pass over them a few times to mark predecessors.
+    3. If that has not converged, search backwards among the states that are still unmarked.
 """
 
 from __future__ import annotations
@@ -20,66 +24,68 @@ PASSES: Final = 64
 
 
 def lost_states(graph: StoredGraph, goal: Marks) -> StateIndices:
-    """The states from which no path leads to one that meets the goal."""
-    good = goal.copy()
-    _mark_ancestors(graph, good)
-    is_complete = _mark_predecessors(graph, good)
-    unmarked = _unmarked(good)
-    return unmarked if is_complete else unmarked[_without_path(graph, unmarked, good)]
+    """Return the states from which no path leads to a state that `goal` marks, in ascending order."""
+    can_reach = goal.copy()
+    _mark_ancestors(graph, can_reach)
+    has_converged = _mark_predecessors(graph, can_reach)
+    unmarked = _unmarked(can_reach)
+    return unmarked if has_converged else unmarked[_without_path(graph, unmarked, can_reach)]
 
 
 def trap_size(graph: StoredGraph, lost: StateIndices, state: int) -> int:
-    """How many states can be reached from a lost one, itself included: all of them are lost."""
-    inner = _graph_of(graph.edges(lost), len(graph))
+    """Count the states that can be reached from `state`, itself included. It is among the `lost` states, and so are
+    they.
+    """
+    subgraph = _graph_of(graph.edges(lost), len(graph))
     start = np.searchsorted(lost, [state]).astype(np.int32)  # a state's node is its place in `lost`
-    is_reachable = inner.ahead(start)
+    is_reachable = subgraph.ahead(start)
     return int(is_reachable.sum())
 
 
-def _unmarked(good: Marks) -> StateIndices:
-    return np.flatnonzero(~good).astype(np.uint32)
+def _unmarked(can_reach: Marks) -> StateIndices:
+    return np.flatnonzero(~can_reach).astype(np.uint32)
 
 
-def _mark_predecessors(graph: StoredGraph, good: Marks) -> bool:
-    """Mark each state that has a step to a good one, in passes of alternating direction.
+def _mark_predecessors(graph: StoredGraph, can_reach: Marks) -> bool:
+    """Mark each state that has a step to a marked state, in passes of alternating direction.
 
-    Returns whether a pass found nothing new, so that all good states are marked.
+    Return whether a pass found nothing new, which shows that every state that can reach the goal is marked.
     """
-    edges = graph.edges(_unmarked(good))
-    for number in range(PASSES):
-        newly_marked = mark_sources(edges, good, graph.loop, backwards=number % 2 == 0)
+    edges = graph.edges(_unmarked(can_reach))
+    for pass_number in range(PASSES):
+        newly_marked = mark_sources(edges, can_reach, graph.loop, backwards=pass_number % 2 == 0)
         if newly_marked == 0:
             return True
     return False
 
 
-def _mark_ancestors(graph: StoredGraph, good: Marks) -> None:
-    """Mark every state on the search's own path to a good state as good."""
+def _mark_ancestors(graph: StoredGraph, can_reach: Marks) -> None:
+    """Mark every state on the search's own path to a marked state."""
     parents = graph.store.parents
     # Deepest level first, so that marks travel all the way up. The first level has no parents.
     for start, end in reversed(list(pairwise(graph.levels))[1:]):
-        # Mark the parents of this level's good states.
-        good[parents[start:end][good[start:end]]] = True
+        # Mark the parents of this level's marked states.
+        can_reach[parents[start:end][can_reach[start:end]]] = True
 
 
-def _without_path(graph: StoredGraph, left: StateIndices, good: Marks) -> Marks:
-    """Mark those of the states in `left` that have no path to a good one, by a backward search."""
+def _without_path(graph: StoredGraph, left: StateIndices, can_reach: Marks) -> Marks:
+    """Return a mask of those `unmarked` states that have no path to a marked state."""
     edges = graph.edges(left)
-    leads_to_good = good[edges.targets]  # for each edge
-    inner = _graph_of(edges, len(graph))
-    # Begin with the states that have an edge to a good one, and follow the other edges backwards from those.
-    has_good_successor = np.zeros(len(left), np.bool_)
-    has_good_successor[inner.sources[leads_to_good]] = True
-    backwards = inner.keeping(~leads_to_good).reversed()
-    has_path = backwards.ahead(np.flatnonzero(has_good_successor).astype(np.int32))
+    leads_to_marked = can_reach[edges.targets]  # for each edge
+    subgraph = _graph_of(edges, len(graph))
+    # Begin with the states that have an edge to a marked state, and follow the other edges backwards from there.
+    has_marked_successor = np.zeros(len(left), np.bool_)
+    has_marked_successor[subgraph.sources[leads_to_marked]] = True
+    reversed_graph = subgraph.keeping(~leads_to_marked).reversed()
+    has_path = reversed_graph.ahead(np.flatnonzero(has_marked_successor).astype(np.int32))
     return ~has_path
 
 
 def _graph_of(edges: Edges, size: int) -> Graph:
-    """The graph of the edges' sources, renumbered from 0. `size` is the number of all states.
+    """Return the graph of the edges' sources, renumbered from 0.
 
     An edge to any other state would wrongly lead to node 0. So a caller must have no such edge, or drop them.
     """
-    numbers = np.zeros(size, np.int32)
-    numbers[edges.sources] = np.arange(len(edges.sources), dtype=np.int32)
-    return Graph(edges.starts, numbers[edges.targets])
+    node_of_state = np.zeros(size, np.int32)
+    node_of_state[edges.sources] = np.arange(len(edges.sources), dtype=np.int32)
+    return Graph(edges.starts, node_of_state[edges.targets])

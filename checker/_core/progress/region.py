@@ -1,13 +1,13 @@
-"""The states in which a property's goal is pending, with their steps. A fair run that stays there violates it.
+"""Extracts the part of the state graph in which a run can put off a liveness property's goal, with its fairness.
 
-The *region* is a graph of these states, renumbered from 0 as its *nodes*. Which states they are depends on the
-property:
+`findings.py` builds this region, and `lasso.py` searches it for a fair run that violates the property. Its states are
+renumbered from 0, as nodes. With the goal Q and the premise P, they are:
 
-    always_eventually(Q)     states without Q
-    eventually_always(Q)     all states; a run that breaks it comes through one without Q again and again
-    leads_to(P, Q)           states without Q that can be reached, without Q, from one with P
+    always_eventually(Q)     the states without Q
+    eventually_always(Q)     all states, since a violating run only has to return to a state without Q again and again
+    leads_to(P, Q)           the states without Q; `lasso.py` then finds those that follow a state with P
 
-Q is the *goal*, and P the *premise*. `region_of` takes every state without Q, and `lasso.py` finds those that follow P.
+`Marks` is a Boolean mask over states, nodes or edges.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ OUTSIDE = -1
 
 @dataclass(frozen=True)
 class FairSteps:
-    """The fairness conditions of a protocol. A step is *awaited* in a state if it is enabled and one of them applies.
+    """The weak and strong fairness conditions of a protocol, numbered from 0.
 
     numbers       for each step, the number of its condition, or -1 if it has none
     is_strong     for each condition, whether it is strong fairness
@@ -47,26 +47,31 @@ class FairSteps:
     @classmethod
     def of(cls, protocol: Protocol, graph: StoredGraph) -> FairSteps:
         """Number the protocol's fairness conditions, and find the states in which each applies."""
-        fair = [step for steps in protocol.awaited for step in steps]
+        # `protocol.awaited` lists the steps of each fairness condition.
+        fair_steps = [step for steps in protocol.awaited for step in steps]
         numbers = np.full(len(protocol.steps), OUTSIDE, np.int32)
         for number, steps in enumerate(protocol.awaited):
             numbers[[step.number for step in steps]] = number
         # A step's `fair_where` is the condition on the state under which its fairness applies.
-        conditions = list(dict.fromkeys(step.fair_where for step in fair if step.fair_where is not TRUE))
-        marks = dict(zip(conditions, graph.marks(conditions), strict=True)) if conditions else {}
-        only_in = {step.number: marks[step.fair_where] for step in fair if step.fair_where in marks}
-        strong = [protocol.action_named[step.action].fairness is Fairness.STRONG for step, *_ in protocol.awaited]
-        return cls(numbers, np.array(strong, np.bool_), only_in, any_will_do=len(fair) > len(strong))
+        conditions = list(dict.fromkeys(step.fair_where for step in fair_steps if step.fair_where is not TRUE))
+        states_by_condition = dict(zip(conditions, graph.marks(conditions), strict=True)) if conditions else {}
+        only_in = {
+            step.number: states_by_condition[step.fair_where]
+            for step in fair_steps
+            if step.fair_where in states_by_condition
+        }
+        is_strong = [protocol.action_named[step.action].fairness is Fairness.STRONG for step, *_ in protocol.awaited]
+        return cls(numbers, np.array(is_strong, np.bool_), only_in, any_will_do=len(fair_steps) > len(is_strong))
 
     def awaited(self, edges: Edges, sources: Nodes) -> NDArray[np.int32]:
         """For each edge, the number of its fairness condition if that applies in the edge's source, or else -1."""
-        numbers = self.numbers[edges.steps]
-        for step, states in self.only_in.items():
-            places = np.flatnonzero(edges.steps == step)
+        conditions = self.numbers[edges.steps]
+        for step, is_fair_in in self.only_in.items():
+            step_edges = np.flatnonzero(edges.steps == step)
             # `sources` gives an edge's node, and `edges.sources` that node's state.
-            is_exempt = ~states[edges.sources[sources[places]]]
-            numbers[places[is_exempt]] = OUTSIDE
-        return numbers
+            is_exempt = ~is_fair_in[edges.sources[sources[step_edges]]]
+            conditions[step_edges[is_exempt]] = OUTSIDE
+        return conditions
 
 
 @dataclass(frozen=True)
@@ -81,7 +86,7 @@ class Region:
     any_will_do   as in `FairSteps`
     missed        the nodes in which the goal is false
     premised      the nodes in which the premise is true
-    undisturbed   whether a cycle may use only awaited edges
+    undisturbed   whether a cycle may use only edges with fairness, so that other steps eventually cease
     goes_on       whether a run may stop only at a node without edges
     loop          the compiled code that filters edges
     """
@@ -110,16 +115,18 @@ class Region:
         return self.inside & (self.awaited != OUTSIDE) if self.undisturbed else self.inside
 
     def bonds(self, nodes: Marks) -> Graph:
-        """The graph of the edges among these nodes that a cycle may use, without parallel edges."""
+        """Return the subgraph of the edges among these nodes that a cycle may use, without parallel edges."""
         return Graph(*chosen(self.whole.starts, self.whole.targets, self.rounds, nodes, self.loop))
 
     @cached_property
     def resting(self) -> Marks:
-        """The nodes in which no step is awaited, so that the system may stop there."""
+        """The nodes in which a fair run may stop, because they have no edge with fairness (with `goes_on`, no edge
+        at all).
+        """
         # Count the edges that forbid a stop. A node has none if the count is the same at both ends of its row.
-        before = np.zeros(len(self.awaited) + 1, np.int32)
-        np.cumsum((self.awaited != OUTSIDE) | self.goes_on, out=before[1:])
-        counts = before[self.whole.starts]
+        running_count = np.zeros(len(self.awaited) + 1, np.int32)
+        np.cumsum((self.awaited != OUTSIDE) | self.goes_on, out=running_count[1:])
+        counts = running_count[self.whole.starts]
         is_resting: Marks = counts[1:] == counts[:-1]
         return is_resting
 
@@ -130,22 +137,22 @@ class Region:
 
 
 def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, goes_on: bool) -> Region:
-    """The states in which a property's goal may be pending, whether or not the premise was met on the path to them."""
+    """Return the region of a property, without regard to whether the premise was true on the path to a state."""
     premise = TRUE if liveness.premise is None else liveness.premise.expr
-    goal, premised = graph.marks([liveness.expr, premise])
-    is_pending = np.ones(len(graph), np.bool_) if liveness.course is Course.EVENTUALLY_ALWAYS else ~goal
+    has_goal, has_premise = graph.marks([liveness.expr, premise])
+    is_pending = np.ones(len(graph), np.bool_) if liveness.course is Course.EVENTUALLY_ALWAYS else ~has_goal
     states = np.flatnonzero(is_pending).astype(np.uint32)
     edges = graph.edges(states)
-    whole = Graph(edges.starts, _renumbered(edges, is_pending))
+    region_graph = Graph(edges.starts, _renumbered(edges, is_pending))
     return Region(
         states=states,
-        whole=whole,
+        whole=region_graph,
         steps=edges.steps,
-        awaited=fair.awaited(edges, whole.sources),
+        awaited=fair.awaited(edges, region_graph.sources),
         is_strong=fair.is_strong,
         any_will_do=fair.any_will_do,
-        missed=~goal[states],
-        premised=premised[states],
+        missed=~has_goal[states],
+        premised=has_premise[states],
         undisturbed=liveness.undisturbed,
         goes_on=goes_on and not liveness.undisturbed,
         loop=graph.loop,
@@ -153,14 +160,14 @@ def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, g
 
 
 def _renumbered(edges: Edges, is_pending: Marks) -> Nodes:
-    """The targets of edges, as nodes of the region."""
+    """Return the edges' targets as nodes of the region, or `OUTSIDE`."""
     if len(edges.sources) == len(is_pending):  # the region has every state, so the numbers stay
         return edges.targets.view(np.int32)
-    places = np.cumsum(is_pending, dtype=np.int32) - 1
-    places[~is_pending] = OUTSIDE
-    return places[edges.targets]
+    node_of_state = np.cumsum(is_pending, dtype=np.int32) - 1
+    node_of_state[~is_pending] = OUTSIDE
+    return node_of_state[edges.targets]
 
 
 def nodes_of(marks: Marks) -> Nodes:
-    """The nodes that are marked, ascending."""
+    """Return the marked nodes in ascending order."""
     return np.flatnonzero(marks).astype(np.int32)

@@ -1,4 +1,8 @@
-"""A finished search as a graph: which stored states satisfy a condition, and where their steps lead."""
+"""Presents a complete search as a graph, for the liveness checks of this package.
+
+A search stores only its packed states and their parents. `StoredGraph` computes the rest on request, with machine code:
+which states satisfy a condition, and where their steps lead.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ from tidegauge.model.language.expr import Expr
 Marks: TypeAlias = "NDArray[np.bool_]"
 #: Some states, by their indices, ascending.
 StateIndices: TypeAlias = "NDArray[np.uint32]"
-Some: TypeAlias = StateIndices  # its released name
+Some: TypeAlias = StateIndices  # the name that earlier releases used
 
 #: The signature of the compiled conditions: the states and their number, then the result and the bytes in each row.
 _TRUTHS: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p, ctypes.c_uint64)
@@ -60,27 +64,27 @@ class StoredGraph:
         return tuple(accumulate(self.exploration.level_sizes, initial=0))
 
     def marks(self, conditions: Sequence[Expr]) -> list[Marks]:
-        """For each condition the states that meet it."""
+        """Return, for each condition, a Boolean mask of the states that satisfy it."""
         native = compile_truths(self.packing, conditions, self.cache, len(self))
-        count = len(self)
+        state_count = len(self)
         states = self.store.states
-        row_bytes = -(-count // LANES)  # a bit for each state, rounded up
+        row_bytes = -(-state_count // LANES)  # a bit for each state, rounded up
         bits = np.zeros((len(conditions), row_bytes), np.uint8)
-        in_full_vectors = count // LANES * LANES
+        in_full_vectors = state_count // LANES * LANES
         # The machine code reads `LANES` states at a time, so the remainder is padded and passed separately.
         for first, batch in ((0, states[:in_full_vectors]), (in_full_vectors, _padded(states[in_full_vectors:]))):
             if len(batch):
                 address = bits[:, first // LANES :].ctypes.data
                 _TRUTHS(native.truths)(batch.ctypes.data, len(batch), address, bits.shape[1])
-        return [np.unpackbits(row, count=count, bitorder="little").view(np.bool_) for row in bits]
+        return [np.unpackbits(row, count=state_count, bitorder="little").view(np.bool_) for row in bits]
 
     def edges(self, sources: StateIndices, each: int | None = None) -> Edges:
-        """The edges from these states. `each`, if given, is a limit: the most edges to return for one state."""
+        """Return the edges from these states, at most `each` from any state if that is given."""
         return edges_of(self.store, sources, each, self.cache)
 
 
 def _padded(states: NDArray[np.uint64]) -> NDArray[np.uint64]:
-    """The last few states, padded with zeros to a whole vector of `LANES` states."""
+    """Return the last few states, padded with zeros to a whole vector of `LANES` states."""
     if not len(states):
         return states
     padded = np.zeros((LANES, states.shape[1]), np.uint64)

@@ -1,4 +1,9 @@
-"""What to try when an unbounded search cannot settle a property."""
+"""Suggests an inductive proof to the user when a search for any number of epochs or crashes cannot decide an invariant.
+
+Such a search runs at finite bounds, and reuses epochs that are no longer needed. It cannot be complete if the spec has
+custom code, if that reuse is not proved correct, or if a state needs more than those bounds (`WINDOW_FULL`). More time
+or memory would not help, so the report points to `tidegauge certify --all-sizes`.
+"""
 
 from __future__ import annotations
 
@@ -12,18 +17,22 @@ from tidegauge.checker.spec._internal.choice import traits_of
 
 
 def advised(spec: Spec, outcome: Outcome) -> Outcome:
-    """Add advice to try a proof for all sizes, if no larger limit would let an unbounded search finish."""
+    """Return the outcome with the suggestion added, if the search ended for one of those three reasons."""
     if outcome.explored.stopped not in (Stopped.CUSTOM_CODE, Stopped.UNPROVED, Stopped.WINDOW_FULL):
         return outcome
-    undecided = [each.name for each in outcome.invariants if each.verdict is Verdict.INCONCLUSIVE]
-    return replace(outcome, _advice=proof_advice(spec, undecided))
+    undecided_names = [invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.INCONCLUSIVE]
+    return replace(outcome, _advice=proof_advice(spec, undecided_names))
 
 
 def proof_advice(spec: Spec, invariants: Sequence[str]) -> str:
-    """A sentence that suggests `certify --all-sizes`. Empty if that would refuse the spec, or has nothing to prove."""
+    """Return the sentence that suggests the proof, or "" if there is nothing to prove or `certify` would refuse the
+    spec.
+    """
     traits = traits_of(spec.protocol_source)
+    # The proof is offered only for the built-in Kafka model, from its standard initial state.
     if not invariants or not traits.is_shipped or traits.has_initial():
         return ""
+    # A query is an ad hoc condition, which must become an invariant before it can be proved.
     has_query = any(query.name in invariants for query in spec.queries)
-    first = "write the query as an invariant and " if has_query else ""
-    return f"For a proof, {first}try `tidegauge certify --all-sizes`."
+    preparation = "write the query as an invariant and " if has_query else ""
+    return f"For a proof, {preparation}try `tidegauge certify --all-sizes`."

@@ -1,7 +1,8 @@
-"""The probe: a short search without reductions, which runs first.
+"""A short initial search, the probe, which shows whether state-space reductions are worth proving.
 
-It finishes a small protocol. In a large one, it finds the violations and witnesses that are near the start. Those are
-then *settled*, and the reduced search need not look for them.
+`search.py` and `unbounded.py` run it first, with symmetry but no other reduction. It finishes a small protocol. In a
+large protocol it still finds whatever is near the start: violations of invariants, and witnesses (conditions that some
+run should reach). These are then settled, so the reduced search need not look for them.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ _CACHE_KIND: Final = "probes"
 
 @dataclass(frozen=True, slots=True)
 class Large:
-    """The result of a probe that ran out of states: the protocol has more than `Options.reduce_above`.
+    """The result of a probe that hit its limit, because the protocol has more than `Options.reduce_above` states.
 
     `settled` has a shortest trace to each violation and witness that it found. Reductions need not preserve these.
     """
@@ -38,39 +39,40 @@ class Large:
 def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock) -> Search | Large:
     """Search up to `options.reduce_above` states, on this host and without a checkpoint.
 
-    Returns the search if it ends for any other reason, and otherwise `Large`, which is cached.
+    If it hits that limit, return `Large`, and save it in the disk cache (`options.kept()`). Otherwise return the
+    search.
     """
     limits = options.reduce_above, options.depth, options.fail_fast
     key = key_of(code_hash(__name__), protocol.content_hash, repr(symmetry and symmetry.group), repr(limits))
-    stored = options.kept().load(_CACHE_KIND, key)
-    if stored is not None:
+    cached_entry = options.kept().load(_CACHE_KIND, key)
+    if cached_entry is not None:
         with suppress(LookupError, TypeError, ValueError, StaleTraceError):  # a damaged entry is ignored
-            return _restored(protocol, json.loads(stored))
-    scratch = None if options.cluster else options.scratch  # on a cluster, that folder is the members'
-    local = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
+            return _restored(protocol, json.loads(cached_entry))
+    scratch = None if options.cluster else options.scratch  # on a Ray cluster, the folder is for its hosts
+    probe_options = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
     if options.checkpoint or options.resume:
         # With a checkpoint, a memory limit only moves states to disk. So it must not end the probe either.
-        local = replace(local, memory_limit=None)
-    search = searched(protocol, symmetry, local, clock)
+        probe_options = replace(probe_options, memory_limit=None)
+    search = searched(protocol, symmetry, probe_options, clock)
     if search.exploration.stopped is not Stopped.MAX_STATES:
         return search
     with clock.phase("replaying", to_the_end=True):
-        settled = settled_by(search)
-    paths = {name: [trace.states[0], [step.number for step in trace.steps]] for name, trace in settled.items()}
+        settled_traces = settled_by(search)
+    paths = {name: [trace.states[0], [step.number for step in trace.steps]] for name, trace in settled_traces.items()}
     options.kept().store(_CACHE_KIND, key, json.dumps(paths).encode())
-    return Large(settled)
+    return Large(settled_traces)
 
 
 def interruption_of(found: Search | Large) -> Stopped | None:
-    """Ctrl-C or the time limit, if one of them ended the probe. No further work may start after either."""
+    """Return Ctrl-C or the time limit, if either ended the probe. No further work may start after these."""
     if isinstance(found, Large):
         return None
-    stopped = found.exploration.stopped
-    return stopped if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT) else None
+    stop_reason = found.exploration.stopped
+    return stop_reason if stop_reason in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT) else None
 
 
 def settled_by(found: Search | Large) -> Mapping[str, Trace]:
-    """The violations and witnesses that a probe has found, by name."""
+    """Return the traces to the violations and witnesses that a probe has found, by name."""
     if isinstance(found, Large):
         return found.settled
     traces = map(found.trace_to, (*found.protocol.invariants, *found.protocol.witnesses))
@@ -79,10 +81,12 @@ def settled_by(found: Search | Large) -> Mapping[str, Trace]:
 
 def _restored(protocol: Protocol, paths: Mapping[str, list[list[int]]]) -> Large:
     """Rebuild a cached result. Each trace is replayed and confirmed, so the cache is not trusted for them."""
-    named = {each.name: each for each in (*protocol.invariants, *protocol.witnesses)}
+    predicates = {predicate.name: predicate for predicate in (*protocol.invariants, *protocol.witnesses)}
     return Large(
         {
-            name: confirmed(replay(protocol, named[name], tuple(start), [protocol.steps[at] for at in steps]))
+            name: confirmed(
+                replay(protocol, predicates[name], tuple(start), [protocol.steps[number] for number in steps])
+            )
             for name, (start, steps) in paths.items()
         }
     )

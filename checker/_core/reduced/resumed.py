@@ -1,7 +1,11 @@
-"""Gives a resumed search the reductions that it began with, and proves them again.
+"""Chooses and proves the state-space reductions for a search, which may be resuming from a checkpoint.
 
-The stored states make sense only under those, and this release might choose others. The checkpoint lists the ones
-that were `used`, each as its kind and name. If an older one lacks that list, `used` is None.
+A model declares reductions, and those that can be proved are used. They include normalisers, which map a state to an
+equivalent state, and late steps, which a partial-order reduction skips.
+
+A checkpoint's states make sense only under the reductions that its search began with, and this release might choose
+others. So a resumed search reads their list from the checkpoint, and proves them again. `search.py` and `unbounded.py`
+call this.
 """
 
 from __future__ import annotations
@@ -25,23 +29,34 @@ def reduced_as_begun(
     settled: Collection[str],
     unbounded: Collection[str] = (),
 ) -> Reduced:
-    """Reduce the protocol as `reduce_protocol` does. With `options.resume`, use the checkpoint's reductions."""
+    """Return the reduced protocol with its certificate. With `options.resume`, use the checkpoint's reductions.
 
-    def reduced_by(declared: Declared) -> Reduced:
-        declaring = replace(protocol, reductions=lambda: declared)
-        return reduce_protocol(declaring, symmetry, settled=settled, unbounded=unbounded, cache=options.kept())
+    `settled` names the predicates that already have a trace, which reductions need not preserve. `unbounded` names the
+    bounds, such as epochs, for which the search is to cover every value.
+    """
 
-    declared = protocol.reductions() if protocol.reductions else Declared()
+    def prove_and_apply(declarations: Declared) -> Reduced:
+        declaring_protocol = replace(protocol, reductions=lambda: declarations)
+        return reduce_protocol(declaring_protocol, symmetry, settled=settled, unbounded=unbounded, cache=options.kept())
+
+    declarations = protocol.reductions() if protocol.reductions else Declared()
     if options.resume is None:
-        return reduced_by(declared)
-    is_revised, used = begun_with(options.resume)
-    if declared._unrevised and not is_revised:  # the model's declarations have changed since the search began
-        declared = declared._unrevised()
-    reduced = reduced_by(declared)
-    proved = [f"{each.kind} {each.name}" for each in reduced.certificate.results if each.is_used]
-    if used is None or used == proved:
+        return prove_and_apply(declarations)
+    is_revised, recorded_names = begun_with(options.resume)
+    # If a release has revised the model's declarations since the search began, go back to the earlier declarations.
+    if declarations._unrevised and not is_revised:
+        declarations = declarations._unrevised()
+    reduced = prove_and_apply(declarations)
+    proved_names = [
+        f"{reduction.kind} {reduction.name}" for reduction in reduced.certificate.results if reduction.is_used
+    ]
+    # older checkpoints have no list
+    if recorded_names is None or recorded_names == proved_names:
         return reduced
-    # Another solver may decide more, or blame another normaliser for the same refutation. So declare only the used.
-    normalisers = tuple(each for each in declared.normalisers if f"normaliser {each.name}" in used)
-    late = declared.late if f"late steps {LATE_STEPS}" in used else {}
-    return reduced_by(replace(declared, late=late, normalisers=normalisers))
+    # Another solver may prove more, or blame another normaliser for the same failed proof. So declare only the
+    # reductions that the checkpoint records.
+    normalisers = tuple(
+        normaliser for normaliser in declarations.normalisers if f"normaliser {normaliser.name}" in recorded_names
+    )
+    late_steps = declarations.late if f"late steps {LATE_STEPS}" in recorded_names else {}
+    return prove_and_apply(replace(declarations, late=late_steps, normalisers=normalisers))

@@ -1,7 +1,10 @@
-"""Searches a reduced protocol, and presents the result as a search of the original.
+"""Searches a protocol with state-space reductions if that pays off, and presents the result as an ordinary search.
 
-Proving reductions takes time, so `best_search` begins with the *probe*, a short search without them. That finishes a
-small protocol. In a large one, what it has found is *settled*, and the reduced search looks only for the rest.
+`_decide/methods/searches.py` calls `best_search`. Reductions, such as partial-order reduction, must be proved for each
+protocol, which takes time. So a short search without them, the probe, runs first, and finishes a small protocol.
+
+In a large protocol, the probe may still find traces to violated invariants and to witnesses (conditions that some run
+should reach). These predicates are then settled, and the reduced search looks only for the rest.
 """
 
 from __future__ import annotations
@@ -31,23 +34,23 @@ PROVING: Final = "proving reductions"
 
 @dataclass(frozen=True, slots=True)
 class ReducedSearch(Search):
-    """A search that stored the states of `reduced`. Every trace is replayed on `protocol`, which is the original."""
+    """A search that stored the states of `reduced`. Every trace is replayed on the unreduced `protocol`."""
 
     reduced: Reduced
     settled: Mapping[str, Trace]
 
     def trace_to(self, predicate: Predicate) -> Trace | None:
-        """A shortest trace to a violation or a witness: the probe's, or else this search's, if any."""
+        """Return a shortest trace to a violation or a witness, from the probe or else from this search, or None."""
         if predicate.name in self.settled:
             return self.settled[predicate.name]
         names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
-        hit = self.exploration.first[names.index(predicate.name)]
-        if hit is None:
+        first_hit = self.exploration.first[names.index(predicate.name)]
+        if first_hit is None:
             return None
-        return self._trace_at(predicate, hit.index)
+        return self._trace_at(predicate, first_hit.index)
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
-        """The trace to the stored state with this index. An unbounded search overrides it."""
+        """Return the replayed trace to the stored state with this index. An unbounded search overrides this."""
         return confirmed(self.trace_to_state(predicate, index))
 
 
@@ -75,46 +78,53 @@ def best_search(
     clock: Clock,
     cluster: ClusterProxy | None,
 ) -> Search:
-    """Search with reductions if the protocol has more than `options.reduce_above` states. Raises `CutShort`."""
+    """Search with reductions if the protocol has more than `options.reduce_above` states, and otherwise without.
 
-    def unreduced() -> Search:
+    Raise `CutShort` if a limit or Ctrl-C comes before the main search can begin.
+    """
+
+    def search_unreduced() -> Search:
         return searched(protocol, symmetry, options, clock, cluster)
 
     stays_small = options.max_states is not None and options.max_states <= options.reduce_above
     if not may_reduce(protocol, options):
-        return unreduced()
+        return search_unreduced()
     # A checkpoint that was begun without reductions must be resumed without them.
     needs_no_reductions = was_begun_as(protocol, options.resume) if options.resume else stays_small
     if needs_no_reductions:
-        return unreduced()
+        return search_unreduced()
     states_folder(options)  # refuses conflicting options before any work
     # A resumed search must arrive at the reductions it began with, whatever its limits are now.
     probe_options = replace(options, depth=None, fail_fast=False) if options.resume else options
-    probed = probe(protocol, symmetry, probe_options, clock)
-    if isinstance(probed, Search):
+    probe_result = probe(protocol, symmetry, probe_options, clock)
+    # it ended before its limit on states
+    if isinstance(probe_result, Search):
         if not (options.checkpoint or options.resume or cluster):
-            return probed
-        if stopped := interruption_of(probed):
+            return probe_result
+        if stop_reason := interruption_of(probe_result):
             with clock.phase("replaying", to_the_end=True):
-                raise CutShort(stopped, settled_by(probed))
+                raise CutShort(stop_reason, settled_by(probe_result))
         # The protocol is small, but the probe used neither the checkpoint nor the cluster, so search again.
-        del probed  # frees its memory
-        return unreduced()
-    if _ends_in_this_level(protocol, probed.settled, probe_options):
-        return unreduced()
+        del probe_result  # frees its memory
+        return search_unreduced()
+    if _ends_in_this_level(protocol, probe_result.settled, probe_options):
+        return search_unreduced()
     try:
         with clock.phase(PROVING):
-            reduced = reduced_as_begun(protocol, symmetry, options, probed.settled)
+            reduced = reduced_as_begun(protocol, symmetry, options, probe_result.settled)
         search = search_reduced(protocol, reduced, options, clock, cluster)
     except KeyboardInterrupt as interruption:
-        raise CutShort(reason_of(interruption), probed.settled) from interruption
+        raise CutShort(reason_of(interruption), probe_result.settled) from interruption
     return ReducedSearch(
-        protocol, search.packing, search.exploration, search.packed_representative, reduced, probed.settled
+        protocol, search.packing, search.exploration, search.packed_representative, reduced, probe_result.settled
     )
 
 
 def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
-    """Whether the probe has found all that the search is waiting for, so that reductions would not pay."""
+    """Return whether the probe has found all that the search is waiting for.
+
+    An unreduced search then only has to finish the probe's last level, so reductions would not pay.
+    """
     if options._until and options._until <= settled.keys():  # `_until` names the only predicates that are sought
         return True
     if protocol.invariants:
@@ -125,19 +135,19 @@ def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], option
 def search_reduced(
     original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: ClusterProxy | None
 ) -> Search:
-    """Search the reduced protocol.
+    """Search the reduced protocol, and stop where a search of the unreduced `original` would.
 
-    It stops where a search of the original would, and also when the window of an unbounded search is full.
+    A search for any number of epochs or crashes reuses a finite window of values, and also stops if that is full.
     """
     protocol = reduced.protocol
-    invariants = len(reduced.protocol.invariants)
-    # An unbounded search has `budgets`, and its last invariant says that the window is not full.
-    window_full = 1 << (invariants - 1) if reduced.budgets else 0
+    invariant_count = len(reduced.protocol.invariants)
+    # Only such a search has `budgets`. Its last invariant says that the window is not full.
+    window_full_mask = 1 << (invariant_count - 1) if reduced.budgets else 0
     # A mask has a bit for each invariant, and then one for each witness.
-    witnesses = ((1 << len(protocol.witnesses)) - 1) << invariants
+    witness_mask = ((1 << len(protocol.witnesses)) - 1) << invariant_count
     # The search ends once any predicate of `stop_mask` is met, or all of `enough`.
-    ends = Ends(
-        stop_mask=(1 << invariants) - 1 if options.fail_fast else window_full,
-        enough=0 if original.invariants else witnesses,
+    stop_masks = Ends(
+        stop_mask=(1 << invariant_count) - 1 if options.fail_fast else window_full_mask,
+        enough=0 if original.invariants else witness_mask,
     )
-    return searched(protocol, reduced.certificate, options, clock, cluster, ends)
+    return searched(protocol, reduced.certificate, options, clock, cluster, stop_masks)

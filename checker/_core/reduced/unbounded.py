@@ -1,13 +1,16 @@
-"""A search for any number of epochs or crashes.
+"""Searches a protocol for any number of epochs or crashes, with finitely many states.
 
-It runs in a *window*, which is the protocol at finite bounds. A reduction renames the epochs in each state, so that
-those no longer in use can be used again. If the window never fills, the search has covered every number.
+The search runs at finite bounds, called the window. A proved reduction renumbers the epochs in each state, so that
+numbers which are no longer in use become free again. For example, a state that mentions only epochs 0 and 2 may be
+stored with 0 and 1. If the window never fills, the search has covered every number. `_decide/methods/searches.py` calls
+this for a spec with unbounded bounds.
 
-`Reduced.budgets` has the proved *refunds*: the rewrites that give back the unused units of a bound. It is empty if
-they are not proved. A budget's `left` is how many units of its bound a state has left.
+`Reduced.budgets` describes each bound that is recycled in this way, and is empty if the proof failed. A budget's `left`
+is the expression for how many units of its bound a state has left.
 
-What the probe, a short search without reductions, has found is *settled*. A *query* is a condition that the user asks
-about without writing an invariant.
+A short search without reductions, the probe, runs first. The witnesses (conditions that some run should reach) that it
+finds are settled, so the main search need not look for them. A query is a condition that the user asks about without
+writing an invariant.
 """
 
 from __future__ import annotations
@@ -43,7 +46,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 if TYPE_CHECKING:
     from tidegauge.checker._core.explore.cluster.proxy import ClusterProxy
 
-#: States of the unreduced search for witnesses, and of the search that stands in when the window is not proved.
+#: The limits on states for the probe, and for the bounded search that runs if the recycling is not proved.
 _PROBE_STATES: Final = 100_000
 _UNPROVED_STATES: Final = 20_000_000
 
@@ -67,63 +70,65 @@ def unbounded_search(
             instead="Give a number, or leave out liveness properties, --coverage, --no-reductions and symmetry options",
         )
     # The reason, if one is known in advance, why this search can find a trace but never be complete.
-    obstacle = None
+    incomplete_reason = None
     if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
-        obstacle = _announced(Stopped.CUSTOM_CODE, spec, clock)
-    probed = _probed(protocol, symmetry, options, clock)
-    settled = _plain_witnesses(spec, probed)
+        incomplete_reason = _announced(Stopped.CUSTOM_CODE, spec, clock)
+    probe_traces = _probed(protocol, symmetry, options, clock)
+    settled = _plain_witnesses(spec, probe_traces)
     # Further proofs wait if a counterexample is likely, or if they could use up a limit before one is found.
     is_limited = clock.deadline is not None or options.memory_limit is not None
-    is_hurried = options.fail_fast or is_limited or any(name in probed for name in protocol.invariant_names)
+    should_defer_proof = (
+        options.fail_fast or is_limited or any(name in probe_traces for name in protocol.invariant_names)
+    )
     try:
         with clock.phase(PROVING):
             reduced = reduced_as_begun(protocol, symmetry, options, settled, spec.unbounded)
-        is_proved = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
-        may_be_complete = not obstacle and reduced.budgets and (is_hurried or is_proved())
-        if not (obstacle or may_be_complete):
-            obstacle = _announced(Stopped.UNPROVED, spec, clock)
+        prove_wider_window = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
+        may_be_complete = not incomplete_reason and reduced.budgets and (should_defer_proof or prove_wider_window())
+        if not (incomplete_reason or may_be_complete):
+            incomplete_reason = _announced(Stopped.UNPROVED, spec, clock)
     except KeyboardInterrupt as interruption:
         raise LimitReached(reason_of(interruption), PROVING) from interruption
     if not reduced.budgets:
         options = replace(options, max_states=options.max_states or _UNPROVED_STATES)
     search = search_reduced(protocol, reduced, options, clock, cluster)
     # Even a search that ran to its end is complete only if all is proved, and the window never filled.
-    stopped = search.exploration.stopped
+    stop_reason = search.exploration.stopped
     if not reduced.budgets:
-        stopped = Stopped.UNPROVED if stopped in (None, Stopped.MAX_STATES) else stopped
+        stop_reason = Stopped.UNPROVED if stop_reason in (None, Stopped.MAX_STATES) else stop_reason
     elif search.exploration.first[len(reduced.protocol.invariants) - 1] is not None:  # the window's own invariant
-        stopped = Stopped.WINDOW_FULL
-    elif stopped is None:
+        stop_reason = Stopped.WINDOW_FULL
+    elif stop_reason is None:
         try:
-            if obstacle:
-                stopped = obstacle
-            elif is_hurried and not is_proved():
-                stopped = Stopped.UNPROVED
+            if incomplete_reason:
+                stop_reason = incomplete_reason
+            elif should_defer_proof and not prove_wider_window():
+                stop_reason = Stopped.UNPROVED
         except KeyboardInterrupt as interruption:
-            stopped = reason_of(interruption)
-    exploration = replace(search.exploration, stopped=stopped)
+            stop_reason = reason_of(interruption)
+    exploration = replace(search.exploration, stopped=stop_reason)
     return WindowSearch(protocol, search.packing, exploration, search.packed_representative, reduced, settled, spec)
 
 
 def settled_witnesses(
     spec: Spec, protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
 ) -> Mapping[str, Trace]:
-    """The witnesses that a short unreduced search of the window reaches."""
+    """Return traces to the witnesses that a short unreduced search of the window reaches."""
     return _plain_witnesses(spec, _probed(protocol, symmetry, options, clock))
 
 
 def _probed(
     protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
 ) -> Mapping[str, Trace]:
-    """The traces that a short unreduced search finds, by name. Raises `LimitReached` if it is interrupted."""
-    found = probe(protocol, symmetry, replace(options, reduce_above=_PROBE_STATES, fail_fast=False), clock)
-    if stopped := interruption_of(found):
-        raise LimitReached(stopped, "searching")
-    return settled_by(found)
+    """Return the traces that a short unreduced search finds, by name. Raise `LimitReached` if it is interrupted."""
+    probe_result = probe(protocol, symmetry, replace(options, reduce_above=_PROBE_STATES, fail_fast=False), clock)
+    if stop_reason := interruption_of(probe_result):
+        raise LimitReached(stop_reason, "searching")
+    return settled_by(probe_result)
 
 
 def _plain_witnesses(spec: Spec, probed: Mapping[str, Trace]) -> Mapping[str, Trace]:
-    """The traces to witnesses other than queries.
+    """Return the traces to witnesses other than queries.
 
     Violations and queries are left to the unbounded search, which may find a shorter trace.
     """
@@ -141,24 +146,25 @@ def _is_proved_beyond_window(
         return True
     try:
         with clock.phase("staging"):
-            wide = with_situations(spec._resized(proof_window(spec.protocol_source)).protocol())
+            # `with_situations` adds the witnesses that show whether the invariants were put to the test.
+            wide_protocol = with_situations(spec._resized(proof_window(spec.protocol_source)).protocol())
     except UsageError:  # its states are too large
         return False
-    report = symmetry_report(wide, options, clock)
+    report = symmetry_report(wide_protocol, options, clock)
     with clock.phase(PROVING):
         symmetry = report.certificate if report else None
-        again = reduced_as_begun(wide, symmetry, options, settled, spec.unbounded)
-    used = [each for each in reduced.certificate.results if each.is_used]
-    proved = [each for each in again.certificate.results if each.is_used]
-    return used == proved and reduced.certificate.group == again.certificate.group
+        wide_reduced = reduced_as_begun(wide_protocol, symmetry, options, settled, spec.unbounded)
+    used_reductions = [reduction for reduction in reduced.certificate.results if reduction.is_used]
+    wide_reductions = [reduction for reduction in wide_reduced.certificate.results if reduction.is_used]
+    return used_reductions == wide_reductions and reduced.certificate.group == wide_reduced.certificate.group
 
 
-def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
-    """Warn that the obstacle keeps this search from being complete, and return the obstacle."""
+def _announced(incomplete_reason: Stopped, spec: Spec, clock: Clock) -> Stopped:
+    """Warn that this search cannot be complete, and return the reason."""
     impossible = "end in `holds`" if spec.invariants else "show that a state is unreachable"
-    message = f"{spec.name}: this search can find a trace but cannot {impossible}: {obstacle.text}."
+    message = f"{spec.name}: this search can find a trace but cannot {impossible}: {incomplete_reason.text}."
     warn_cannot_hold(clock.observer, f"{message} {proof_advice(spec, spec.invariants)}".rstrip())
-    return obstacle
+    return incomplete_reason
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,29 +178,32 @@ class WindowSearch(ReducedSearch):
 
         Returns None for a violation that exists only because of the window's size. Such a search is never complete.
         """
-        start, steps, used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
+        start, steps, units_used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
         # In these cases the window's size may matter, so the run must also exist at bounds above it.
         if not self.reduced.budgets or self.spec.code or self.spec.queries:
             window = self.spec.all_bounds()
-            larger = {name: max(window[name], used.get(name, 0)) + 1 for name in self.spec.unbounded}
-            return self._replayed(predicate.name, start, steps, larger)
+            larger_bounds = {name: max(window[name], units_used.get(name, 0)) + 1 for name in self.spec.unbounded}
+            return self._replayed(predicate.name, start, steps, larger_bounds)
         for spare in (0, 1):  # some invariants apply only while another election is possible
-            bounds = {name: max(1, units + spare) for name, units in used.items()}
+            bounds = {name: max(1, units + spare) for name, units in units_used.items()}
             if trace := self._replayed(predicate.name, start, steps, bounds):
                 return trace
         raise InternalError(f"the unbounded search meets {predicate.name}, and the evaluator finds no such run")
 
     def _replayed(self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]) -> Trace | None:
-        """Replay the steps at these bounds, with any values of renamed parameters that violate or reach the goal."""
-        with sized_for_proofs():  # a replay packs no states
+        """Replay the steps at these bounds, and return the trace if it violates or reaches the predicate `name`.
+
+        The stored steps have renumbered arguments, such as epochs, so every value is tried for those.
+        """
+        with sized_for_proofs():  # allows larger states, since a replay does not pack them
             protocol = with_situations(self.spec._resized(bounds).protocol())
-        first = protocol.initial[start]
-        renamed = {each.parameter for each in self.reduced.budgets}
+        initial_state = protocol.initial[start]
+        renumbered_parameters = {budget.parameter for budget in self.reduced.budgets}
         for goal in (*protocol.invariants, *protocol.witnesses):
             if goal.name != name:
                 continue
-            for run in _runs_like(protocol, first, steps, renamed):
-                trace = completed(replay(protocol, goal, first, run))
+            for run in _runs_like(protocol, initial_state, steps, renumbered_parameters):
+                trace = completed(replay(protocol, goal, initial_state, run))
                 # An invariant must be false at the end, and a witness true.
                 if trace.is_counterexample != trace.is_of_witness:
                     return replace(trace, bounds=tuple(bounds.items()))
@@ -207,27 +216,34 @@ class WindowSearch(ReducedSearch):
         """
         protocol = self.reduced.protocol
         budgets = self.reduced.budgets
-        start = [self.representative(each) for each in protocol.initial].index(path[0])
+        start = [self.representative(initial_state) for initial_state in protocol.initial].index(path[0])
         state = protocol.initial[start]
         steps = []
-        used = {each.bound: each.left.high - evaluate(each.left, state) for each in budgets}
-        for stored in path[1:]:
+        units_used = {budget.bound: budget.left.high - evaluate(budget.left, state) for budget in budgets}
+        for stored_state in path[1:]:
             for rewrite in protocol.rewrites:
                 if enabled(rewrite, state):
                     state = apply(protocol, rewrite, state)
-            taken = next((each for each in successors(protocol, state) if self.representative(each[1]) == stored), None)
-            if taken is None:
+            transition = next(
+                (
+                    step_and_state
+                    for step_and_state in successors(protocol, state)
+                    if self.representative(step_and_state[1]) == stored_state
+                ),
+                None,
+            )
+            if transition is None:
                 raise InternalError("the search took a step that the evaluator does not know")
-            step, after = taken
-            for each in budgets:
-                used[each.bound] += evaluate(each.left, state) - evaluate(each.left, after)
+            step, successor = transition
+            for budget in budgets:
+                units_used[budget.bound] += evaluate(budget.left, state) - evaluate(budget.left, successor)
             steps.append(step)
-            state = after
-        return start, steps, used
+            state = successor
+        return start, steps, units_used
 
 
 def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], renamed: set[str]) -> Iterator[list[Step]]:
-    """Runs that differ from the pattern only in the `renamed` parameters, highest values first."""
+    """Yield the runs that differ from the pattern only in the `renamed` parameters, with the highest values first."""
     if not pattern:
         yield []
         return
@@ -240,7 +256,7 @@ def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], rename
             choices.append([code])
     for arguments in product(*choices):
         number = protocol.step_numbers.get((action.name, arguments))
-        if number is None:  # staging has found that it is never enabled
+        if number is None:  # the step was dropped because it is never enabled
             continue
         step = protocol.steps[number]
         if enabled(step, state):

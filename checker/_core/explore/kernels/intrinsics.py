@@ -1,10 +1,10 @@
-"""Processor operations that the kernels need and Python lacks.
+"""Processor operations for kernels, the search's inner loops that are translated from Python to machine code.
 
-They are access to memory, calls of compiled functions, prefetching, a comparison of a whole line of slots, and locks.
-An array is passed as its address, which is an int64.
+These intrinsics provide what Python lacks: access to memory, calls of a protocol's compiled functions, prefetching, a
+SIMD comparison for the hash table, and locks. An array is passed as its address, which is an int64.
 
 A function with `@as_intrinsic` runs while a kernel is translated, and emits LLVM instructions with its `builder`. The
-kernel leaves that argument out: it writes `read(words, i)` for `words[i]`.
+kernel leaves that argument out, so it writes `read(words, i)` for `words[i]`.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ def _pointer(builder: Any, array: Any, index: Any, kind: ir.Type) -> Any:
 
 def memory(bits: int, sign: str = "uint") -> tuple[Any, Any]:
     """Return the intrinsics that read and write an item of an array of numbers with this many bits."""
-    kind = ir.IntType(bits)
+    item_type = ir.IntType(bits)
 
     @as_intrinsic(signed=sign == "int")
     def read(builder: Any, array: Any, index: Any) -> Any:
-        return builder.load(_pointer(builder, array, index, kind))
+        return builder.load(_pointer(builder, array, index, item_type))
 
     @as_intrinsic()
     def write(builder: Any, array: Any, index: Any, value: Any) -> Any:
-        builder.store(builder.trunc(value, kind), _pointer(builder, array, index, kind))
+        builder.store(builder.trunc(value, item_type), _pointer(builder, array, index, item_type))
 
     return read, write
 
@@ -42,34 +42,34 @@ read_32, write_32 = memory(32)
 read_16, write_16 = memory(16)
 
 
-def _call(builder: Any, result: ir.Type, function: Any, *pointers: Any) -> Any:
+def _call(builder: Any, return_type: ir.Type, function: Any, *pointers: Any) -> Any:
     """Emit a call of the C function at an address."""
-    kind = ir.FunctionType(result, [pointer.type for pointer in pointers])
-    return builder.call(builder.inttoptr(function, kind.as_pointer()), pointers)
+    function_type = ir.FunctionType(return_type, [pointer.type for pointer in pointers])
+    return builder.call(builder.inttoptr(function, function_type.as_pointer()), pointers)
 
 
 @as_intrinsic(signed=True)
 def call_expand(builder: Any, expand: Any, state: Any, successors: Any, steps: Any) -> Any:
-    """Call the protocol's `expand`, and return the number of successors. That is negative for a faulty step."""
+    """Write a state's successors and return their number, which is negative if a step assigns outside a domain."""
     return _call(builder, _WORD, expand, state, successors, steps)
 
 
 @as_intrinsic()
 def call_violated(builder: Any, violated: Any, words: Any, start: Any) -> Any:
-    """Call `violated` on the state that begins at index `start` of the words."""
+    """Return the mask of the violated invariants and reached conditions for the state at index `start` of the words."""
     return _call(builder, _WORD, violated, _pointer(builder, words, start, _WORD))
 
 
 @as_intrinsic()
 def call_canonical(builder: Any, canonical: Any, words: Any, start: Any) -> Any:
-    """Call `canonical`, in place, on the state that begins at index `start` of the words."""
+    """Replace the state at index `start` of the words by its representative under symmetry."""
     state = _pointer(builder, words, start, _WORD)
     _call(builder, ir.VoidType(), canonical, state, state)
 
 
 @as_intrinsic()
 def call_many(builder: Any, canonical_many: Any, words: Any, count: Any) -> Any:
-    """Call `canonical_many` on the first `count` states."""
+    """Replace each of the first `count` states by its representative under symmetry."""
     _call(builder, ir.VoidType(), canonical_many, words, count)
 
 
@@ -78,13 +78,13 @@ def _prefetching(to_write: int) -> Any:
 
     @as_intrinsic()
     def prefetch(builder: Any, words: Any, index: Any) -> None:
-        byte = ir.IntType(8).as_pointer()
-        number = ir.IntType(32)
-        kind = ir.FunctionType(ir.VoidType(), [byte, number, number, number])
-        ask = builder.module.declare_intrinsic("llvm.prefetch", [byte], kind)
-        address = builder.bitcast(_pointer(builder, words, index, _WORD), byte)
+        byte_pointer = ir.IntType(8).as_pointer()
+        int32 = ir.IntType(32)
+        function_type = ir.FunctionType(ir.VoidType(), [byte_pointer, int32, int32, int32])
+        llvm_prefetch = builder.module.declare_intrinsic("llvm.prefetch", [byte_pointer], function_type)
+        address = builder.bitcast(_pointer(builder, words, index, _WORD), byte_pointer)
         # LLVM's last two arguments: keep it in all levels of cache (3), and it is data, not code (1).
-        builder.call(ask, [address, number(to_write), number(3), number(1)])
+        builder.call(llvm_prefetch, [address, int32(to_write), int32(3), int32(1)])
 
     return prefetch
 
@@ -95,28 +95,28 @@ prefetch_to_write = _prefetching(1)
 
 @as_intrinsic()
 def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
-    """Compare a line of slots with a hash: bits 0 to 7 mark which have its tag, bits 8 to 15 which are empty.
+    """Compare a hash with the eight slots of the hash table that share a cache line.
 
-    A *line* is eight slots of the hash table. A slot is 0 if it is empty, and its upper half, the *tag*, is otherwise
-    that of a state's hash.
+    An empty slot is 0. Any other slot has a tag, the upper half of its state's hash. In the result, bits 0 to 7 mark
+    the slots with this hash's tag, and bits 8 to 15 mark the empty slots.
     """
     vector = ir.VectorType(_WORD, 8)
-    number = ir.IntType(32)
-    loaded = builder.load(_pointer(builder, slots, line, vector), align=64)
+    int32 = ir.IntType(32)
+    line_slots = builder.load(_pointer(builder, slots, line, vector), align=64)
     # Copy the hash to all eight lanes.
-    first = builder.insert_element(vector(ir.Undefined), hashed, number(0))
-    hashes = builder.shuffle_vector(first, vector(ir.Undefined), ir.VectorType(number, 8)([0] * 8))
-    empty = builder.icmp_unsigned("==", loaded, vector([0] * 8))
+    first_lane = builder.insert_element(vector(ir.Undefined), hashed, int32(0))
+    hashes = builder.shuffle_vector(first_lane, vector(ir.Undefined), ir.VectorType(int32, 8)([0] * 8))
+    is_empty = builder.icmp_unsigned("==", line_slots, vector([0] * 8))
     # The tag is the upper half, so two tags are equal if the XOR has bits only in the lower half.
-    same_tag = builder.icmp_unsigned("<", builder.xor(loaded, hashes), vector([2**32] * 8))
-    tagged = builder.and_(same_tag, builder.not_(empty))
-    bits = [builder.zext(builder.bitcast(flags, ir.IntType(8)), _WORD) for flags in (tagged, empty)]
+    same_tag = builder.icmp_unsigned("<", builder.xor(line_slots, hashes), vector([2**32] * 8))
+    is_match = builder.and_(same_tag, builder.not_(is_empty))
+    bits = [builder.zext(builder.bitcast(flags, ir.IntType(8)), _WORD) for flags in (is_match, is_empty)]
     return builder.or_(bits[0], builder.shl(bits[1], _WORD(8)))
 
 
 @as_intrinsic()
 def lowest(builder: Any, bits: Any) -> Any:
-    """The index of the lowest bit that is set."""
+    """Return the index of the lowest bit that is set."""
     return builder.cttz(bits, ir.IntType(1)(1))
 
 
@@ -128,15 +128,17 @@ def lock(builder: Any, word: Any) -> None:
     cache line need not move between processors.
     """
     pointer = builder.inttoptr(word, _WORD.as_pointer())
-    again, free, held = (builder.function.append_basic_block(name) for name in ("again", "free", "held"))
-    builder.branch(again)
-    builder.position_at_end(again)
-    taken = builder.load_atomic(pointer, "monotonic", 8)
-    builder.cbranch(builder.icmp_unsigned("==", taken, _WORD(0)), free, again)
-    builder.position_at_end(free)
+    spin_block, acquire_block, held_block = (
+        builder.function.append_basic_block(name) for name in ("again", "free", "held")
+    )
+    builder.branch(spin_block)
+    builder.position_at_end(spin_block)
+    lock_value = builder.load_atomic(pointer, "monotonic", 8)
+    builder.cbranch(builder.icmp_unsigned("==", lock_value, _WORD(0)), acquire_block, spin_block)
+    builder.position_at_end(acquire_block)
     exchanged = builder.cmpxchg(pointer, _WORD(0), _WORD(1), "acquire", "monotonic")
-    builder.cbranch(builder.extract_value(exchanged, 1), held, again)
-    builder.position_at_end(held)
+    builder.cbranch(builder.extract_value(exchanged, 1), held_block, spin_block)
+    builder.position_at_end(held_block)
 
 
 @as_intrinsic()

@@ -1,37 +1,33 @@
-"""The inner loops of the search, which must be fast.
+"""The inner loop of single-threaded breadth-first search, and the hash table that all compiled breadth-first searches
+use.
 
-The kernels know nothing of levels, limits or memory. They fill arrays that `visited.py` owns, and return when the
-caller has to act. `arrays.py` describes their arguments `functions`, `table`, `rows`, `batch` and `tally`.
-The tally's registers have the number of stored states (`COUNT`), the next row to expand (`CURSOR`), the mask of the
-predicates not yet met (`UNSEEN`) and the step that left a domain (`FAULTY`).
+This code never runs as Python. `compile/translator` turns each `@kernel` into machine code, and inlines each `@part`.
+An array is an address, so `read(a, i)` is `a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1. A `width` is a tuple with
+an item for each word of a state, so that `len(width)` is a constant of the compiled code.
 
-`advance` is the whole search. It repeats these for one batch of successors after another:
+`core/visited.py` owns the arrays, and deals with memory whenever `advance` returns. `rows` has the stored states, and
+`functions` the protocol's compiled code. `tally.registers` has the number of states (`COUNT`), the next row to expand
+(`CURSOR`), the mask of the predicates not yet violated or reached (`UNSEEN`), and the step that assigned a value
+outside its domain (`FAULTY`). `advance` repeats these for one `batch` of successors after another:
 
-    fill         expand the next stored states
-    _generate    canonicalise and hash the successors, and drop the recent ones
-    _settle      look the others up, store the new ones, and test the predicates on those
+    fill_batch           expand the next stored states
+    _select_candidates   apply symmetry to the successors, hash them, and drop those that were seen a moment ago
+    _store_batch         look the others up, store the new states, and test the predicates on them
 
-This is Python only in form: `compile/translator` turns each `@kernel` into machine code, and inlines each `@part`. An
-array is an address, which `read` and `write` index. `EMPTY` and `ONE` are the unsigned 0 and 1. A `width` is a tuple
-with an item for each word of a state, so that `len(width)` is a constant of the compiled code.
-
-*The table.* A state's hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
+A slot of the hash table has a tag, the upper half of the state's 64-bit hash, beside the state's row:
 
     slot   63 ........ 32 | 31 ........ 0
-              tag           index + 1          a slot of 0 is empty
+              tag           row + 1          a slot of 0 is empty
 
-Eight slots are a *line* of 64 bytes, which memory delivers at once, and one vector instruction compares. The first bits
-of the tag give the home line, and a full line overflows into the next. So a slot alone determines where it belongs, and
-doubling the table is one sweep that reads no state and that threads can share. The other bits of the tag tell nearly
-all different states apart. An equal tag proves nothing, so then the whole states are compared.
+Eight slots fill a cache line, and one SIMD instruction compares them all. The first bits of the tag select the home
+line, and a full line overflows into the next. So a slot alone determines where it belongs, and doubling the table is
+one sweep that reads no state and that threads can share. The other bits of the tag tell nearly all different states
+apart. An equal tag proves nothing, so then the whole states are compared.
 
-*Latency.* A lookup mostly waits for memory: for a line of slots, and then for a state's words if the tag is there. Two
-things reduce that, and neither changes what is found:
-
-- Most duplicates were generated a moment ago, because independent steps can be taken in either order. A small cache
-  of *recent* states, which stays in the processor's cache, recognises them. Only the others become *candidates*.
-- Candidates are looked up in batches. `_generate` prefetches all their lines, and `prefetch_rows` all the states that
-  those point to. Only then does `_keep_unknown` compare, and `find_state` look up the rest, in generation order.
+A lookup mostly waits for memory, first for a line and then for a state's words. Two things reduce the wait without
+changing what is found. Most duplicates were generated a moment ago, because independent steps can be taken in either
+order, so a small cache of recent states recognises them. The remaining candidates have all their lines and rows
+prefetched before any is compared.
 
 Where the processor could not predict a comparison, the code computes both outcomes instead of branching.
 """
@@ -80,14 +76,15 @@ EMPTY: Final = np.uint64(0)
 ONE: Final = np.uint64(1)
 HALF: Final = np.uint64(32)  # the bits in half a word
 INDEX: Final = np.uint64(2**32 - 1)  # the mask of the lower half
-_SLOTS: Final = np.uint64(8)  # in a line, and so also the bits in each half of the result of `compare`
+_SLOTS: Final = np.uint64(8)  # and so also the bits in each half of the result of `compare`
 _ROWS_AT_ONCE: Final = np.uint64(8)  # rows checked by `violated_by_any`
 _BYTE_MASK: Final = np.uint64(2**8 - 1)
 _LAST_SLOT: Final = np.uint64(2**7)  # its bit in the result of `compare`
-_RECENT: Final = np.uint64(64 - RECENT_BITS)  # the shift from a hash to its entry among the recent states
-NONE: Final = np.int64(0)  # in place of `AHEAD`, if the home lines are already prefetched
-AHEAD: Final = np.int64(32)  # states ahead of the one that is looked up or entered, whose home line is prefetched
-SOON: Final = np.uint64(24)  # words ahead in buckets and the frontier: another thread may have had that memory last
+_RECENT: Final = np.uint64(64 - RECENT_BITS)  # from a hash to its entry among the recent states
+NONE: Final = np.int64(0)  # if the home lines are already prefetched
+AHEAD: Final = np.int64(32)  # how many states in advance a home line is prefetched
+# How far ahead to prefetch in buckets and the frontier, since another thread may have had that memory last.
+SOON: Final = np.uint64(24)
 # Odd numbers without a pattern: the fractions of the golden ratio, of the square root of 3 and of the square root of 5.
 _SEED: Final = np.uint64(0x9E3779B97F4A7C15)
 _MIX: Final = np.uint64(0xBB67AE8584CAA73B)
@@ -96,11 +93,11 @@ _LAST: Final = np.uint64(0x3C6EF372FE94F82B)
 
 @part
 def _after(table: Any, line: Any) -> Any:
-    """The line into which a full one overflows."""
+    """Return the line into which a full line overflows."""
     return (line + ONE) & table.last
 
 
-# States, each `width` words from a start on
+# States, each given as an array of words and the index of its first word
 
 
 @part
@@ -114,24 +111,22 @@ def hash_of(words: Any, start: Any, width: Any) -> Any:
 
 
 @part
-def are_equal(some: Any, start: Any, others: Any, other_start: Any, width: Any) -> Any:
-    """Whether two states are the same, word for word."""
+def are_equal(words: Any, start: Any, others: Any, other_start: Any, width: Any) -> Any:
     difference = EMPTY
     for word in range(len(width)):
-        difference |= read(some, start + np.uint64(word)) ^ read(others, other_start + np.uint64(word))
+        difference |= read(words, start + np.uint64(word)) ^ read(others, other_start + np.uint64(word))
     return difference == EMPTY
 
 
 @part
 def copy_state(words: Any, source: Any, others: Any, target: Any, width: Any) -> None:
-    """Copy the state at index `source` of `words` to index `target` of `others`."""
+    """Copy the state at index `source` of `words` to index `target` of `target_words`."""
     for word in range(len(width)):
         write(others, target + np.uint64(word), read(words, source + np.uint64(word)))
 
 
 @part
 def ask_for_home(table: Any, hashed: Any) -> None:
-    """Prefetch the home line of a hash, to be read soon."""
     prefetch(table.slots, (hashed >> table.shift) * _SLOTS)
 
 
@@ -145,13 +140,13 @@ def seen_recently(batch: Any, hashed: Any, start: Any, width: Any) -> Any:
     The first bits of the hash choose an entry, which holds the hash and all words except the last. If those are equal
     then so is the last word, because each step of the hash is invertible.
     """
-    place = (hashed >> _RECENT) * np.uint64(len(width))
-    difference = read(batch.recent, place) ^ hashed
-    write(batch.recent, place, hashed)
+    entry = (hashed >> _RECENT) * np.uint64(len(width))
+    difference = read(batch.recent, entry) ^ hashed
+    write(batch.recent, entry, hashed)
     for word in range(len(width) - 1):
         value = read(batch.words, start + np.uint64(word))
-        difference |= read(batch.recent, place + np.uint64(word + 1)) ^ value
-        write(batch.recent, place + np.uint64(word + 1), value)
+        difference |= read(batch.recent, entry + np.uint64(word + 1)) ^ value
+        write(batch.recent, entry + np.uint64(word + 1), value)
     return difference == EMPTY
 
 
@@ -168,49 +163,49 @@ def canonicalise(functions: Any, batch: Any, count: Any) -> None:
 
 @part
 def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
-    """Turn successors into candidates, and return their number.
+    """Compact the batch to the successors that were not seen recently, and return their number.
 
-    Each is canonicalised and hashed, and its home line is prefetched. A recent one is overwritten by the next.
+    Each is canonicalised and hashed, and its home line is prefetched. `batch.places` gets its original index.
     """
     width = functions.width
-    words = np.uint64(len(functions.width))
-    candidates = EMPTY
+    word_count = np.uint64(len(functions.width))
+    candidate_count = EMPTY
     canonicalise(functions, batch, count)
     for i in range(count):
-        target = candidates * words
-        copy_state(batch.words, np.uint64(i) * words, batch.words, target, width)
+        target = candidate_count * word_count
+        copy_state(batch.words, np.uint64(i) * word_count, batch.words, target, width)
         hashed = hash_of(batch.words, target, width)
-        write(batch.hashes, candidates, hashed)
-        write(batch.places, candidates, i)
+        write(batch.hashes, candidate_count, hashed)
+        write(batch.places, candidate_count, i)
         ask_for_home(table, hashed)
         # Adds 1 unless it is recent, without a branch.
-        candidates += ONE - np.uint64(seen_recently(batch, hashed, target, width))
-    return np.int64(candidates)
+        candidate_count += ONE - np.uint64(seen_recently(batch, hashed, target, width))
+    return np.int64(candidate_count)
 
 
 @part
 def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: Any, most: Any) -> Any:
-    """Append the successors of the states from `first` on to the `count` in the batch, until there are at least `most`.
+    """Append the successors of the states from `first` on to the `count` in the batch, until it reaches `batch_size`.
 
-    Without `expand`, each state is its own successor. Returns the new count, the next state to expand, and the faulty
-    step in that state or -1.
+    Without `expand`, each state is its own successor. Return the new count, the next state to expand, and the step that
+    leaves a domain in that state, or -1.
     """
     width = functions.width
-    generated = 1
+    successor_count = 1
     while first < end and count < most:
         # These are addresses: a word has 8 bytes, and the number of a step 2.
         state = states + first * len(width) * 8
-        place = batch.words + count * len(width) * 8
+        target = batch.words + count * len(width) * 8
         prefetch(state, SOON)
         if functions.expand == 0:
-            copy_state(state, EMPTY, place, EMPTY, width)
+            copy_state(state, EMPTY, target, EMPTY, width)
         else:
-            generated = call_expand(functions.expand, state, place, batch.steps + count * 2)
-        if generated < 0:
-            return count, first, -generated - 1
-        for i in range(generated):
+            successor_count = call_expand(functions.expand, state, target, batch.steps + count * 2)
+        if successor_count < 0:
+            return count, first, -successor_count - 1
+        for i in range(successor_count):
             write_32(batch.parents, count + i, first)
-        count += generated
+        count += successor_count
         first += 1
     return count, first, -1
 
@@ -243,78 +238,78 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
             ask_for_home(table, read(batch.hashes, min(i + ahead, size - 1)))
         hashed = read(batch.hashes, i)
         line = hashed >> table.shift
-        found = compare(table.slots, line, hashed)
-        tags = found & _BYTE_MASK
-        tagged = np.uint64(tags != EMPTY)
+        # Bits 0 to 7 mark the slots with this tag, and bits 8 to 15 the empty slots.
+        match_bits = compare(table.slots, line, hashed)
+        tag_bits = match_bits & _BYTE_MASK
+        has_tag = np.uint64(tag_bits != EMPTY)
         # The first slot with the tag, or the last slot if there is none.
-        slot = read(table.slots, line * _SLOTS + lowest(tags | _LAST_SLOT))
-        # A slot has its row plus one. `EMPTY - tagged` is all ones if the tag was found, and otherwise zero.
-        row = (slot & INDEX & (EMPTY - tagged)) - tagged
-        line = (line + np.uint64(found == EMPTY)) & table.last  # neither the tag nor an empty slot: the next line
+        slot = read(table.slots, line * _SLOTS + lowest(tag_bits | _LAST_SLOT))
+        # A slot has its row plus one. `EMPTY - has_tag` is all ones if the tag was found, and otherwise zero.
+        row = (slot & INDEX & (EMPTY - has_tag)) - has_tag
+        line = (line + np.uint64(match_bits == EMPTY)) & table.last  # a full line without the tag overflows
         prefetch(table.slots, line * _SLOTS)  # to read it now would wait for memory
         write(batch.lines, i, line)
         write(batch.rows, i, row)
-        write(batch.tagged, i, tagged)
+        write(batch.tagged, i, has_tag)
         prefetch(rows.words, row * np.uint64(len(width)))
         prefetch(rows.words, (row + ONE) * np.uint64(len(width)) - ONE)  # a row may span two lines
 
 
 @part
 def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
-    """List in `fresh` the candidates that differ from the rows found for them, and return their number."""
-    words = np.uint64(len(width))
-    fresh = EMPTY
+    """List in `batch.fresh` the candidates that differ from their prefetched rows, and return their number."""
+    word_count = np.uint64(len(width))
+    unmatched_count = EMPTY
     for i in range(size):
         candidate = np.uint64(i)
-        same = are_equal(rows.words, read(batch.rows, i) * words, batch.words, candidate * words, width)
-        write(batch.fresh, fresh, candidate)
+        is_equal = are_equal(rows.words, read(batch.rows, i) * word_count, batch.words, candidate * word_count, width)
+        write(batch.fresh, unmatched_count, candidate)
         # Adds 1 unless its row has both its tag and its words, without a branch.
-        fresh += ONE - (read(batch.tagged, i) & np.uint64(same))
-    return np.int64(fresh)
+        unmatched_count += ONE - (read(batch.tagged, i) & np.uint64(is_equal))
+    return np.int64(unmatched_count)
 
 
 @part
 def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
-    """The slot that holds a candidate, or the empty slot where it belongs."""
+    """Return the index of the slot that holds a candidate, or of the empty slot where it belongs."""
     line = read(batch.lines, candidate)
     hashed = read(batch.hashes, candidate)
-    words = np.uint64(len(width))
+    word_count = np.uint64(len(width))
     while True:
-        found = compare(table.slots, line, hashed)
-        tagged = found & _BYTE_MASK
-        while tagged != EMPTY:
-            place = line * _SLOTS + lowest(tagged)
-            row = (read(table.slots, place) & INDEX) - ONE
-            if are_equal(rows.words, row * words, batch.words, candidate * words, width):
-                return place
-            tagged &= tagged - ONE  # clears the lowest bit
-        if (found >> _SLOTS) != EMPTY:  # the line has an empty slot
-            return line * _SLOTS + lowest(found >> _SLOTS)
+        match_bits = compare(table.slots, line, hashed)
+        tag_bits = match_bits & _BYTE_MASK
+        while tag_bits != EMPTY:
+            slot_index = line * _SLOTS + lowest(tag_bits)
+            row = (read(table.slots, slot_index) & INDEX) - ONE
+            if are_equal(rows.words, row * word_count, batch.words, candidate * word_count, width):
+                return slot_index
+            tag_bits &= tag_bits - ONE  # clears the lowest bit
+        if (match_bits >> _SLOTS) != EMPTY:  # the line has an empty slot
+            return line * _SLOTS + lowest(match_bits >> _SLOTS)
         line = _after(table, line)
 
 
 @part
 def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any, tally: Any) -> Any:
-    """Store the new ones of the first `size` candidates, in order, and list them in `fresh`.
+    """Store those of the first `size` candidates that are new, in order, and list them in `batch.fresh`.
 
-    Returns the candidate for which no row is left, or -1. The table must have more than `size` empty slots. For
-    `ahead`, see `prefetch_rows`.
+    Return the candidate for which no row is left, or -1. The table must have more than `size` empty slots.
     """
     prefetch_rows(table, rows, batch, size, width, ahead)
-    words = np.uint64(len(width))
+    word_count = np.uint64(len(width))
     count = read(tally.registers, COUNT)
-    first = count
+    first_new_row = count
     for i in range(_keep_unknown(rows, batch, size, width)):
         candidate = read(batch.fresh, i)
-        place = find_state(table, rows, batch, candidate, width)
-        if read(table.slots, place) == EMPTY:
+        slot_index = find_state(table, rows, batch, candidate, width)
+        if read(table.slots, slot_index) == EMPTY:
             if count == rows.most:
                 return np.int64(candidate)
-            copy_state(batch.words, candidate * words, rows.words, count * words, width)
-            write(batch.fresh, count - first, candidate)
+            copy_state(batch.words, candidate * word_count, rows.words, count * word_count, width)
+            write(batch.fresh, count - first_new_row, candidate)
             count += ONE
             # The slot gets the tag and the row plus one, which `count` now is.
-            write(table.slots, place, (read(batch.hashes, candidate) & ~INDEX) | count)
+            write(table.slots, slot_index, (read(batch.hashes, candidate) & ~INDEX) | count)
             write(tally.registers, COUNT, count)
     return -1
 
@@ -323,9 +318,9 @@ def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: An
 def _note_origins(rows: Any, batch: Any, first: Any, end: Any) -> None:
     """Store the parents and steps of the rows from `first` up to `end`, which are the candidates listed in `fresh`."""
     for i in range(end - first):
-        place = read(batch.places, read(batch.fresh, i))
-        write_32(rows.parents, first + i, read_32(batch.parents, place))
-        write_16(rows.steps, first + i, read_16(batch.steps, place))
+        successor = read(batch.places, read(batch.fresh, i))
+        write_32(rows.parents, first + i, read_32(batch.parents, successor))
+        write_16(rows.steps, first + i, read_16(batch.steps, successor))
 
 
 @part
@@ -334,22 +329,25 @@ def judge_states(functions: Any, rows: Any, first: Any, end: Any, tally: Any) ->
 
     Rows are tested eight at a time, as long as there is nothing to record.
     """
-    unseen = read(tally.registers, UNSEEN)
-    words = np.uint64(len(functions.width))
-    if unseen == EMPTY:
+    unmet_mask = read(tally.registers, UNSEEN)
+    word_count = np.uint64(len(functions.width))
+    if unmet_mask == EMPTY:
         return
     while first < end:
-        together = functions.violated_by_any != 0 and end - first >= _ROWS_AT_ONCE
-        if together and (call_violated(functions.violated_by_any, rows.words, first * words) & unseen) == EMPTY:
+        can_test_eight = functions.violated_by_any != 0 and end - first >= _ROWS_AT_ONCE
+        if (
+            can_test_eight
+            and (call_violated(functions.violated_by_any, rows.words, first * word_count) & unmet_mask) == EMPTY
+        ):
             first += _ROWS_AT_ONCE
             continue
-        found = call_violated(functions.violated, rows.words, first * words) & unseen
-        unseen ^= found
-        while found != EMPTY:
-            write(tally.first, lowest(found), first)
-            found &= found - ONE  # clears the lowest bit
+        newly_met = call_violated(functions.violated, rows.words, first * word_count) & unmet_mask
+        unmet_mask ^= newly_met
+        while newly_met != EMPTY:
+            write(tally.first, lowest(newly_met), first)
+            newly_met &= newly_met - ONE  # clears the lowest bit
         first += ONE
-    write(tally.registers, UNSEEN, unseen)
+    write(tally.registers, UNSEEN, unmet_mask)
 
 
 @part
@@ -367,14 +365,14 @@ def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, succes
     Every successor up to that point counts for its step, new or not.
     """
     first = read(tally.registers, COUNT)
-    failed = keep_new(table, rows, batch, size, functions.width, NONE, tally)
+    rejected_candidate = keep_new(table, rows, batch, size, functions.width, NONE, tally)
     end = read(tally.registers, COUNT)
     _note_origins(rows, batch, first, end)
     judge_states(functions, rows, first, end, tally)
-    if failed >= 0:
-        successors = np.int64(read(batch.places, failed))
+    if rejected_candidate >= 0:
+        successors = np.int64(read(batch.places, rejected_candidate))
     count_steps(batch, successors, tally)
-    return failed < 0
+    return rejected_candidate < 0
 
 
 @kernel
@@ -387,32 +385,33 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
     cursor = np.int64(read(tally.registers, CURSOR))
     while given > 0 or cursor < end:
         if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
+            # the caller must grow the table
             return CROWDED
-        successors, cursor, faulty = fill(functions, rows.words, batch, given, cursor, end, most)
-        candidates = _generate(functions, table, batch, successors)
-        if not _settle(functions, table, rows, batch, candidates, successors, tally):
+        successor_count, cursor, faulty_step = fill(functions, rows.words, batch, given, cursor, end, most)
+        candidate_count = _generate(functions, table, batch, successor_count)
+        if not _settle(functions, table, rows, batch, candidate_count, successor_count, tally):
             return FULL
         write(tally.registers, CURSOR, cursor)
-        if faulty >= 0:
-            write(tally.registers, FAULTY, faulty)
+        if faulty_step >= 0:
+            write(tally.registers, FAULTY, faulty_step)
             return FAULT
         given = 0
     return DONE
 
 
-# A larger table
+# Doubling the table
 
 
 @part
 def _taken(slots: Any, line: Any) -> Any:
-    """How many slots of a line are taken; they are filled in order."""
+    """Count the used slots of a line, which is filled in order."""
     empty_slots = compare(slots, line, EMPTY) >> _SLOTS
     return lowest(empty_slots | (_BYTE_MASK + ONE))  # the added bit gives 8 for a full line
 
 
 @part
 def _taken_in_pair(table: Any, line: Any) -> Any:
-    """How many slots are taken in a line and in the next one, in a byte each."""
+    """Count the used slots of a line and of the next line, and return the counts in a byte each."""
     return _taken(table.slots, line) | (_taken(table.slots, line + ONE) << _SLOTS)
 
 
@@ -424,9 +423,9 @@ def enter_state(table: Any, slot: Any, first: Any, lines: Any) -> Any:
     """
     line = slot >> table.shift
     while line - first < lines:
-        used = _taken(table.slots, line)
-        if used < _SLOTS:
-            write(table.slots, line * _SLOTS + used, slot)
+        used_slots = _taken(table.slots, line)
+        if used_slots < _SLOTS:
+            write(table.slots, line * _SLOTS + used_slots, slot)
             return True
         line = _after(table, line)
     return False
@@ -437,31 +436,31 @@ def move(old: Any, first: Any, end: Any, table: Any) -> Any:
     """Move the lines from `first` up to `end` of an old table into a table of twice the size.
 
     A slot that is in its home line goes to one of two new lines, whose used slots are counted in two bytes of a word. A
-    slot that had overflowed, or finds its new line full, goes through `enter_state`.
+    slot that had overflowed, or finds its new line full, goes through `place_slot`.
 
     Only the new lines of this range are written, so that threads can share the work. Slots that belong elsewhere are
     gathered at the start of the old lines, and their number is returned.
     """
-    not_moved = EMPTY
+    postponed_count = EMPTY
     start = np.uint64(first)
     lines = np.uint64(end - first)
     for i in range(first, end):
         line = np.uint64(i)
         home = line + line  # the slots of old line n belong in new lines 2n and 2n + 1
-        taken = _taken_in_pair(table, home)
+        pair_counts = _taken_in_pair(table, home)
         for j in range(np.int64(_taken(old, line))):
             slot = read(old, line * _SLOTS + np.uint64(j))
             side = (slot >> table.shift) - home  # 0 or 1, unless the slot had overflowed
-            used = (taken >> (side * _SLOTS)) & _BYTE_MASK
-            if side > ONE or used == _SLOTS:
+            used_slots = (pair_counts >> (side * _SLOTS)) & _BYTE_MASK
+            if side > ONE or used_slots == _SLOTS:
                 if not enter_state(table, slot, start + start, lines + lines):
-                    write(old, start * _SLOTS + not_moved, slot)
-                    not_moved += ONE
-                taken = _taken_in_pair(table, home)
+                    write(old, start * _SLOTS + postponed_count, slot)
+                    postponed_count += ONE
+                pair_counts = _taken_in_pair(table, home)
             else:
-                write(table.slots, (home + side) * _SLOTS + used, slot)
-                taken += ONE << (side * _SLOTS)
-    return not_moved
+                write(table.slots, (home + side) * _SLOTS + used_slots, slot)
+                pair_counts += ONE << (side * _SLOTS)
+    return postponed_count
 
 
 def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:

@@ -1,24 +1,23 @@
-"""The loops of a search over shards: the work of `advance`, split where states pass between threads.
+"""The inner loops of a parallel breadth-first search, whose visited set is divided by hash into shards.
 
-    expand     states of the frontier -> successors in buckets, one for each shard, and the origin of each
-    insert     buckets -> the places in them of those states that are new to the shard
-    arrange    buckets and responses -> the new states in the order in which they were generated, with their origins
-    index      states that a shard holds -> its table, made anew
+`round_kernels.py` and `threads/shards.py` call them. The work is split where states pass between threads:
 
-A *shard* is a part of the visited states, and a state's hash says which shard *owns* it. A worker's *outbox* has a
-*bucket* of successors for each shard. It also has the *origin* of each successor, in the order of their generation:
+    expand     put the successors of frontier states into an outbox, which has a bucket for each shard
+    insert     store a bucket's new states in its shard, and respond with their indices in the bucket (`news`)
+    arrange    write the new states to the next frontier, in the order in which they were generated
+    index      rebuild a shard's hash table from its states
+
+To restore the order, the outbox also lists the origin of each successor as it is generated:
 
     origin   63 .. 48 | 47 .. 32 | 31 .. 0
               shard      step      parent
 
-A shard's *response* (`news`) lists the indices in the bucket that were new to it. So `arrange` can go through the
-origins, take each state from its bucket, and keep it if its index is the next one in that response.
+`arrange` goes through the origins, takes each state from its bucket, and keeps it if its index comes next in that
+shard's response.
 
-`arrays.py` describes the layout of the arguments. `kernels.py` says how to read a kernel, and how a state is looked up.
-
-In short: this is Python only in form, and is translated to machine code. An array is an address, so `read(a, i)` is
-`a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, and `INDEX` masks the lower half of a word. A *recent* state is one
-that a small cache knows to be a duplicate.
+This code never runs as Python. Each `@kernel` is translated to machine code, with each `@part` inlined. An array is an
+address, so `read(a, i)` is `a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, and `len(width)` is the number of words
+in a state. `tally` has the counters, and `outbox.room` is the capacity of a bucket.
 """
 
 from __future__ import annotations
@@ -64,8 +63,8 @@ _STEP_SHIFT: Final = np.uint64(32)
 _OWNER_SHIFT: Final = np.uint64(48)
 _STEP_MASK: Final = np.uint64(2**16 - 1)
 
-# `insert` gets each bucket as `_FIELDS` words: the fields of `Bucket`, and one in which it returns the number of new
-# states. These are their indices, after `words` at 0.
+# `insert` gets each bucket as a record of words: the fields of `Bucket`, and a field in which it returns the number of
+# new states. These are their indices, after the address of the states at 0.
 _FIRST: Final = np.uint64(1)
 _END: Final = np.uint64(2)
 _NEWS: Final = np.uint64(3)
@@ -76,32 +75,35 @@ _INDEX_BYTES: Final = np.uint64(4)  # of one entry in a response
 
 
 @part
-def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, count: Any, before: Any) -> Any:
-    """Put `count` successors into their shards' buckets, except recent ones.
+def _post(
+    functions: Any, batch: Any, outbox: Any, size: Any, largest_bucket: Any, count: Any, frontier_start: Any
+) -> Any:
+    """Put `count` successors into their shards' buckets, except those that a small cache knows to be duplicates.
 
-    Row 0 of the frontier is state number `before`. Returns the number of states in all buckets, and in the fullest.
+    Row 0 of the frontier is state number `frontier_start`. Return the number of states in all buckets, and in the
+    largest.
     """
     width = functions.width
-    words = np.uint64(len(functions.width))
+    word_count = np.uint64(len(functions.width))
     total = np.uint64(size)
     for i in range(count):
-        start = np.uint64(i) * words
+        start = np.uint64(i) * word_count
         hashed = hash_of(batch.words, start, width)
         # The lower half of the hash, scaled to the number of shards. The shard's table uses the upper half.
-        owner = ((hashed & INDEX) * outbox.shards) >> HALF
-        place = read(outbox.filled, owner)
-        target = (owner * outbox.room + place) * words
+        shard = ((hashed & INDEX) * outbox.shards) >> HALF
+        position = read(outbox.filled, shard)
+        target = (shard * outbox.room + position) * word_count
         copy_state(batch.words, start, outbox.words, target, width)
         prefetch_to_write(outbox.words, target + SOON)
-        parent = np.uint64(before) + np.uint64(read_32(batch.parents, i))
+        parent = np.uint64(frontier_start) + np.uint64(read_32(batch.parents, i))
         step = np.uint64(read_16(batch.steps, i))
-        write(outbox.origins, total, parent | (step << _STEP_SHIFT) | (owner << _OWNER_SHIFT))
+        write(outbox.origins, total, parent | (step << _STEP_SHIFT) | (shard << _OWNER_SHIFT))
         # A recent state is not counted, so the next one overwrites it. That needs no branch.
         is_kept = ONE - np.uint64(seen_recently(batch, hashed, start, width))
-        write(outbox.filled, owner, place + is_kept)
-        fullest = max(fullest, place + is_kept)
+        write(outbox.filled, shard, position + is_kept)
+        largest_bucket = max(largest_bucket, position + is_kept)
         total += is_kept
-    return np.int64(total), fullest
+    return np.int64(total), largest_bucket
 
 
 @kernel
@@ -110,48 +112,55 @@ def expand(
 ) -> Any:
     """Expand the frontier's rows from `first` up to `end`, while the outbox has room. Row `first` is state `parent`.
 
-    It takes about `most` successors at a time. The outbox's registers have the number of states in its buckets, the row
-    at which it stopped, and the faulty step plus one, or 0.
+    Take about `most` successors at a time. Afterwards, the outbox's registers have the number of its states, the row at
+    which this stopped, and the number plus one of a step that assigned a value outside its domain, or else 0.
     """
-    before = parent - first  # the number of the state in row 0
+    frontier_start = parent - first  # the number of the state in row 0
     size = np.int64(read(outbox.registers, COUNT))
-    fullest = EMPTY
-    faulty = -1
+    largest_bucket = EMPTY
+    faulty_step = -1
     for shard in range(outbox.shards):
-        fullest = max(fullest, read(outbox.filled, shard))
+        largest_bucket = max(largest_bucket, read(outbox.filled, shard))
     # All of the next batch may go to one bucket, so the fullest must have room for it.
-    while first < end and faulty < 0 and size < outbox.most and fullest + np.uint64(batch.longest) <= outbox.room:
-        count, first, faulty = fill(functions, frontier, batch, 0, first, end, most)
+    while (
+        first < end
+        and faulty_step < 0
+        and size < outbox.most
+        and largest_bucket + np.uint64(batch.longest) <= outbox.room
+    ):
+        count, first, faulty_step = fill(functions, frontier, batch, 0, first, end, most)
         canonicalise(functions, batch, count)
-        size, fullest = _post(functions, batch, outbox, size, fullest, count, before)
+        size, largest_bucket = _post(functions, batch, outbox, size, largest_bucket, count, frontier_start)
         count_steps(batch, count, tally)
     write(outbox.registers, COUNT, size)
     write(outbox.registers, CURSOR, first)
-    write(outbox.registers, FAULTY, faulty + 1)
+    write(outbox.registers, FAULTY, faulty_step + 1)
     return 0
 
 
 @part
-def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news: Any, most: Any, tally: Any) -> Any:
-    """Store the new states of one bucket, `most` at a time, list their indices in `news`, and return their number."""
+def _insert(
+    functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, response: Any, most: Any, tally: Any
+) -> Any:
+    """Store the new states of one bucket, list their indices in `response`, and return their number."""
     width = functions.width
-    listed = EMPTY
+    new_count = EMPTY
     words = np.int64(read(bucket, EMPTY))
-    place = np.int64(read(bucket, _FIRST))
+    position = np.int64(read(bucket, _FIRST))
     end = np.int64(read(bucket, _END))
-    while place < end:
-        given = min(most, end - place)
-        candidates = as_candidates(batch, words + place * len(width) * 8, given, width)
-        first = read(tally.registers, COUNT)
-        keep_new(table, rows, candidates, given, width, AHEAD, tally)
-        last = read(tally.registers, COUNT)
-        judge_states(functions, rows, first, last, tally)
-        for i in range(last - first):
-            write_32(news, listed + i, read(batch.fresh, i) + np.uint64(place))
-        listed += last - first
-        place += given
-    write_32(news, listed, _END_OF_RESPONSE)
-    return listed
+    while position < end:
+        count = min(most, end - position)
+        candidates = as_candidates(batch, words + position * len(width) * 8, count, width)
+        rows_before = read(tally.registers, COUNT)
+        keep_new(table, rows, candidates, count, width, AHEAD, tally)
+        rows_after = read(tally.registers, COUNT)
+        judge_states(functions, rows, rows_before, rows_after, tally)
+        for i in range(rows_after - rows_before):
+            write_32(response, new_count + i, read(batch.fresh, i) + np.uint64(position))
+        new_count += rows_after - rows_before
+        position += count
+    write_32(response, new_count, _END_OF_RESPONSE)
+    return new_count
 
 
 @kernel
@@ -163,12 +172,12 @@ def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, coun
     for i in range(count):
         bucket = buckets + i * np.int64(_FIELDS) * 8  # a word has 8 bytes
         # A bucket may come in several parts, so append to the response that it has so far.
-        new_count = np.int64(read(bucket, _NEW_COUNT))  # an address
-        before = read(new_count, EMPTY)
-        news = np.int64(read(bucket, _NEWS) + _INDEX_BYTES * before)
-        added = _insert(functions, table, rows, batch, bucket, news, most, tally)
-        write(new_count, EMPTY, before + added)
-        write(bucket, _NEW, added)
+        length_address = np.int64(read(bucket, _NEW_COUNT))
+        length_before = read(length_address, EMPTY)
+        response = np.int64(read(bucket, _NEWS) + _INDEX_BYTES * length_before)
+        added_count = _insert(functions, table, rows, batch, bucket, response, most, tally)
+        write(length_address, EMPTY, length_before + added_count)
+        write(bucket, _NEW, added_count)
     return 0
 
 
@@ -179,23 +188,23 @@ def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any
     To avoid a branch, a duplicate is written too, and then overwritten by the next state.
     """
     width = functions.width
-    words = np.uint64(len(functions.width))
+    word_count = np.uint64(len(functions.width))
     response_length = outbox.room + ONE
     row = np.uint64(first)
     i = EMPTY
     while row < np.uint64(end):
         origin = read(outbox.origins, i)
-        owner = origin >> _OWNER_SHIFT
+        shard = origin >> _OWNER_SHIFT
         # Each bucket has two counters: how many of its states were read, and how many of those were new.
-        counters = owner + owner
-        place = read(outbox.read, counters)
+        counters = shard + shard
+        position = read(outbox.read, counters)
         new_so_far = read(outbox.read, counters + ONE)
-        copy_state(outbox.words, (owner * outbox.room + place) * words, rows.words, row * words, width)
+        copy_state(outbox.words, (shard * outbox.room + position) * word_count, rows.words, row * word_count, width)
         write_32(rows.parents, row, origin & INDEX)
         write_16(rows.steps, row, (origin >> _STEP_SHIFT) & _STEP_MASK)
         # The state is new if it is the next one that the shard's response lists.
-        is_new = np.uint64(read_32(outbox.news, owner * response_length + new_so_far) == place)
-        write(outbox.read, counters, place + ONE)
+        is_new = np.uint64(read_32(outbox.news, shard * response_length + new_so_far) == position)
+        write(outbox.read, counters, position + ONE)
         write(outbox.read, counters + ONE, new_so_far + is_new)
         row += is_new
         i += ONE
@@ -216,12 +225,12 @@ def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
 def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
     """Enter the rows from `first` up to `end` into a table. They must be distinct, and not yet in it."""
     width = functions.width
-    size = np.uint64(len(functions.width))
+    word_count = np.uint64(len(functions.width))
     for i in range(first, end):
         row = np.uint64(i)
         # Prefetch for a later row, so that its line has arrived by the time it is entered.
         later_row = min(row + np.uint64(AHEAD), np.uint64(end) - ONE)
-        ask_for_home(table, hash_of(words, later_row * size, width))
-        tag = hash_of(words, row * size, width) & ~INDEX
+        ask_for_home(table, hash_of(words, later_row * word_count, width))
+        tag = hash_of(words, row * word_count, width) & ~INDEX
         enter_state(table, tag | (row + ONE), EMPTY, table.last + ONE)
     return 0

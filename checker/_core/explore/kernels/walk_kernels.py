@@ -1,15 +1,16 @@
-"""The loop of random walks: from an initial state, one randomly chosen enabled step after the other.
+"""The inner loop of random walks (`core/random_walks.py`), which takes one randomly chosen enabled step after another.
+
+A step is an action with concrete arguments. The action is chosen first, and then its arguments. Otherwise an action
+with few steps, such as a crash, would hardly ever happen.
 
 The random numbers depend only on the seed and the walk's number, and a choice does not depend on the order in which
-compiled code tries steps. So a walk is the same on every host and worker, and can be replayed to see its steps.
+compiled code tries steps. So a walk is the same on every host and thread, and can be repeated to see its steps.
 
-An action is chosen first, and then its parameters. Otherwise an action with few steps, such as a crash, would hardly
-ever happen.
+`walks` has the settings, and `track` has one thread's current state and its counts. A state meets a predicate by
+violating an invariant, or by satisfying a condition that is sought.
 
-`arrays.py` describes the arguments `walks` and `track`, and `kernels.py` says how to read a kernel.
-
-In short: this is Python only in form, and is translated to machine code. An array is an address, so `read(a, i)` is
-`a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1, `HALF` is 32, and `INDEX` masks the lower half of a word.
+This code never runs as Python. The `@kernel` is translated to machine code, with each `@part` inlined. An array is an
+address, so `read(a, i)` is `a[i]`. `EMPTY` and `ONE` are the unsigned 0 and 1.
 """
 
 from __future__ import annotations
@@ -46,50 +47,50 @@ _ALL_ONES: Final = np.uint64(2**64 - 1)
 
 
 @part
-def _rolled(dice: Any) -> Any:
-    """The next pseudorandom number."""
-    mixed = dice + _INCREMENT
+def _rolled(rng_state: Any) -> Any:
+    mixed = rng_state + _INCREMENT
     mixed = (mixed ^ (mixed >> _FIRST_SHIFT)) * _FIRST_FACTOR
     mixed = (mixed ^ (mixed >> _SECOND_SHIFT)) * _SECOND_FACTOR
     return mixed ^ (mixed >> _LAST_SHIFT)
 
 
 @part
-def _chosen(walks: Any, track: Any, count: Any, dice: Any) -> Any:
-    """The index of a random one of `count` successors.
+def _chosen(walks: Any, track: Any, count: Any, rng_state: Any) -> Any:
+    """Return the index of a randomly chosen successor, among `count`.
 
     Each action draws the high half of a random number, and each step the low half. The lowest number wins, so all
     enabled actions are equally likely, and so are the winner's enabled steps.
-    `dice` is the state of the random number generator.
     """
     lowest_draw = _ALL_ONES
-    place = EMPTY
+    chosen_index = EMPTY
     winning_step = _ALL_ONES
     for i in range(count):
         step = np.uint64(read_16(track.steps, i))
         action = np.uint64(read_16(walks.actions, step))
-        high_half = _rolled(dice ^ ((action + _ACTION_OFFSET) * _ACTION_STRIDE)) & ~INDEX
-        low_half = _rolled(dice ^ (step + ONE)) >> HALF
+        high_half = _rolled(rng_state ^ ((action + _ACTION_OFFSET) * _ACTION_STRIDE)) & ~INDEX
+        low_half = _rolled(rng_state ^ (step + ONE)) >> HALF
         draw = high_half | low_half
         if draw < lowest_draw or (draw == lowest_draw and step < winning_step):
             lowest_draw = draw
-            place = np.uint64(i)
+            chosen_index = np.uint64(i)
             winning_step = step
-    return place
+    return chosen_index
 
 
 @part
-def _judge(functions: Any, track: Any, walks: Any, number: Any, taken: Any) -> Any:
-    """Return the predicates that the walker's state meets. Record this walk for each that it meets in fewest steps."""
-    met = call_violated(functions.violated, track.state, EMPTY) & walks.predicates
-    left = met
-    while left != EMPTY:
-        predicate = lowest(left)
-        if taken < read(track.shortest, predicate):
-            write(track.shortest, predicate, taken)
+def _judge(functions: Any, track: Any, walks: Any, number: Any, depth: Any) -> Any:
+    """Return the predicates that the current state meets. Record this walk for each that it meets in the fewest
+    steps.
+    """
+    met_mask = call_violated(functions.violated, track.state, EMPTY) & walks.predicates
+    remaining_mask = met_mask
+    while remaining_mask != EMPTY:
+        predicate = lowest(remaining_mask)
+        if depth < read(track.shortest, predicate):
+            write(track.shortest, predicate, depth)
             write(track.found, predicate, number)
-        left &= left - ONE  # clears the lowest bit
-    return met
+        remaining_mask &= remaining_mask - ONE  # clears the lowest bit
+    return met_mask
 
 
 @kernel
@@ -102,42 +103,42 @@ def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
     `START` is the initial state of the last walk. After a model error, `AT_FAULT` is the faulty step plus one, and
     `BEFORE` the number of steps before it.
     """
-    words = np.uint64(len(functions.width))
-    most = np.uint64(walks.most)
+    word_count = np.uint64(len(functions.width))
+    max_depth = np.uint64(walks.most)
     for walk_number in range(first, end):
         number = np.uint64(walk_number)
-        taken = EMPTY  # steps of this walk
-        dice = _rolled(_rolled(np.uint64(walks.seed)) ^ number)
+        depth = EMPTY  # steps of this walk
+        rng_state = _rolled(_rolled(np.uint64(walks.seed)) ^ number)
         # 32 random bits, scaled to the number of initial states.
-        start = ((dice >> HALF) * np.uint64(walks.starts)) >> HALF
-        write(track.registers, START, start)
-        copy_state(walks.initial, start * words, track.state, EMPTY, functions.width)
-        met = _judge(functions, track, walks, number, taken)
-        while taken < most:
+        initial_index = ((rng_state >> HALF) * np.uint64(walks.starts)) >> HALF
+        write(track.registers, START, initial_index)
+        copy_state(walks.initial, initial_index * word_count, track.state, EMPTY, functions.width)
+        met_mask = _judge(functions, track, walks, number, depth)
+        while depth < max_depth:
             count = call_expand(functions.expand, track.state, track.successors, track.steps)
             if count < 0:
                 write(track.registers, AT_FAULT, np.uint64(-count))
-                write(track.registers, BEFORE, taken)
+                write(track.registers, BEFORE, depth)
                 return walk_number
             if count == 0:
                 write(track.registers, ENDED, read(track.registers, ENDED) + ONE)
                 break
-            dice = _rolled(dice)
-            place = _chosen(walks, track, count, dice)
-            step = read_16(track.steps, place)
-            copy_state(track.successors, place * words, track.state, EMPTY, functions.width)
-            write_16(track.path, taken, step)
+            rng_state = _rolled(rng_state)
+            chosen_index = _chosen(walks, track, count, rng_state)
+            step = read_16(track.steps, chosen_index)
+            copy_state(track.successors, chosen_index * word_count, track.state, EMPTY, functions.width)
+            write_16(track.path, depth, step)
             write(track.taken, np.uint64(step), read(track.taken, np.uint64(step)) + ONE)
-            taken += ONE
-            met |= _judge(functions, track, walks, number, taken)
+            depth += ONE
+            met_mask |= _judge(functions, track, walks, number, depth)
         write(track.registers, GONE, read(track.registers, GONE) + ONE)
-        if (met & walks.stop) != EMPTY:
+        if (met_mask & walks.stop) != EMPTY:
             return walk_number + 1
     return end
 
 
 def source(words: int) -> str:
-    """The kernel in LLVM IR, for states of this many words."""
+    """Return the kernel's LLVM IR for states of this many words. The example arguments only give the types."""
     functions, *_ = examples(words)
     walks = Walks(0, 0, 0, 0, 0, EMPTY, EMPTY)
     return text_of({walk: (functions, walks, Track(*[0] * len(Track._fields)), 0, 0)})
