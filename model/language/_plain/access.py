@@ -174,7 +174,8 @@ class Target:
     """`owner.name = value` runs as `Target(owner, True)["name"] = value`."""
 
     def __init__(self, owner: Any, is_field: bool) -> None:
-        self.owner, self.is_field = present(owner), is_field
+        self.owner = present(owner)
+        self.is_field = is_field
 
     def __setitem__(self, key: Any, value: Any) -> None:
         _store(self.owner, self.is_field, key, as_it_is(value))
@@ -225,7 +226,10 @@ def _augmented(name: str, old: Any, operand: Any) -> Any:
     if not isinstance(_changed(old), SetValue):
         refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
     new = binary(name, old, operand)
-    old._become(new) if is_symbolic(old) else old._assign(old._domain, 0, new)
+    if is_symbolic(old):
+        old._become(new)
+    else:
+        old._assign(old._domain, 0, new)
     return old
 
 
@@ -271,7 +275,8 @@ def _add(items: Any, item: Any, /) -> None:
 
 
 def _truncate(items: SequenceValue[Any], to: Any) -> None:
-    note_threshold(to := binary("Add", to, 0), "<", items.length)
+    to = binary("Add", to, 0)
+    note_threshold(to, "<", items.length)
     _changed(items).truncate(to)
 
 

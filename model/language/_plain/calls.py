@@ -102,7 +102,8 @@ def call_language(function: Any, /, *given: Any, **named: Any) -> Any:
 
 
 def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -> Any:
-    owner, module = getattr(function, "__self__", None), function.__module__ or ""
+    owner = getattr(function, "__self__", None)
+    module = function.__module__ or ""
     if function in BUILT_IN:
         if named.get("key") is not None:
             named["key"] = partial(call, named["key"])

@@ -19,7 +19,8 @@ def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType
             code = compile(rewriting.rewritten(rest, file), file, "exec", dont_inherit=True)
             namespace[flat.RUN] = partial(flat.run, code, {**namespace, RUNTIME: runtime})
             return compile(head, file, "exec", dont_inherit=True)
-        tree, namespace[RUNTIME] = rewriting.rewritten(tree, file), runtime
+        tree = rewriting.rewritten(tree, file)
+        namespace[RUNTIME] = runtime
     else:
         tree = identity.with_checked_identity(tree, namespace)
     return compile(tree, file, "exec", dont_inherit=True)

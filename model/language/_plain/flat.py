@@ -40,7 +40,8 @@ def _call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:
 
 def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
     """Give the functions that the file stands for, and the file without its parameters."""
-    declared, rest = dict[str, str](), []
+    declared: dict[str, str] = {}
+    rest = []
     for node in tree.body:
         match _call(node, parameter.__name__):
             case None if declared.keys().isdisjoint(getattr(each, "id", "") for each in getattr(node, "targets", ())):
@@ -50,7 +51,8 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
             case _:
                 where = SourceLocation(file, node.lineno)
                 raise ModelError("a parameter cannot be declared or assigned here", where=where, instead=_FORM)
-    head, listed = ast.Module([], []), ", ".join(("*", *declared.values())) if declared else ""
+    head = ast.Module([], [])
+    listed = ", ".join(("*", *declared.values())) if declared else ""
     for name, call in filter(None, (_call(each, "protocol") for each in rest)):
         function = ast.parse(f"def {name}({listed}): return {RUN}(locals())[{name!r}]")
         head.body += ast.increment_lineno(function, call.lineno - 1).body
@@ -62,7 +64,8 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
 
 
 def run(code: CodeType, namespace: dict[str, Any], given: dict[str, Any]) -> dict[str, Any]:
-    exec(code, made := {**namespace, **given})
+    made = {**namespace, **given}
+    exec(code, made)
     for name in (name for name, value in given.items() if made.get(name) is not value):
         raise ModelError(f"the file assigns its parameter {name}", instead="Give that value another name")
     return made

@@ -42,7 +42,9 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Refused, term_of, wrap
 from tidegauge.model.language._symbolic.turns import run_turns
 
-_NEXT, _RETURN, _RESULT = "Next", "Return", "<result>"
+_NEXT = "Next"
+_RETURN = "Return"
+_RESULT = "<result>"  # the return value is merged like a local of this name
 _REDUCE: Final = "Write min, max, sum, any, all or next of a generator"
 
 
@@ -122,7 +124,9 @@ class Flow:
 
     def _block(self, steps: Steps) -> Ends:
         """Each step runs where no earlier one has left the block."""
-        ends, is_reached, earlier = self.end(), True, []
+        ends = self.end()
+        is_reached = True
+        earlier = []
         for step in steps:
             if _NEXT not in ends:
                 break
@@ -145,7 +149,8 @@ class Flow:
     def loop(self, iterable: Any, bind: Any, body: Steps, otherwise: Steps, assigned: tuple[str, ...]) -> Ends:
         if is_generator(iterable):
             refuse("a `for` statement cannot run over a generator", "Write a list comprehension, with [ ]")
-        source, start = source_of(iterable), state_now()
+        source = source_of(iterable)
+        start = state_now()
         items = source(None)
         self._turns += len(items)
         if self._turns > MOST_ITEMS:
@@ -178,14 +183,20 @@ class Flow:
 
     def _for_all_sizes(self, item: Item, turn: Callable[[Any], Ends], assigned: tuple[str, ...]) -> Ends:
         """One turn stands for all, so it reads no local that another assigns. The loop either searches or updates."""
-        draft, (loop,), before = symbolic_draft(), item.loops, self.end()[_NEXT].values
-        undo, start, time, checks = draft._saved(), effects(), len(draft.writes), len(draft.checks)
+        draft = symbolic_draft()
+        (loop,) = item.loops
+        before = self.end()[_NEXT].values
+        undo = draft._saved()
+        start = effects()
+        time = len(draft.writes)
+        checks = len(draft.checks)
 
         def any_turn(key: Any) -> Any:
             self._restore(before | dict.fromkeys(assigned, replace(_CARRIED, assigned=(False, None))))
             return turn(key)
 
-        was_searching, self._is_searching = self._is_searching, True
+        was_searching = self._is_searching
+        self._is_searching = True
         ends = any_turn(wrap(loop.variable))
         self._is_searching = was_searching
         if effects() != start:
@@ -198,7 +209,9 @@ class Flow:
             return {_NEXT: End(True, before | dict.fromkeys(assigned, _CARRIED))}
         goes_on, after = ends.pop(_NEXT, End(False, before))
         leaving = item._replace(is_there=decided(negated(goes_on)) if ends else False)
-        is_left, last, key = decided(has_any([leaving])), wrap(first_turn(leaving)), wrap(loop.variable)
+        is_left = decided(has_any([leaving]))
+        last = wrap(first_turn(leaving))
+        key = wrap(loop.variable)
         is_earlier = decided(
             either(negated(is_left), _precedes(last, key) if item.is_reversed else _precedes(key, last))
         )
@@ -218,7 +231,9 @@ def _last_assigned(turns: Item, after: Any, before: Any) -> Any:
     """A local after these turns, which are listed last first."""
     if (assigned := _assignment(after)) is None:
         return after
-    draft, item = symbolic_draft(), turns._replace(value=assigned[1], is_there=both(turns.is_there, assigned[0]))
+    draft = symbolic_draft()
+    is_assigned, new_value = assigned
+    item = turns._replace(value=new_value, is_there=both(turns.is_there, is_assigned))
     refusal = draft.refusal
     try:
         return _merged_local(has_any([item]), first_of([item]), before)
@@ -235,11 +250,19 @@ def _merged_local(test: Any, one: Any, other: Any) -> Any:
     unbound = [each for each in (one, other) if isinstance(each, _Unbound)]
     if one is other or not unbound or isinstance(decided(test), bool):
         return merged(test, one, other)
-    ours, theirs = _assignment(one), _assignment(other)
+    ours = _assignment(one)
+    theirs = _assignment(other)
     if ours is None or theirs is None:
         return replace(unbound[0], assigned=None)
-    value = ours[1] if theirs[0] is False else theirs[1] if ours[0] is False else merged(test, ours[1], theirs[1])
-    return replace(unbound[0], assigned=(merged(test, ours[0], theirs[0]), value))
+    then_assigns, then_value = ours
+    else_assigns, else_value = theirs
+    if else_assigns is False:
+        value = then_value
+    elif then_assigns is False:
+        value = else_value
+    else:
+        value = merged(test, then_value, else_value)
+    return replace(unbound[0], assigned=(merged(test, then_assigns, else_assigns), value))
 
 
 def _merged_locals(test: Any, one: End, other: End) -> dict[str, Any]:

@@ -150,7 +150,8 @@ def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = N
         return first_item(each_of(items_of(pairs), lambda pair: equal(pair[0], best), itemgetter(1)), default)
     if not values[1:] and _ascends(items):
         return first_item(backwards(items) if is_max else items, default)
-    items, numbers = mapped(items, present), []
+    items = mapped(items, present)
+    numbers = []
     some = first_item(items) if default is MISSING else first_of(items)
     for value, there, loops, *_ in items:
         if not isinstance(value, Number) and type(value) is not int:
@@ -175,7 +176,11 @@ def _range(*given: Any) -> Any:
         made = range(*limits)  # the bounds may keep it empty, or within its first stride
         note_reach((made.stop - made.start) * (1 if made.step > 0 else -1), abs(made.step) + (abs(made.step) > 1))
         return made
-    start, stop, step = (0, *limits, 1) if len(limits) == 1 else (*limits, 1) if len(limits) == 2 else limits
+    if len(limits) == 1:
+        limits.insert(0, 0)
+    if len(limits) == 2:
+        limits.append(1)
+    start, stop, step = limits
     if (step := concrete(step)) not in (1, -1):
         refuse("a range that depends on the state has the step 1 or -1", "Skip the other numbers with `if`")
     low, end = (start, stop) if step == 1 else (stop + 1, start + 1)
@@ -206,7 +211,8 @@ def _reversed(values: Any, /) -> Items:
 
 def _enumerate(values: Any, /, start: Any = 0) -> Items:
     def numbered(items: list[Item]) -> list[Item]:
-        found, number = [], start
+        found = []
+        number = start
         for each in items:
             if each.loops and not isinstance(values, SequenceValue):
                 refuse("this enumerate() has no symbolic form", "Loop over the keys")

@@ -76,7 +76,10 @@ class _Operand:
     __hash__: Any = None
 
     def __init__(self, value: object, relation: str, has_sentinel: bool = False, local: _Local | None = None) -> None:
-        self.value, self.relation, self.has_sentinel, self.local = value, relation, has_sentinel, local
+        self.value = value
+        self.relation = relation
+        self.has_sentinel = has_sentinel
+        self.local = local
         if local:
             local.note(value)
 
@@ -108,7 +111,8 @@ def _is_read(node: Any, names: set[str]) -> bool:
 def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Module:
     """A copy, made without recursion: a generated condition may be thousands of levels deep. What its code refers to
     is added to the namespace."""
-    nodes, names = list(ast.walk(tree)), {"is_", "is_not"}
+    nodes = list(ast.walk(tree))
+    names = {"is_", "is_not"}
     names |= {each.asname for each in nodes if isinstance(each, ast.alias) and each.asname and each.name in names}
     if not any(isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(each, names) for each in nodes):
         return tree
@@ -126,10 +130,13 @@ def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Mo
 
 def _assigned(node: ast.AST) -> Iterator[str]:
     """The names that a node binds in its own scope."""
-    parts, outer = list(ast.iter_child_nodes(node)), set()
+    parts = list(ast.iter_child_nodes(node))
+    outer: set[str] = set()
     for each in parts:
-        outer |= set(each.names if isinstance(each, ast.Global | ast.Nonlocal) else ())
-        parts += () if isinstance(each, _SCOPES) else ast.iter_child_nodes(each)
+        if isinstance(each, ast.Global | ast.Nonlocal):
+            outer.update(each.names)
+        if not isinstance(each, _SCOPES):
+            parts += ast.iter_child_nodes(each)
         if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store) and each.id not in outer:
             yield each.id
 
@@ -189,7 +196,8 @@ class _Scope:
         return ast.Call(self._named(function), list(arguments), [])
 
     def _named(self, value: object) -> ast.expr:
-        self.namespace[name := f"__identity_{len(self.namespace)}__"] = value
+        name = f"__identity_{len(self.namespace)}__"
+        self.namespace[name] = value
         return ast.Name(name, ast.Load())
 
 

@@ -54,7 +54,9 @@ class Items(Opaque):
     has its start and its end as `edges`."""
 
     def __init__(self, kind: _Kind, make: Callable[[Any], list[Item]], edges: tuple[Any, ...] = ()) -> None:
-        self.kind, self.make, self.edges = kind, make, edges
+        self.kind = kind
+        self.make = make
+        self.edges = edges
         self.is_iterator = kind in ("iterator", "generator")
         self._unused_since = self.is_iterator and state_now()
 
@@ -90,7 +92,8 @@ def source_of(value: Any) -> Callable[[Any], list[Item]]:
             value._refuse()
         if isinstance(as_it_is(value), SequenceValue | SetValue):  # whose items are read-only
             return lambda site: _items(as_it_is(value), site)
-        then, otherwise = source_of(value.then), source_of(value.otherwise)
+        then = source_of(value.then)
+        otherwise = source_of(value.otherwise)
         return lambda site: _either_items(value.test, then(site), otherwise(site))
     if isinstance(value, Iterator) or (
         isinstance(value, Items) and value.is_iterator and value._unused_since != state_now()
@@ -122,7 +125,8 @@ def items_of(value: Any, site: object = None) -> list[Item]:
 
 
 def _items(value: Any, site: object) -> list[Item]:
-    match value := as_domain(value):
+    value = as_domain(value)
+    match value:
         case SequenceValue():
             return each_of(_items(value.offsets, None), lambda at: at < value.length, value.__getitem__)
         case SetValue():
@@ -154,7 +158,9 @@ def _may_stray(members: t.Term) -> bool:
 
 
 def variables(over: t.Term, site: object) -> list[Item]:
-    draft, members, domain = symbolic_draft(), listed(over), over.domain.element
+    draft = symbolic_draft()
+    members = listed(over)
+    domain = over.domain.element
     origin = domain if isinstance(domain, Option) else None
     if members is not None and (site is None or site in draft.unrolled):
         return [Item(wrap(each, origin)) for each in members]
@@ -176,7 +182,8 @@ def entries_of(table: MapValue, pick: Callable[[Any, Any], Any], site: object) -
 
 def is_generator(value: Any) -> bool:
     """Whether Python would compute its items between the turns of a loop."""
-    return isinstance(items := split(value)[1], Items) and items.kind == "generator"
+    _, items = split(value)
+    return isinstance(items, Items) and items.kind == "generator"
 
 
 def is_fixed(items: list[Item]) -> bool:
@@ -197,7 +204,8 @@ def as_list(items: list[Item]) -> Any:
 
 def _renewed(items: list[Item]) -> list[Item]:
     """With variables of their own, since one loop over a list may run inside another."""
-    draft, loops = symbolic_draft(), {loop.variable: loop for each in items for loop in each.loops}
+    draft = symbolic_draft()
+    loops = {loop.variable: loop for each in items for loop in each.loops}
     new = {old: replace(draft.opened(loop.over, draft.sites.get(old)), name=loop.name) for old, loop in loops.items()}
     names = {old: loop.variable for old, loop in new.items()}
     for loop in new.values():
@@ -233,7 +241,9 @@ def substituted(value: Any, terms: dict[t.Term, t.Term]) -> Any:
 
 def expanded(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]:
     """What `body` gives for each item, where that is there. It may only read."""
-    found, before, draft = [], effects(), symbolic_draft()
+    found = []
+    before = effects()
+    draft = symbolic_draft()
     for outer in items:
         known = len(draft.checks) if draft else 0
         inner = under(outer.is_there, partial(body, outer.value))
@@ -241,7 +251,9 @@ def expanded(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]
             refuse("this comprehension changes the state or calls require", "Write a `for` statement")
         if outer.loops:
             check_each_turn(known, outer.loops)
-        for each in () if inner is DISABLED else inner:
+        if inner is DISABLED:
+            continue
+        for each in inner:
             there = decided(both(outer.is_there, each.is_there))
             is_reversed = (each if each.loops else outer).is_reversed
             found.append(Item(each.value, there, outer.loops + each.loops, is_reversed, outer.bindings + each.bindings))
@@ -301,7 +313,10 @@ def quantify(items: list[Item], *, is_all: bool) -> Any:
     """Whether all or any of the items hold, which are conditions."""
     parts = []
     for holds, there, loops, _, bindings in items:
-        part = holds if there is True else implies(there, holds) if is_all else both(there, holds)
+        if there is True:
+            part = holds
+        else:
+            part = implies(there, holds) if is_all else both(there, holds)
         if loops:
             part = wrap(quantified(t.Op.ALL if is_all else t.Op.ANY, loops, term_of(part, t.BOOLEAN)))
         elif bindings:
@@ -331,7 +346,8 @@ def only_loop(item: Item, among: list[Item]) -> Loop:
 
 def first_turn(item: Item) -> t.Term:
     """The variable's value in the first turn that is there, or any of its values if none is."""
-    (loop,), there = item.loops, term_of(item.is_there, t.BOOLEAN)
+    (loop,) = item.loops
+    there = term_of(item.is_there, t.BOOLEAN)
     if item.is_reversed:
         return loop.closed(t.Op.LARGEST, t.INTEGER, t.choose(there, loop.variable, loop.over.args[0]))
     return loop.first(there, loop.variable, loop.over.args[0])

@@ -118,7 +118,7 @@ def unary(name: str, value: Any) -> Any:
 
 
 def binary(name: str, left: Any, right: Any) -> Any:
-    left, right = present(left), present(right)
+    left, right = map(present, (left, right))
     if name == "Add" and _is_list(left) and _is_list(right):
         return as_list(items_of(left) + items_of(right))
     return _binary(name, as_it_is(left), as_it_is(right))
@@ -132,7 +132,8 @@ def _binary(name: str, left: Any, right: Any) -> Any:
         return _binary("Sub", left, right) | _binary("Sub", right, left)
     if name not in _OPERATORS:
         refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
-    apply, pair = _OPERATORS[name], (left, right)
+    apply = _OPERATORS[name]
+    pair = left, right
     if name in ("FloorDiv", "Mod") and type(left) is type(right) is int:
         note_reach(left, right)
     if is_number(left) and is_number(right):
@@ -168,7 +169,9 @@ def compare(left: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any
 def equal(left: Any, right: Any) -> Any:
     if _is_stored_alike(left, right) or _is_stored_alike(right, left):
         return left == right
-    (lacks_left, one), (lacks_right, other) = split(left), split(right)
+    lhs_cases, rhs_cases = map(split, (left, right))
+    lacks_left, one = lhs_cases
+    lacks_right, other = rhs_cases
     if one is None or other is None:
         return is_none(right if one is None else left)
     if lacks_left is False and lacks_right is False:
@@ -215,7 +218,8 @@ def _ordered(name: str, left: Any, right: Any) -> Any:
     if isinstance(left, tuple) and isinstance(right, tuple):
         if not left or not right:
             return RELATIONS[name](len(left), len(right))
-        heads, tails = (left[0], right[0]), (left[1:], right[1:])
+        heads = left[0], right[0]
+        tails = left[1:], right[1:]
         return choose(equal(*heads), partial(_ordered, name, *tails), partial(ordered, name, *heads))
     if isinstance(left, STAGED) or isinstance(right, STAGED):
         return RELATIONS[name](as_number(as_operand(left)), as_number(as_operand(right)))
@@ -246,7 +250,9 @@ def _contains(item: Any, items: Any) -> Any:
         missing, key = split(item)
         return both(negated(missing), items.get(key, none) != none)
     if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):
-        keys, is_some = items._domain.key, negated(is_none(item))  # only a range shows that a read is guarded
+        # This run checks that no missing key is read. Only a test of the range shows it that a read is guarded.
+        keys = items._domain.key
+        is_some = negated(is_none(item))
         if not items._domain._is_sparse:
             return both(is_some, isinstance(item, Member) or (item + 0 >= keys.low) & (item + 0 <= keys.high))
     if isinstance(item, SetValue | SequenceValue | MapValue | list):  # which a set or a dict could not hash

@@ -45,11 +45,15 @@ def negated(condition: Any) -> Any:
 
 
 def both(one: Any, other: Any) -> Any:
-    return other if one is True else one if other is True else one & other
+    if one is True:
+        return other
+    return one if other is True else one & other
 
 
 def either(one: Any, other: Any) -> Any:
-    return other if one is False else one if other is False else one | other
+    if one is False:
+        return other
+    return one if other is False else one | other
 
 
 def under(condition: Any, run: Callable[[], Any]) -> Any:

@@ -43,7 +43,8 @@ def _contains(key: Any, items: Any) -> Any:
 
 
 def _lacks(key: Any, items: Any) -> Any:
-    return not found if isinstance(found := _contains(key, items), bool) else ~found
+    found = _contains(key, items)
+    return not found if isinstance(found, bool) else ~found
 
 
 def _whole(cautions: list[Caution] | None, items: Any) -> Any:
@@ -61,7 +62,8 @@ class _DictUses(ast.NodeTransformer):
             name = ast.copy_location(ast.Name(f"<{hook}>", ast.Load()), given[-1])
             return ast.copy_location(ast.Call(name, list(given), []), name)
 
-        match node := self.generic_visit(node):
+        node = self.generic_visit(node)
+        match node:
             case ast.Compare(left, [ast.In() | ast.NotIn() as relation], [items]):
                 for name in (each for each in ast.walk(items) if isinstance(each, ast.Name) and each.id == "<whole>"):
                     name.id = "<refused>"

@@ -48,8 +48,10 @@ _KEPT: Final = (
 def rewritten(tree: ast.Module, file: str) -> ast.Module:
     """A new tree, whose code needs the module `runtime` under the name `RUNTIME`."""
     made: ast.Module = _with_both_bodies(tree)
-    is_suspect = any(isinstance(each, ast.NamedExpr | ast.ClassDef) for each in ast.walk(tree))  # `made` is far larger
-    for scope in (each for each in (ast.walk(made) if is_suspect else ()) if type(each) in _NOT_WITHIN):
+    # Test the original first, since the new tree is far larger.
+    if not any(isinstance(each, ast.NamedExpr | ast.ClassDef) for each in ast.walk(tree)):
+        return ast.fix_missing_locations(made)
+    for scope in (each for each in ast.walk(made) if type(each) in _NOT_WITHIN):
         kinds, what, instead = _NOT_WITHIN[type(scope)]
         for node in (each for each in _in_scope(ast.iter_child_nodes(scope)) if isinstance(each, kinds)):
             raise ModelError(what, where=SourceLocation(file, node.lineno), instead=instead)
@@ -224,7 +226,8 @@ def _statement(node: ast.stmt) -> ast.stmt | None:
             return ast.Return(_call("result", result and _staged(result), owner=_FLOW))
         case ast.FunctionDef(decorator_list=[]):
             made = copy.copy(node)
-            made.args, made.body = _with_defaults(node.args), _body(node)
+            made.args = _with_defaults(node.args)
+            made.body = _body(node)
             return made
     return None
 
@@ -271,11 +274,14 @@ class _Blocks:
     """A block is a list of steps: functions that share the locals, and end with a branch, a loop or a jump."""
 
     def __init__(self, names: tuple[str, ...]) -> None:
-        self._shared: list[ast.stmt] = [ast.Nonlocal([*names])] if names else []
+        self._shared: list[ast.stmt] = []
+        if names:
+            self._shared.append(ast.Nonlocal([*names]))
         self.functions: list[ast.stmt] = []
 
     def steps(self, block: list[ast.stmt]) -> ast.expr:
-        steps, statements = [], []
+        steps = []
+        statements = []
         for node in block:
             ending = self._ending(node)
             statements.append(_at(node, ast.Return(ending)) if ending else _staged(node))

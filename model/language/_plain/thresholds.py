@@ -27,7 +27,10 @@ def note_reach(number: int, limit: int) -> None:
 
 def note_edges(item: Any, items: Any) -> None:
     """Where `item in items` changes as the item grows."""
-    item, edges = split(item)[1], [*items.edges] if isinstance(items, Items) else []
+    _, item = split(item)
+    edges: list[Any] = []
+    if isinstance(items, Items):
+        edges = [*items.edges]
     if isinstance(items, range):
         edges = [each + (items.step < 0) for each in (items.start, items.stop)]
     elif isinstance(items, tuple | list | set | frozenset | dict):

@@ -55,7 +55,9 @@ class Either(Opaque):
     """One of two values that have no common form. If it may be None, `then` is None and `otherwise` is not."""
 
     def __init__(self, test: Any, then: Any, otherwise: Any) -> None:
-        self.test, self.then, self.otherwise = test, then, otherwise
+        self.test = test
+        self.then = then
+        self.otherwise = otherwise
         self.cases: int = sum(each.cases if isinstance(each, Either) else 1 for each in (then, otherwise))
         if self.cases > _MOST_CASES:
             instead = "Build a list with a comprehension, or keep a key and look it up later"
@@ -66,10 +68,13 @@ STAGED: Final = (Scalarlike, Composite, Opaque, KindValue, MessageValue)
 
 
 def choose(test: Any, then: Callable[[], Any], otherwise: Callable[[], Any]) -> Any:
-    one, other = under(test, then), under(negated(test), otherwise)
+    one = under(test, then)
+    other = under(negated(test), otherwise)
     if one is other is DISABLED:
         demand(False)
-    return other if one is DISABLED else one if other is DISABLED else merged(test, one, other)
+    if one is DISABLED:
+        return other
+    return one if other is DISABLED else merged(test, one, other)
 
 
 def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
@@ -80,7 +85,8 @@ def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
         at = next((at for at, each in enumerate(given) if isinstance(each, Either) and each.then is not None), None)
         if at is None:
             return function(*given)
-        before, (value, *after) = given[:at], given[at:]
+        before = given[:at]
+        value, *after = given[at:]
         return choose(
             value.test, lambda: apply(*before, value.then, *after), lambda: apply(*before, value.otherwise, *after)
         )
@@ -173,7 +179,8 @@ def is_reference(value: Any) -> bool:
 
 def merged(test: Any, one: Any, other: Any) -> Any:
     """`one if test else other`."""
-    test, pair = decided(test), (one, other)
+    test = decided(test)
+    pair = one, other
     if one is other or isinstance(test, bool):
         return other if test is False else one
     if type(one) is type(other) and type(one) in (int, str) and one == other:
@@ -182,10 +189,19 @@ def merged(test: Any, one: Any, other: Any) -> Any:
         return _merged_conditions(test, one, other)
     if any(isinstance(each, Member) for each in pair) and any(each is None for each in pair):
         return _where(test, *(none if each is None else each for each in pair))
-    (lacks_one, one), (lacks_other, other) = split(one), split(other)
-    rest = other if one is None else one if other is None else _merged_values(test, one, other)
+    then_cases, else_cases = map(split, pair)
+    lacks_one, one = then_cases
+    lacks_other, other = else_cases
+    if one is None:
+        rest = other
+    elif other is None:
+        rest = one
+    else:
+        rest = _merged_values(test, one, other)
     missing = decided(merged(test, lacks_one, lacks_other))
-    return rest if missing is False else None if missing is True else Either(missing, None, rest)
+    if missing is False:
+        return rest
+    return None if missing is True else Either(missing, None, rest)
 
 
 def _merged_conditions(test: Any, one: Any, other: Any) -> Any:
@@ -195,7 +211,8 @@ def _merged_conditions(test: Any, one: Any, other: Any) -> Any:
         for each, known in ((one, True), (other, False))
     )
     if isinstance(other, bool):
-        test, one, other = negated(test), other, one
+        test = negated(test)
+        one, other = other, one
     if not isinstance(one, bool):
         return _where(test, one, other)
     if one is other:
@@ -275,7 +292,8 @@ def for_the_state(value: Any) -> Any:
 
 def stored(value: Any, domain: object, is_part: bool = False) -> Any:
     """A value for a place of this domain. The language would take None and -1 for each other, at any depth."""
-    missing, rest = split(value := as_it_is(value))
+    value = as_it_is(value)
+    missing, rest = split(value)
     match domain, rest:
         case Record(fields=fields), dict():
             return {name: stored(each, fields.get(name), is_part=True) for name, each in present(value).items()}
