@@ -1,4 +1,13 @@
-"""Attributes and subscripts. Only the state can be changed through them."""
+"""Gives attributes, subscripts and container methods their Python meaning on symbolic values.
+
+A model in plain Python is rewritten so that it can run once for all states. `a.b` then calls `field(a, "b")`, `a[k]`
+calls `entry(a, k)`, and assignments go through `Target`. Both branches of an `if` run, so only the state may be
+changed, and never a Python object.
+
+Where Python would raise, as for `log[3]` on a short log, `fail_if` makes the step a model error in just those states.
+`refuse` rejects the code outright. A dict of the state is a sparse map, which stores none for an absent key. Adding 0
+to a value turns an optional number into an ordinary one.
+"""
 
 from __future__ import annotations
 
@@ -67,12 +76,14 @@ _UNSUPPORTED: Final = {
 
 
 class Method(partial[Any]):
-    """It takes the values of plain code as they are."""
+    """A callable that `calls.call` runs directly, without converting its arguments."""
 
 
 def refuse_change() -> NoReturn:
-    what = "this changes a value that is no part of the state"
-    refuse(what, "Build it with a comprehension, or assign a new value: items = items + [x], members = members | {x}")
+    problem = "this changes a value that is no part of the state"
+    refuse(
+        problem, "Build it with a comprehension, or assign a new value: items = items + [x], members = members | {x}"
+    )
 
 
 # Reading
@@ -92,8 +103,8 @@ def _field(owner: Any, name: str) -> Any:
     if name.startswith("__") and not is_concrete(owner):
         refuse(f".{name} is not supported on values of the state", "Write an operator or a comparison")
     if isinstance(owner, MapValue | SequenceValue | SetValue) and name not in dir(owner):
-        known = {each for each in dir(owner) if not each.startswith("_")} - _UNSUPPORTED.keys()
-        refuse(f".{name} is not supported on values of the state", advice_on(name) or nearest(name, known))
+        supported = {attribute for attribute in dir(owner) if not attribute.startswith("_")} - _UNSUPPORTED.keys()
+        refuse(f".{name} is not supported on values of the state", advice_on(name) or nearest(name, supported))
     if isinstance(owner, Opaque):
         owner._refuse()
     value = getattr(owner, name)
@@ -112,8 +123,8 @@ def _entry(owner: Any, key: Any) -> Any:
         if not owner._domain._is_sparse:
             return owner[_key(owner, key)]
         fail_if(negated(contains(key, owner)), *_NO_KEY)
-        found = owner.get(present(key), none)
-        return found + 0 if owner._domain.value.sort == INT else found  # type: ignore[union-attr]  # an option
+        value = owner.get(present(key), none)
+        return value + 0 if owner._domain.value.sort == INT else value  # type: ignore[union-attr]  # an option
     if isinstance(owner, SequenceValue):
         return owner[_index(owner, key)]
     if isinstance(owner, Items):
@@ -124,9 +135,10 @@ def _entry(owner: Any, key: Any) -> Any:
         refuse_change()
     if is_concrete(key) or not isinstance(owner, dict | list | tuple):
         return owner[concrete(key)]
+    # A Python container with a symbolic key: choose among all of its entries.
     keys = owner if isinstance(owner, dict) else range(-len(owner), len(owner))
     note_edges(key, keys)
-    return first_item([Item(owner[each], decided(equal(key, each))) for each in keys])
+    return first_item([Item(owner[candidate], decided(equal(key, candidate))) for candidate in keys])
 
 
 def _key(table: MapValue, key: Any) -> Any:
@@ -137,6 +149,7 @@ def _key(table: MapValue, key: Any) -> Any:
 
 
 def _index(items: SequenceValue[Any], index: Any) -> Any:
+    """Return an index counted from the start. It is a model error where the index is out of range."""
     index = binary("Add", index, 0)
     if is_possible(index < 0):
         index = merged(index < 0, index + items.length, index)
@@ -146,9 +159,9 @@ def _index(items: SequenceValue[Any], index: Any) -> Any:
 
 
 def _limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
-    """A limit of a slice, as a count from the start."""
-    missing, number = split(limit)
-    number = binary("Add", merged(missing, default, number), 0)
+    """Return a limit of a slice as a count from the start."""
+    is_missing, number = split(limit)
+    number = binary("Add", merged(is_missing, default, number), 0)
     note_threshold(number, "<", items.length)
     return merged(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
 
@@ -158,13 +171,13 @@ def _slice(owner: Any, limits: slice) -> Any:
         return owner[slice(*concrete((limits.start, limits.stop, limits.step)))]
     if isinstance(owner, Items) or limits.step is not None:
         refuse("this slice is not supported on values of the state", "Write reversed(...), or a comprehension")
-    made = copy_of(owner)
+    sliced = copy_of(owner)
     for op, limit, default in ((t.Op.TAKE, limits.stop, owner.length), (t.Op.DROP, limits.start, 0)):
         if limit is not None:
             count = _limit(owner, limit, default)
-            cut = made.take if op is t.Op.TAKE else made.drop
-            made = wrap(made._changed(op, term_of(count))) if is_symbolic(made) else cut(count)
-    return made
+            cut = sliced.take if op is t.Op.TAKE else sliced.drop
+            sliced = wrap(sliced._changed(op, term_of(count))) if is_symbolic(sliced) else cut(count)
+    return sliced
 
 
 # Changing
@@ -185,6 +198,7 @@ class Target:
 
 
 def _changed(owner: Any) -> Any:
+    """Return a container that is about to change, and refuse one that is not part of the state."""
     if not is_reference(owner):
         refuse_change()
     drafts[-1].allow_overwriting()
@@ -194,7 +208,9 @@ def _changed(owner: Any) -> Any:
 @in_each_case
 def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
-        choose(value.test, *(partial(_store, owner, is_field, key, each) for each in (None, value.otherwise)))
+        choose(
+            value.test, *(partial(_store, owner, is_field, key, alternative) for alternative in (None, value.otherwise))
+        )
     elif is_field:
         setattr(_changed(owner), key, stored(value, getattr(owner._domain, "fields", {}).get(key)))
     elif isinstance(_changed(owner), MapValue):
@@ -202,7 +218,7 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
         owner[_key(owner, key)] = stored(value, owner._domain.value)
     else:
-        owner[key] = value  # which says why it cannot
+        owner[key] = value  # this raises an error that explains why it is not allowed
 
 
 @in_each_case
@@ -215,33 +231,35 @@ def _delete(owner: Any, key: Any) -> None:
         refuse("del on a sequence takes only [n:]", "Write pop(index), or assign the slice that remains")
 
 
-def augmented(name: str, old: Any, operand: Any) -> Any:
-    return _augmented(name, present(old), as_it_is(present(operand)))
+def augmented(name: str, old_value: Any, operand: Any) -> Any:
+    """Run an augmented assignment such as `x += y`, and return the new value. A set of the state changes in place."""
+    return _augmented(name, present(old_value), as_it_is(present(operand)))
 
 
 @in_each_case
-def _augmented(name: str, old: Any, operand: Any) -> Any:
-    if isinstance(old, Scalarlike | int | str | tuple):
-        return binary(name, old, operand)
-    if not isinstance(_changed(old), SetValue):
+def _augmented(name: str, old_value: Any, operand: Any) -> Any:
+    if isinstance(old_value, Scalarlike | int | str | tuple):
+        return binary(name, old_value, operand)
+    if not isinstance(_changed(old_value), SetValue):
         refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
-    new = binary(name, old, operand)
-    if is_symbolic(old):
-        old._become(new)
+    new_value = binary(name, old_value, operand)
+    if is_symbolic(old_value):
+        old_value._become(new_value)
     else:
-        old._assign(old._domain, 0, new)
-    return old
+        old_value._assign(old_value._domain, 0, new_value)
+    return old_value
 
 
 def update(target: Target, key: Any, name: str, operand: Callable[[], Any]) -> None:
-    old = field(target.owner, key) if target.is_field else entry(target.owner, key)
-    before = state_now()
+    """Run an augmented assignment to a field or an entry, such as `a.b += y`."""
+    old_value = field(target.owner, key) if target.is_field else entry(target.owner, key)
+    state_before = state_now()
     value = operand()
-    if state_now() != before:
+    if state_now() != state_before:
         refuse("the right side of this assignment changes the state", "Assign it to a local name first")
-    new = as_it_is(augmented(name, old, value))
-    if not isinstance(new, SetValue):  # which has changed in place
-        target[key] = new
+    new_value = as_it_is(augmented(name, old_value, value))
+    if not isinstance(new_value, SetValue):  # a set has already changed in place
+        target[key] = new_value
 
 
 # Methods
@@ -256,10 +274,10 @@ def _pop(table: Any, key: Any, /, *default: Any) -> Any:
         refuse("only a Dict or a sequence can lose an entry", "Assign None, or another value")
     value = _get(table, key, *default) if default else entry(table, key)
     keys = table._domain.key
-    missing, key = split(key)
+    is_missing, key = split(key)
     if key is not None:
         is_inside = both(key >= keys.low, key <= keys.high) if keys.sort == INT else negated(is_none(key))
-        under(both(negated(missing), is_inside), lambda: _changed(table).__setitem__(key, none))
+        under(both(negated(is_missing), is_inside), lambda: _changed(table).__setitem__(key, none))
     return value
 
 
@@ -293,9 +311,11 @@ def _remove(members: SetValue, item: Any, /) -> None:
 
 
 def _view(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]:
+    """Return the method `keys`, `values` or `items`, whose view has `pick(key, value)` for each entry."""
+
     def view(table: Any) -> Items:
         if isinstance(table, dict):
-            return Items("view", source_of([pick(*each) for each in table.items()]))
+            return Items("view", source_of([pick(*pair) for pair in table.items()]))
         return Items("view", partial(entries_of, table, pick))
 
     return view

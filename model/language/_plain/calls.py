@@ -1,4 +1,12 @@
-"""Calls. Only plain functions, tidegauge's own and the listed built-ins may run."""
+"""Dispatches every call that a model in plain Python makes while it runs on symbolic values.
+
+`rewriting` turns `f(x)` into `call(f, x)`. The model runs once for all states, through both branches of every `if`, so
+an arbitrary function could have a side effect or misread a symbolic argument. Only three kinds may run: other rewritten
+functions, tidegauge's own functions, and listed built-ins. For example, `len(log)` goes to a replacement that returns a
+symbolic number, and `my_list.append(x)` is refused.
+
+An `Either` is one of two Python objects, depending on the state. `Items` is a collection whose members depend on it.
+"""
 
 from __future__ import annotations
 
@@ -39,94 +47,100 @@ from tidegauge.model.language._plain.values import (
 )
 from tidegauge.model.language.quantifiers import all_of
 
-#: They rearrange items without looking at them.
+#: These rearrange items without looking at them, so the items may be symbolic.
 _COMBINING: Final = (itertools.combinations, itertools.permutations, itertools.product)
 _ON_CONSTANTS: Final = (divmod, float, pow, round, str)
 
-#: Holds the plain function that plain code is about to call, whose result needs no conversion.
+#: Holds the rewritten function that is about to be called. It tells that function not to convert its result.
 entering: list[object] = []
 _is_ours = cache(lambda file: SourceLocation(file, 0).is_ours)
 
 
-def call(function: Any, /, *given: Any, **named: Any) -> Any:
+def call(function: Any, /, *args: Any, **kwargs: Any) -> Any:
     if isinstance(function, Either):
-        return in_each_case(lambda each: call(each, *given, **named))(present(function))
-    if function is print and (at := here()):
-        warn([Caution(at, f"print runs while the model is staged, and not in each state. {SEE_VALUES}.")])
-    if isinstance(function, Method) or any(function is each for each in (print, partial)):
-        return function(*given, **named)
-    if isinstance(function, partial):  # also the functions and methods of the language
-        return call(function.func, *function.args, *given, **(function.keywords | named))
+        return in_each_case(lambda alternative: call(alternative, *args, **kwargs))(present(function))
+    if function is print and (location := here()):
+        warn([Caution(location, f"print runs while the model is staged, and not in each state. {SEE_VALUES}.")])
+    if isinstance(function, Method) or any(function is harmless for harmless in (print, partial)):
+        return function(*args, **kwargs)
+    if isinstance(function, partial):  # the language's own functions and methods are partials too
+        return call(function.func, *function.args, *args, **(function.keywords | kwargs))
     if isinstance(function, FunctionType | MethodType):
-        return _call_python(function, given, named)
+        return _call_python(function, args, kwargs)
     if not isinstance(function, type | BuiltinFunctionType):
         refuse(f"{getattr(function, '__name__', 'this')} cannot be called here", "Call a function without a decorator")
-    return _call_built_in(function, given, named)
+    return _call_built_in(function, args, kwargs)
 
 
-def _call_python(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -> Any:
+def _call_python(function: Any, given: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     if is_rewritten(function):
         entering.append(function)
         try:
-            result = function(*given, **named)
-            return next(result) if isgeneratorfunction(function) else result  # its `yield` is refused
+            result = function(*given, **kwargs)
+            # start it, so that `yield` is refused
+            return next(result) if isgeneratorfunction(function) else result
         finally:
             entering.clear()
-    if function is require and not named:
-        for each in [*map(truth, given)]:
-            demand(each)
+    if function is require and not kwargs:
+        for condition in [*map(truth, given)]:
+            demand(condition)
         return None
     if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
-        return function(*given, **named)
-    is_other_mechanism = "__syntax__" in function.__globals__ and decided(in_effect()) is True  # a wrapped rule
-    if not (_is_ours(function.__code__.co_filename) or is_other_mechanism):
+        return function(*given, **kwargs)
+    # A function of a user's file that is not plain, such as a wrapped rule, may run only outside any symbolic branch.
+    is_safe_user_function = "__syntax__" in function.__globals__ and decided(in_effect()) is True
+    if not (_is_ours(function.__code__.co_filename) or is_safe_user_function):
         refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
-    if function.__module__ == all_of.__module__ and any(isinstance(each, MapValue) for each in given):
+    if function.__module__ == all_of.__module__ and any(isinstance(argument, MapValue) for argument in given):
         refuse(f"{function.__name__} does not know which keys a dict has", "Write `if`, min, max, any or all")
-    return call_language(function, *given, **named)
+    return call_language(function, *given, **kwargs)
 
 
-def call_language(function: Any, /, *given: Any, **named: Any) -> Any:
+def call_language(function: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Call a function that has not been rewritten, with its arguments converted to the language's own values."""
     owner = getattr(function, "__self__", None)
     if isinstance(owner, KindValue):
-        named = {name: stored(each, owner._kind.record.fields.get(name), is_part=True) for name, each in named.items()}
+        kwargs = {
+            name: stored(argument, owner._kind.record.fields.get(name), is_part=True)
+            for name, argument in kwargs.items()
+        }
     convert = for_the_state if isinstance(owner, StrictMethods) else exported
 
     @in_each_case
     def run(*values: Any) -> Any:
         converted = [*map(convert, values)]
         drafts[-1].allow_overwriting()
-        return function(*converted[: len(given)], **dict(zip(named, converted[len(given) :], strict=True)))
+        return function(*converted[: len(args)], **dict(zip(kwargs, converted[len(args) :], strict=True)))
 
-    return run(*given, *named.values())
+    return run(*args, *kwargs.values())
 
 
-def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -> Any:
+def _call_built_in(function: Any, given: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
     owner = getattr(function, "__self__", None)
     module = function.__module__ or ""
     if function in BUILT_IN:
-        if named.get("key") is not None:
-            named["key"] = partial(call, named["key"])
-        return BUILT_IN[function](*given, **named)
+        if kwargs.get("key") is not None:
+            kwargs["key"] = partial(call, kwargs["key"])
+        return BUILT_IN[function](*given, **kwargs)
     is_named_tuple = hasattr(function, "_fields") and issubclass(function, tuple)
     if function in VALUE_CLASSES or is_named_tuple or is_struct(function):
-        return function(*given, **named)
+        return function(*given, **kwargs)
     if module.startswith("tidegauge."):
-        return call_language(function, *given, **named)
+        return call_language(function, *given, **kwargs)
     if function in _COMBINING:
-        made = function(*(each if type(each) is int else fixed(each) for each in given), **named)
-        return Items("iterator", source_of([*itertools.islice(made, MOST_ITEMS + 1)]))
+        tuples = function(*(argument if type(argument) is int else fixed(argument) for argument in given), **kwargs)
+        return Items("iterator", source_of([*itertools.islice(tuples, MOST_ITEMS + 1)]))
     if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
     if module != "math" and function not in _ON_CONSTANTS:
-        shows = function.__name__ in ("breakpoint", "format", "repr", "vars")
-        instead = SEE_VALUES if shows else "Write a list comprehension, or loop over range(len(...))"
+        is_for_debugging = function.__name__ in ("breakpoint", "format", "repr", "vars")
+        instead = SEE_VALUES if is_for_debugging else "Write a list comprehension, or loop over range(len(...))"
         refuse(f"{function.__name__} cannot be called here", instead)
-    return function(*(concrete(given, SEE_VALUES) if function is str else concrete(given)), **concrete(named))
+    return function(*(concrete(given, SEE_VALUES) if function is str else concrete(given)), **concrete(kwargs))
 
 
 def exported(value: Any) -> Any:
-    """A value for code that is not plain."""
+    """Convert a value for code that has not been rewritten, which knows neither `Either` nor `Items`."""
     if isinstance(value, Either) and isinstance(value := as_it_is(present(value)), Either):
         instead = "Give one type on every path; for a condition, write bool(...)"
         refuse("the type of this value depends on the state", instead)

@@ -1,4 +1,9 @@
-"""Compiles a user's file of either dialect."""
+"""Compiles a user's model file for `model/user_code.py`, with the rewriting that its dialect needs.
+
+A plain file uses Python's `if` and `for` on the state, and is rewritten so that these work on symbolic values. A plain
+file is also flat if it declares its bounds at the top level, as `nodes = parameter(3)`. Its body then runs later, once
+for each choice of bounds. In any other file only `is` is instrumented, to catch its use on symbolic values.
+"""
 
 import ast
 from functools import partial
@@ -10,15 +15,15 @@ from tidegauge.model.language._plain.files import RUNTIME, is_plain
 
 
 def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType:
-    """What the code needs is added to the namespace."""
+    """Return the file's code, and add the helpers that the code refers to to the namespace in which it will run."""
     if is_plain(tree):
         from tidegauge.model.language._plain import rewriting, runtime
 
         if flat.is_flat(tree):
-            head, rest = flat.split(tree, file)
-            code = compile(rewriting.rewritten(rest, file), file, "exec", dont_inherit=True)
-            namespace[flat.RUN] = partial(flat.run, code, {**namespace, RUNTIME: runtime})
-            return compile(head, file, "exec", dont_inherit=True)
+            factories, body = flat.split(tree, file)
+            body_code = compile(rewriting.rewritten(body, file), file, "exec", dont_inherit=True)
+            namespace[flat.RUN] = partial(flat.run, body_code, {**namespace, RUNTIME: runtime})
+            return compile(factories, file, "exec", dont_inherit=True)
         tree = rewriting.rewritten(tree, file)
         namespace[RUNTIME] = runtime
     else:

@@ -1,4 +1,8 @@
-"""Which files are plain."""
+"""Recognises model files that are written in plain Python, and checks that they were loaded properly.
+
+A file is plain if it imports from `tidegauge.model.plain`. tidegauge's loader then rewrites its functions, so that
+`if`, `for` and `is None` work on the symbolic values with which a model is run.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +19,14 @@ from tidegauge.model.language._internal.source_location import definition
 
 PLAIN: Final = "tidegauge.model.plain"
 USE_PLAIN: Final = f"To write plain Python, add `from {PLAIN} import *` to the file"
+# The global name under which a rewritten file finds its helper functions.
 RUNTIME: Final = "__plain__"
 #: Frozen dataclasses that only hold their arguments, and so are merged and compared field by field.
 VALUE_CLASSES: Final[set[type]] = set()
 
 
 def is_plain(tree: ast.AST) -> bool:
-    return any(isinstance(each, ast.ImportFrom) and each.module == PLAIN for each in ast.walk(tree))
+    return any(isinstance(node, ast.ImportFrom) and node.module == PLAIN for node in ast.walk(tree))
 
 
 def is_rewritten(function: object) -> bool:
@@ -29,12 +34,14 @@ def is_rewritten(function: object) -> bool:
 
 
 def want_loaded(function: Any) -> None:
-    """Python's own `import` does not rewrite a plain file, whose `is None` would then be false."""
+    """Refuse a function of a plain file that Python's own `import` loaded, since its `is None` would always be
+    false.
+    """
     if PLAIN in sys.modules and not is_rewritten(function := inspect.unwrap(function)):
-        place = definition(function)
-        if place and _is_plain_file(place.file):
-            what = "this file is plain Python, and was imported without tidegauge's loader"
-            raise ModelError(what, where=place, instead="Name the file in a spec, and load that")
+        location = definition(function)
+        if location and _is_plain_file(location.file):
+            problem = "this file is plain Python, and was imported without tidegauge's loader"
+            raise ModelError(problem, where=location, instead="Name the file in a spec, and load that")
 
 
 @lru_cache(maxsize=256)

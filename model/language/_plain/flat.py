@@ -1,6 +1,11 @@
-"""Loads a flat file, which declares its bounds as `nodes = parameter(3)` and has a line `name = protocol(...)`.
+"""Loads a flat model file, which declares its bounds at the top level and not as the parameters of a function.
 
-Loading it defines only the function `name`, with those parameters. Each call runs the file in a new namespace.
+    nodes = parameter(3)
+    ...
+    lock = protocol(...)
+
+The checker must be able to build the protocol at any bounds. So `compiling` makes this file define only a factory, `def
+lock(*, nodes=3)`. Each call of the factory runs the rest of the file in a new namespace, with `nodes` set.
 """
 
 from __future__ import annotations
@@ -13,6 +18,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._plain.files import PLAIN
 
 _T = TypeVar("_T")
+# The global name under which a factory finds `run_body`, with the file's code already bound.
 RUN: Final = "__run__"
 _FORM: Final = "Import it by name, and write name = parameter(3) with a constant, once, at the top level of the file"
 
@@ -27,11 +33,14 @@ def parameter(*_: Any, **__: Any) -> Any:
 
 
 def is_flat(tree: ast.Module) -> bool:
-    imports = (each for each in tree.body if isinstance(each, ast.ImportFrom) and each.module == PLAIN)
-    return any(alias.name == parameter.__name__ for each in imports for alias in each.names)
+    imports = (
+        statement for statement in tree.body if isinstance(statement, ast.ImportFrom) and statement.module == PLAIN
+    )
+    return any(alias.name == parameter.__name__ for statement in imports for alias in statement.names)
 
 
 def _call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:
+    """Return the name and the call if the statement has the form `name = function(...)`."""
     match node:
         case ast.Assign([ast.Name(name)], ast.Call() as call) | ast.AnnAssign(ast.Name(name), _, ast.Call() as call):
             return (name, call) if getattr(call.func, "id", "") == function else None
@@ -39,33 +48,35 @@ def _call(node: ast.stmt, function: str) -> tuple[str, ast.Call] | None:
 
 
 def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
-    """Give the functions that the file stands for, and the file without its parameters."""
-    declared: dict[str, str] = {}
-    rest = []
+    """Return a module with a factory for each protocol, and the file's body without its `parameter` lines."""
+    parameters: dict[str, str] = {}
+    body = []
     for node in tree.body:
         match _call(node, parameter.__name__):
-            case None if declared.keys().isdisjoint(getattr(each, "id", "") for each in getattr(node, "targets", ())):
-                rest.append(node)
-            case name, ast.Call(args=[] | [ast.Constant()] as default, keywords=[]) if name not in declared:
-                declared[name] = "=".join((name, *map(ast.unparse, default)))
+            case None if parameters.keys().isdisjoint(
+                getattr(target, "id", "") for target in getattr(node, "targets", ())
+            ):
+                body.append(node)
+            case name, ast.Call(args=[] | [ast.Constant()] as default, keywords=[]) if name not in parameters:
+                parameters[name] = "=".join((name, *map(ast.unparse, default)))
             case _:
-                where = SourceLocation(file, node.lineno)
-                raise ModelError("a parameter cannot be declared or assigned here", where=where, instead=_FORM)
-    head = ast.Module([], [])
-    listed = ", ".join(("*", *declared.values())) if declared else ""
-    for name, call in filter(None, (_call(each, "protocol") for each in rest)):
-        function = ast.parse(f"def {name}({listed}): return {RUN}(locals())[{name!r}]")
-        head.body += ast.increment_lineno(function, call.lineno - 1).body
-    if not head.body:
-        where = SourceLocation(file, tree.body[-1].lineno)
+                location = SourceLocation(file, node.lineno)
+                raise ModelError("a parameter cannot be declared or assigned here", where=location, instead=_FORM)
+    factories = ast.Module([], [])
+    signature = ", ".join(("*", *parameters.values())) if parameters else ""
+    for name, call in filter(None, (_call(statement, "protocol") for statement in body)):
+        function = ast.parse(f"def {name}({signature}): return {RUN}(locals())[{name!r}]")
+        factories.body += ast.increment_lineno(function, call.lineno - 1).body
+    if not factories.body:
+        location = SourceLocation(file, tree.body[-1].lineno)
         instead = "End it with name = protocol(...), or move the parameters to the file that does"
-        raise ModelError("a file with parameters defines no protocol", where=where, instead=instead)
-    return head, ast.Module(rest, [])
+        raise ModelError("a file with parameters defines no protocol", where=location, instead=instead)
+    return factories, ast.Module(body, [])
 
 
 def run(code: CodeType, namespace: dict[str, Any], given: dict[str, Any]) -> dict[str, Any]:
-    made = {**namespace, **given}
-    exec(code, made)
-    for name in (name for name, value in given.items() if made.get(name) is not value):
+    file_globals = {**namespace, **given}
+    exec(code, file_globals)
+    for name in (name for name, value in given.items() if file_globals.get(name) is not value):
         raise ModelError(f"the file assigns its parameter {name}", instead="Give that value another name")
-    return made
+    return file_globals

@@ -1,4 +1,16 @@
-"""`if`, `for` and jumps. A block gives its `Ends`: for each way out, the condition and the locals there."""
+"""Runs `if`, `for`, `return`, `break` and `continue` on symbolic values, by symbolic execution with state merging.
+
+`rewriting` cuts a model's function into closures, called steps here, and passes them to a `Flow`. Where a condition
+depends on the state, both branches run, and their locals are then merged:
+
+    x = 0
+    if state.up:
+        x = 1       # afterwards, x is the expression "1 if up else 0"
+
+Running a block gives its `Exits`. For each way out ("Next" for falling through, "Return", "Break" or "Continue"), they
+hold the condition under which it is taken and the locals at that point. A loop is unrolled, unless the bounds are
+unknown, as in a proof for all sizes. Its body then runs with a variable that stands for every turn (iteration).
+"""
 
 from __future__ import annotations
 
@@ -49,7 +61,7 @@ _REDUCE: Final = "Write min, max, sum, any, all or next of a generator"
 
 
 class End(NamedTuple):
-    """`condition` tells it from the block's other ends."""
+    """One way out of a block: the condition that tells it from the other exits, and the values of the locals there."""
 
     condition: Any
     values: dict[str, Any]
@@ -61,7 +73,10 @@ Steps: TypeAlias = Iterable[Callable[[], Ends]]
 
 @dataclass(frozen=True, eq=False)
 class _Unbound:
-    """A local that cannot be read. In a loop of unknown length, `assigned` has where a turn assigns it, and what."""
+    """Stands for a local that must not be read, with the error message for a read.
+
+    In a loop of unknown length, `assigned` has the condition under which a turn assigns the local, and the value.
+    """
 
     why: str
     instead: str
@@ -73,7 +88,7 @@ _CARRIED: Final = _Unbound("is carried from turn to turn of a loop whose length 
 
 
 class Flow:
-    """One call of a plain function. Its locals are the cells of the closure `names`."""
+    """The control flow of one call. `names` is a closure over all locals, through which they are saved and restored."""
 
     def __init__(self, names: Any = None) -> None:
         self._has_plain_caller = bool(entering and entering.pop())
@@ -83,6 +98,9 @@ class Flow:
         self._turns = 0
 
     def result(self, value: Any) -> Any:
+        """Return the function's result, converted to the language's own values unless the caller is rewritten code
+        too.
+        """
         if self._has_plain_caller:
             return value
         if isinstance(value, Either) and value.then is None:
@@ -91,18 +109,20 @@ class Flow:
         return exported(value)
 
     def run(self, steps: Steps) -> Any:
+        """Run the function's body, and return its merged result. If every path fails a `require`, so does the call."""
         try:
-            ends = self._block(steps)
+            exits = self._block(steps)
         except NameError as error:
             if (local := self._unbound.get(error.name or "")) is None:
                 raise
             refuse(f"{error.name} {local.why}", local.instead, raised_at(error.__traceback__))
-        if not ends:
+        if not exits:
             demand(False)
-        self._restore(ends[_RETURN].values)  # for a closure that outlives the call
-        return self.result(ends[_RETURN].values[_RESULT])
+        self._restore(exits[_RETURN].values)  # for a closure that outlives the call
+        return self.result(exits[_RETURN].values[_RESULT])
 
     def end(self, kind: str = _NEXT, result: Any = None) -> Ends:
+        """Leave the current step by this kind of exit, with a snapshot of the locals."""
         values = {_RESULT: result}
         for name, cell in self._cells.items():
             try:
@@ -112,7 +132,7 @@ class Flow:
         return {kind: End(True, values)}
 
     def returning(self, step: Callable[[], Ends]) -> Callable[[], Ends]:
-        """A step that ends with `return`. The search for the turn that gets there needs no more of it."""
+        """Wrap a step that ends in `return`, so that it is skipped while a loop only looks for the turn that exits."""
         return lambda: self.end(_RETURN) if self._is_searching else step()
 
     def _restore(self, values: dict[str, Any]) -> None:
@@ -123,112 +143,125 @@ class Flow:
                 del cell.cell_contents
 
     def _block(self, steps: Steps) -> Ends:
-        """Each step runs where no earlier one has left the block."""
-        ends = self.end()
+        """Run each step under the condition that no earlier step has jumped out of the block."""
+        exits = self.end()
         is_reached = True
-        earlier = []
+        earlier_jumps = []
         for step in steps:
-            if _NEXT not in ends:
+            if _NEXT not in exits:
                 break
-            goes_on, values = ends.pop(_NEXT)
+            goes_on, values = exits.pop(_NEXT)
             self._restore(values)
-            if ends:
-                earlier.append((goes_on, ends))
+            if exits:
+                earlier_jumps.append((goes_on, exits))
                 is_reached = both(is_reached, goes_on)
-            ends = _under(is_reached, step)
-        for goes_on, left in reversed(earlier):
-            ends = _joined(goes_on, ends, left)
-        return ends
+            exits = _under(is_reached, step)
+        for goes_on, jumps in reversed(earlier_jumps):
+            exits = _joined(goes_on, exits, jumps)
+        return exits
 
     def branch(self, test: Any, then: Steps, otherwise: Steps) -> Ends:
         before = self.end()[_NEXT].values
-        one = _under(test, partial(self._block, then))
+        then_exits = _under(test, partial(self._block, then))
         self._restore(before)
-        return _joined(test, one, _under(negated(test), partial(self._block, otherwise)))
+        return _joined(test, then_exits, _under(negated(test), partial(self._block, otherwise)))
 
     def loop(self, iterable: Any, bind: Any, body: Steps, otherwise: Steps, assigned: tuple[str, ...]) -> Ends:
+        """Run a `for` statement. `bind` assigns an item to the target, and `assigned` names the locals that change."""
         if is_generator(iterable):
             refuse("a `for` statement cannot run over a generator", "Write a list comprehension, with [ ]")
         source = source_of(iterable)
-        start = state_now()
+        state_before = state_now()
         items = source(None)
         self._turns += len(items)
         if self._turns > MOST_ITEMS:
             refuse(f"the loops of this function have more than {MOST_ITEMS:,} turns", "Use smaller ranges")
 
-        def current() -> list[Item]:
+        def reread_items() -> list[Item]:
             """As in Python, a loop over the values of a map sees their changes."""
-            now = items if state_now() == start else source(None)
-            pairs = zip(now, items, strict=True)  # with a variable, `run_turns` notices a change
-            if len(now) != len(items) or not all(new.loops or is_as_present(new, old) for new, old in pairs):
+            current_items = items if state_now() == state_before else source(None)
+            pairs = zip(current_items, items, strict=True)  # for an unknown length, `run_turns` notices a change
+            if len(current_items) != len(items) or not all(new.loops or is_as_present(new, old) for new, old in pairs):
                 refuse("this loop may change which items it runs over", USE_A_LIST)
-            return now
+            return current_items
 
-        def turn(at: int, key: Any = None) -> Ends:
-            item = current()[at]
-            value, there = substituted(item[:2], {item.loops[0].variable: term_of(key)}) if item.loops else item[:2]
-            return _resumed(self.branch(there, [partial(bind, value), *body], []), "Continue")
+        def run_turn(at: int, key: Any = None) -> Ends:
+            item = reread_items()[at]
+            value, is_there = substituted(item[:2], {item.loops[0].variable: term_of(key)}) if item.loops else item[:2]
+            return _resumed(self.branch(is_there, [partial(bind, value), *body], []), "Continue")
 
-        def turns(at: int) -> Ends:
+        def run_item(at: int) -> Ends:
             if not items[at].loops:
-                return turn(at)
+                return run_turn(at)
             only_loop(items[at], items)
-            return self._for_all_sizes(items[at], partial(turn, at), assigned)
+            return self._for_all_sizes(items[at], partial(run_turn, at), assigned)
 
-        ends = self._block(partial(turns, at) for at in range(len(items)))
-        current()
-        if "Break" in ends:  # one in the `else` is of an outer loop
-            ends["Left"] = ends.pop("Break")
-        return _resumed(self._block([lambda: ends, *otherwise]), "Left")
+        exits = self._block(partial(run_item, index) for index in range(len(items)))
+        reread_items()
+        if "Break" in exits:  # set it aside, since a `break` in the `else` belongs to an outer loop
+            exits["Left"] = exits.pop("Break")
+        return _resumed(self._block([lambda: exits, *otherwise]), "Left")
 
     def _for_all_sizes(self, item: Item, turn: Callable[[Any], Ends], assigned: tuple[str, ...]) -> Ends:
-        """One turn stands for all, so it reads no local that another assigns. The loop either searches or updates."""
+        """Run a loop of unknown length. One turn stands for all, so it may read no local that another turn assigns.
+
+        A trial turn shows which of two forms the loop has. If it affects the state, it must not jump out, and
+        `run_turns` finds its closed form. Otherwise it is a search, and the first turn that jumps out is run again.
+        """
         draft = symbolic_draft()
         (loop,) = item.loops
-        before = self.end()[_NEXT].values
+        locals_before = self.end()[_NEXT].values
         undo = draft._saved()
-        start = effects()
-        time = len(draft.writes)
-        checks = len(draft.checks)
+        effects_before = effects()
+        write_count = len(draft.writes)
+        check_count = len(draft.checks)
 
-        def any_turn(key: Any) -> Any:
-            self._restore(before | dict.fromkeys(assigned, replace(_CARRIED, assigned=(False, None))))
+        def run_any_turn(key: Any) -> Any:
+            self._restore(locals_before | dict.fromkeys(assigned, replace(_CARRIED, assigned=(False, None))))
             return turn(key)
 
         was_searching = self._is_searching
         self._is_searching = True
-        ends = any_turn(wrap(loop.variable))
+        exits = run_any_turn(wrap(loop.variable))
         self._is_searching = was_searching
-        if effects() != start:
-            own = loop.variable if loop.variable.domain._is_crowd else None  # a turn may replace parts of its broker
-            replaces = any(e.replaces is not t.FALSE and own not in e.path for e in draft.writes[time:])
-            is_simple = [*ends] == [_NEXT] and not (replaces or item.is_reversed) and loop.over.args[0] is t.ZERO
+        if effects() != effects_before:
+            # In a loop over an unknown number of replicas, a turn may replace containers of its own replica.
+            replica_key = loop.variable if loop.variable.domain._is_crowd else None
+            replaces = any(
+                write.replaces is not t.FALSE and replica_key not in write.path for write in draft.writes[write_count:]
+            )
+            is_simple = [*exits] == [_NEXT] and not (replaces or item.is_reversed) and loop.over.args[0] is t.ZERO
             undo()
-            if not (is_simple and run_turns(draft, loop.over, any_turn)):
+            if not (is_simple and run_turns(draft, loop.over, run_any_turn)):
                 refuse("the turns of this loop depend on each other", "Let each turn assign only its own entry")
-            return {_NEXT: End(True, before | dict.fromkeys(assigned, _CARRIED))}
-        goes_on, after = ends.pop(_NEXT, End(False, before))
-        leaving = item._replace(is_there=decided(negated(goes_on)) if ends else False)
-        is_left = decided(has_any([leaving]))
-        last = wrap(first_turn(leaving))
+            return {_NEXT: End(True, locals_before | dict.fromkeys(assigned, _CARRIED))}
+        goes_on, locals_after = exits.pop(_NEXT, End(False, locals_before))
+        exiting_turns = item._replace(is_there=decided(negated(goes_on)) if exits else False)
+        exits_early = decided(has_any([exiting_turns]))
+        exit_key = wrap(first_turn(exiting_turns))
         key = wrap(loop.variable)
         is_earlier = decided(
-            either(negated(is_left), _precedes(last, key) if item.is_reversed else _precedes(key, last))
+            either(negated(exits_early), _precedes(exit_key, key) if item.is_reversed else _precedes(key, exit_key))
         )
-        check_each_turn(checks, item.loops, term_of(is_earlier, t.BOOLEAN))
-        earlier = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
-        self._restore(before | {name: _last_assigned(earlier, after[name], before[name]) for name in assigned})
-        return self.branch(is_left, [lambda: {kind: end for kind, end in turn(last).items() if kind != _NEXT}], [])
+        check_each_turn(check_count, item.loops, term_of(is_earlier, t.BOOLEAN))
+        earlier_turns = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
+        self._restore(
+            locals_before
+            | {name: _last_assigned(earlier_turns, locals_after[name], locals_before[name]) for name in assigned}
+        )
+        return self.branch(
+            exits_early, [lambda: {kind: end for kind, end in turn(exit_key).items() if kind != _NEXT}], []
+        )
 
 
-def _precedes(one: Any, other: Any) -> Any:
-    """Individuals have an order only as the turns of a loop."""
-    terms = term_of(one), term_of(other)
-    return wrap(t.compare(t.Op.LESS, *terms)) if any(each.domain._is_crowd for each in terms) else one < other
+def _precedes(key: Any, other: Any) -> Any:
+    """Compare two keys of a loop. Replicas have no `<`, and are ordered only as a loop's turns."""
+    terms = term_of(key), term_of(other)
+    return wrap(t.compare(t.Op.LESS, *terms)) if any(term.domain._is_crowd for term in terms) else key < other
 
 
 def _last_assigned(turns: Item, after: Any, before: Any) -> Any:
-    """A local after these turns, which are listed last first."""
+    """Return a local's value after these turns, which are listed last first."""
     if (assigned := _assignment(after)) is None:
         return after
     draft = symbolic_draft()
@@ -237,7 +270,7 @@ def _last_assigned(turns: Item, after: Any, before: Any) -> Any:
     refusal = draft.refusal
     try:
         return _merged_local(has_any([item]), first_of([item]), before)
-    except Refused:  # which matters only if it is read
+    except Refused:  # this matters only if the local is read later
         draft.refusal = refusal
         return _CARRIED
 
@@ -246,16 +279,16 @@ def _assignment(local: Any) -> tuple[Any, Any] | None:
     return local.assigned if isinstance(local, _Unbound) else (True, local)
 
 
-def _merged_local(test: Any, one: Any, other: Any) -> Any:
-    unbound = [each for each in (one, other) if isinstance(each, _Unbound)]
-    if one is other or not unbound or isinstance(decided(test), bool):
-        return merged(test, one, other)
-    ours = _assignment(one)
-    theirs = _assignment(other)
-    if ours is None or theirs is None:
+def _merged_local(test: Any, then: Any, other: Any) -> Any:
+    unbound = [local for local in (then, other) if isinstance(local, _Unbound)]
+    if then is other or not unbound or isinstance(decided(test), bool):
+        return merged(test, then, other)
+    then_assignment = _assignment(then)
+    else_assignment = _assignment(other)
+    if then_assignment is None or else_assignment is None:
         return replace(unbound[0], assigned=None)
-    then_assigns, then_value = ours
-    else_assigns, else_value = theirs
+    then_assigns, then_value = then_assignment
+    else_assigns, else_value = else_assignment
     if else_assigns is False:
         value = then_value
     elif then_assigns is False:
@@ -265,30 +298,35 @@ def _merged_local(test: Any, one: Any, other: Any) -> Any:
     return replace(unbound[0], assigned=(merged(test, then_assigns, else_assigns), value))
 
 
-def _merged_locals(test: Any, one: End, other: End) -> dict[str, Any]:
-    return {name: _merged_local(test, value, other.values[name]) for name, value in one.values.items()}
+def _merged_locals(test: Any, then: End, other: End) -> dict[str, Any]:
+    return {name: _merged_local(test, value, other.values[name]) for name, value in then.values.items()}
 
 
 def _under(test: Any, step: Callable[[], Ends]) -> Ends:
-    ends: Ends = under(test, step)
-    return {} if ends is DISABLED else ends
+    exits: Ends = under(test, step)
+    return {} if exits is DISABLED else exits
 
 
-def _joined(test: Any, one: Ends, other: Ends) -> Ends:
-    if not one or not other:
-        return one or other
-    ends = {}
-    for kind, end in (one | other).items():
-        ours, theirs = (kind in each and (len(each) == 1 or each[kind].condition) for each in (one, other))
-        values = _merged_locals(test, one[kind], other[kind]) if kind in one and kind in other else end.values
-        ends[kind] = End(merged(test, ours, theirs), values)
-    return ends
+def _joined(test: Any, then: Ends, other: Ends) -> Ends:
+    """Merge the exits of two branches, kind by kind. A branch without exits never runs to its end."""
+    if not then or not other:
+        return then or other
+    exits = {}
+    for kind, end in (then | other).items():
+        then_condition, else_condition = (
+            kind in branch and (len(branch) == 1 or branch[kind].condition) for branch in (then, other)
+        )
+        values = _merged_locals(test, then[kind], other[kind]) if kind in then and kind in other else end.values
+        exits[kind] = End(merged(test, then_condition, else_condition), values)
+    return exits
 
 
 def _resumed(ends: Ends, kind: str) -> Ends:
-    """The paths that jumped go on from here."""
-    if jumped := ends.pop(kind, None):
-        if rest := ends.get(_NEXT):
-            jumped = End(either(jumped.condition, rest.condition), _merged_locals(jumped.condition, jumped, rest))
-        ends[_NEXT] = jumped
+    """Let the paths that took this kind of jump go on from here, together with those that fell through."""
+    if jump := ends.pop(kind, None):
+        if fall_through := ends.get(_NEXT):
+            jump = End(
+                either(jump.condition, fall_through.condition), _merged_locals(jump.condition, jump, fall_through)
+            )
+        ends[_NEXT] = jump
     return ends

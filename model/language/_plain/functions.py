@@ -1,4 +1,12 @@
-"""Python's built-in functions, on items that depend on the state."""
+"""Replacements for Python's built-in functions, for collections whose members depend on the state.
+
+A model in plain Python runs once for all states, and `calls` redirects its `len`, `max` and so on through `BUILT_IN`. A
+collection is a list of `Item`s, each a possible member with the condition that it is there. So `len(isr)` over the
+replicas A and B means `(1 if A in isr else 0) + (1 if B in isr else 0)`.
+
+When the bounds are unknown, as in a proof for all sizes, one item may stand for a whole range of members. It then has
+`loops`, and the result is a term that binds their variables. `binary("Add", x, 0)` converts x to an ordinary number.
+"""
 
 from __future__ import annotations
 
@@ -62,26 +70,26 @@ def set_of(values: Any = (), /) -> Any:
     if isinstance(values, SetValue | Scalar):
         return copy_of(values) if isinstance(values, SetValue) else full_set(values)
     items = items_of(values)
-    if not items or not all(isinstance(each.value, Member) for each in items):
+    if not items or not all(isinstance(item.value, Member) for item in items):
         instead = "Write a list, with [ ]. To change a set of the state, call add and discard"
         if not is_fixed(items):
             refuse("a computed set can only hold members of an Enum or a Scalarset", instead)
-        return {concrete(each.value, instead) for each in items}
-    some = items[0].value
-    made = empty = empty_set(some._term.domain if is_symbolic(some) else some.domain.without_none)
-    for value, there, loops, *_ in items:
+        return {concrete(item.value, instead) for item in items}
+    sample = items[0].value
+    union = empty = empty_set(sample._term.domain if is_symbolic(sample) else sample.domain.without_none)
+    for value, is_there, loops, *_ in items:
         if not loops:
-            part = merged(there, empty.including(value), empty)
-        elif [each.variable for each in loops] == [term_of(value)]:
-            part = wrap(loops[0].closed(t.Op.FILTER, empty._domain, term_of(there, t.BOOLEAN)))
+            part = merged(is_there, empty.including(value), empty)
+        elif [loop.variable for loop in loops] == [term_of(value)]:
+            part = wrap(loops[0].closed(t.Op.FILTER, empty._domain, term_of(is_there, t.BOOLEAN)))
         else:
             refuse("this set has no symbolic form", "Write {x for x in domain if condition}")
-        made = part if made is empty else made | part
-    return made
+        union = part if union is empty else union | part
+    return union
 
 
 def _quantify(values: Any, /, *, is_all: bool) -> Any:
-    return quantify([each._replace(value=truth(each.value)) for each in items_of(values)], is_all=is_all)
+    return quantify([item._replace(value=truth(item.value)) for item in items_of(values)], is_all=is_all)
 
 
 def _length(value: Any, /) -> Any:
@@ -89,16 +97,16 @@ def _length(value: Any, /) -> Any:
         return value.size if isinstance(value, SetValue) else value.length
     if (isinstance(value, Items) and value.is_iterator) or type(value) in VALUE_CLASSES:
         refuse("this has no length", f"{USE_A_LIST}, or of its fields, with [ ]")
-    return _total([each._replace(value=1) for each in items_of(value)])
+    return _total([item._replace(value=1) for item in items_of(value)])
 
 
 def _total(items: list[Item], total: Any = 0) -> Any:
-    for value, there, loops, *_ in mapped(items, present):
+    for value, is_there, loops, *_ in mapped(items, present):
         if not loops:
-            part = merged(there, as_number(value), 0)
+            part = merged(is_there, as_number(value), 0)
         elif len(loops) == 1 and (isinstance(value, Truth | bool) or (type(value) is int and value == 1)):
-            counts = term_of(both(there, truth(value)), t.BOOLEAN)
-            members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), counts)
+            is_counted = term_of(both(is_there, truth(value)), t.BOOLEAN)
+            members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), is_counted)
             part = wrap(t.node(t.Op.SIZE, t.INTEGER, members), COMPUTED)
         else:
             refuse("this sum has no symbolic form", "Count with one `for` clause: sum(1 for x in items if condition)")
@@ -107,6 +115,7 @@ def _total(items: list[Item], total: Any = 0) -> Any:
 
 
 def first_item(items: list[Item], default: Any = MISSING) -> Any:
+    """Return the first item that is there. Without a default, it is a model error where there is none."""
     if default is MISSING:
         instead = "Test for that first, or give a default, as in max(items, default=0)"
         if not items:
@@ -122,16 +131,16 @@ def _next(values: Any, default: Any = MISSING, /) -> Any:
 
 
 def _ascends(items: list[Item]) -> bool:
-    """Whether they are keys in their order, or tuples that begin with such keys."""
-    keys = [each.value[0] if isinstance(each.value, tuple) and each.value else each.value for each in items]
-    if not all(isinstance(each, Number | int) and split(each)[0] is False for each in keys):
+    """Return whether the items are known to be ascending numbers, or tuples that begin with such numbers."""
+    keys = [item.value[0] if isinstance(item.value, tuple) and item.value else item.value for item in items]
+    if not all(isinstance(key, Number | int) and split(key)[0] is False for key in keys):
         return False
-    if any(each.loops for each in items):
-        is_variable = is_symbolic(keys[0]) and [each.variable for each in items[0].loops] == [term_of(keys[0])]
+    if any(item.loops for item in items):
+        is_variable = is_symbolic(keys[0]) and [loop.variable for loop in items[0].loops] == [term_of(keys[0])]
         return is_variable and len(items) == 1 and not items[0].is_reversed
     if not all(map(_is_constant, keys)):
         return False
-    return all(one < other for one, other in pairwise(map(int, keys)))
+    return all(earlier < later for earlier, later in pairwise(map(int, keys)))
 
 
 def _is_constant(number: Any) -> bool:
@@ -144,20 +153,22 @@ def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = N
     if len(values) != 1 and default is not MISSING:
         refuse("min() and max() take a default only with one collection", "Leave it out")
     items = items_of(values[0] if len(values) == 1 else values)
+    # As in Python, the result is the first item that has the best key.
     if key:
-        pairs = as_list(mapped(items, lambda each: (present(key(each)), each)))
+        pairs = as_list(mapped(items, lambda item: (present(key(item)), item)))
         best = _extreme(is_max, as_list(mapped(items_of(pairs), itemgetter(0))), default=0)
         return first_item(each_of(items_of(pairs), lambda pair: equal(pair[0], best), itemgetter(1)), default)
     if not values[1:] and _ascends(items):
         return first_item(backwards(items) if is_max else items, default)
     items = mapped(items, present)
     numbers = []
-    some = first_item(items) if default is MISSING else first_of(items)
-    for value, there, loops, *_ in items:
+    # An absent item is replaced by one that is there, which cannot change the result.
+    filler = first_item(items) if default is MISSING else first_of(items)
+    for value, is_there, loops, *_ in items:
         if not isinstance(value, Number) and type(value) is not int:
             instead = "Use default=None, or keep the best in a `for` loop" if isinstance(value, float) else _RANK
             refuse("min() and max() compare only whole numbers", instead)
-        numbers.append(merged(there, value, some))
+        numbers.append(merged(is_there, value, filler))
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
     best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))
@@ -170,12 +181,16 @@ def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
     return as_list(backwards(items) if concrete(reverse) else items)
 
 
-def _range(*given: Any) -> Any:
-    limits = [binary("Add", each, 0) for each in given]
+def _range(*arguments: Any) -> Any:
+    limits = [binary("Add", number, 0) for number in arguments]
     if all(map(_is_constant, limits)):
-        made = range(*limits)  # the bounds may keep it empty, or within its first stride
-        note_reach((made.stop - made.start) * (1 if made.step > 0 else -1), abs(made.step) + (abs(made.step) > 1))
-        return made
+        # Record how far the bounds are from letting the range reach past its start, or past its first stride.
+        constant_range = range(*limits)
+        note_reach(
+            (constant_range.stop - constant_range.start) * (1 if constant_range.step > 0 else -1),
+            abs(constant_range.step) + (abs(constant_range.step) > 1),
+        )
+        return constant_range
     if len(limits) == 1:
         limits.insert(0, 0)
     if len(limits) == 2:
@@ -185,43 +200,50 @@ def _range(*given: Any) -> Any:
         refuse("a range that depends on the state has the step 1 or -1", "Skip the other numbers with `if`")
     low, end = (start, stop) if step == 1 else (stop + 1, start + 1)
 
-    def make(_: object) -> list[Item]:
-        if symbolic_draft():  # never empty, as LARGEST needs
-            over = t.node(t.Op.RANGE, Set(t.INTEGER), term_of(low), term_of(maximum(end, low + 1)))
-            items = each_of(variables(over, None), lambda each: each < end)
+    def list_items(_: object) -> list[Item]:
+        if symbolic_draft():  # pad the range, since a maximum over it needs at least one member
+            range_term = t.node(t.Op.RANGE, Set(t.INTEGER), term_of(low), term_of(maximum(end, low + 1)))
+            items = each_of(variables(range_term, None), lambda number: number < end)
         else:
-            first, past = compared(lift(low, t.INTEGER), "<", lift(end, t.INTEGER))  # the bounds may keep it empty
-            items = each_of(items_of(range(first.low, past.high)), lambda each: both(low <= each, each < end))
+            # The comparison is recorded, since small bounds may keep the range empty.
+            low_expr, end_expr = compared(lift(low, t.INTEGER), "<", lift(end, t.INTEGER))
+            items = each_of(
+                items_of(range(low_expr.low, end_expr.high)), lambda number: both(low <= number, number < end)
+            )
         return items if step == 1 else backwards(items)
 
-    return Items("view", make, (low, end))
+    return Items("view", list_items, (low, end))
 
 
-def _iterator(values: Any, change: Callable[[list[Item]], list[Item]]) -> Items:
+def _iterator(values: Any, transform: Callable[[list[Item]], list[Item]]) -> Items:
     source = source_of(values)
-    return Items("generator" if is_generator(values) else "iterator", lambda site: change(source(site)))
+    return Items("generator" if is_generator(values) else "iterator", lambda site: transform(source(site)))
 
 
 def _reversed(values: Any, /) -> Items:
-    now = as_it_is(present(values))
-    if now.is_iterator if isinstance(now, Items) else not isinstance(now, Reversible | SequenceValue | MapValue):
+    collection = as_it_is(present(values))
+    if (
+        collection.is_iterator
+        if isinstance(collection, Items)
+        else not isinstance(collection, Reversible | SequenceValue | MapValue)
+    ):
         refuse("this cannot be reversed", f"{USE_A_LIST}, or of its fields, with [ ]")
     return _iterator(values, backwards)
 
 
 def _enumerate(values: Any, /, start: Any = 0) -> Items:
-    def numbered(items: list[Item]) -> list[Item]:
-        found = []
-        number = start
-        for each in items:
-            if each.loops and not isinstance(values, SequenceValue):
+    def number_items(items: list[Item]) -> list[Item]:
+        pairs = []
+        next_index = start
+        for item in items:
+            if item.loops and not isinstance(values, SequenceValue):
                 refuse("this enumerate() has no symbolic form", "Loop over the keys")
-            at = binary("Add", number, wrap(each.loops[0].variable) if each.loops else 0)
-            found.append(each._replace(value=(at, each.value)))
-            number = binary("Add", number, isinstance(values, SequenceValue) or each.is_there)
-        return found
+            index = binary("Add", next_index, wrap(item.loops[0].variable) if item.loops else 0)
+            pairs.append(item._replace(value=(index, item.value)))
+            next_index = binary("Add", next_index, isinstance(values, SequenceValue) or item.is_there)
+        return pairs
 
-    return _iterator(values, numbered)
+    return _iterator(values, number_items)
 
 
 BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {

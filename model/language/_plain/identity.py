@@ -1,4 +1,12 @@
-"""Lets `is` and `case None` in a user's file see their operands, which Python would only compare as objects."""
+"""Catches `is` and `case None` on symbolic values, in users' files that are not rewritten as plain Python.
+
+A model's functions run on symbolic values, so `state.leader is None` is always false, even for the states that have no
+leader. `is` cannot be overloaded. So `compiling` calls `instrument_identity_tests`, which wraps the operands of each
+such test. The test keeps Python's result, but raises an error if two different objects may stand for the same value.
+
+Code such as `best = None` followed by `if best is None` uses None as a sentinel, and is probably right. To recognise
+it, assignments to locals are instrumented too, and such a test gets only a warning.
+"""
 
 from __future__ import annotations
 
@@ -47,27 +55,34 @@ class _Local:
         self.has_held_none |= value is None
 
 
-def _check(one: _Operand, other: _Operand) -> None:
-    """Refuse two objects that may stand for the same value. Ordinary staging runs first, and knows the domains."""
-    if one.value is other.value or symbolic_draft():
+def _check(lhs: _Operand, other: _Operand) -> None:
+    """Refuse two objects that may stand for the same value.
+
+    A run with unknown bounds is not checked, since a run with known bounds comes first and knows the exact domains.
+    """
+    if lhs.value is other.value or symbolic_draft():
         return
-    has_sentinel = one.has_sentinel or other.has_sentinel
-    for value, local, mark in ((one.value, one.local, other.value), (other.value, other.local, one.value)):
-        is_marker = mark is None and local is not None and local.has_held_none  # for "no value yet"
-        if _may_equal(value, none if mark is None else mark):
-            if not (is_marker or (has_sentinel and isinstance(mark, bool | None))):
+    has_sentinel = lhs.has_sentinel or other.has_sentinel
+    for value, local, counterpart in ((lhs.value, lhs.local, other.value), (other.value, other.local, lhs.value)):
+        means_unset = counterpart is None and local is not None and local.has_held_none  # for "no value yet"
+        if _may_equal(value, none if counterpart is None else counterpart):
+            if not (means_unset or (has_sentinel and isinstance(counterpart, bool | None))):
                 raise ModelError("`is` compares Python objects, not symbolic values", where=here(), instead=_INSTEAD)
-            note_ambiguity(_NEVER_SAME, only_warns=is_marker)
-        elif isinstance(value, Number) and value.expr.low < 0 and (mark is none or (mark is None and not has_sentinel)):
-            note_ambiguity(_NEVER_SAME, only_warns=is_marker)  # it may have been computed from an option
+            note_ambiguity(_NEVER_SAME, only_warns=means_unset)
+        elif (
+            isinstance(value, Number)
+            and value.expr.low < 0
+            and (counterpart is none or (counterpart is None and not has_sentinel))
+        ):
+            note_ambiguity(_NEVER_SAME, only_warns=means_unset)  # it may have been computed from an option
 
 
 def _may_equal(value: Any, mark: Any) -> bool:
     if isinstance(value, Composite) and isinstance(mark, Composite) and value._domain == mark._domain:
         return bool(value._source._addresses(value._base).keys() & mark._source._addresses(mark._base).keys())
-    with suppress(ModelError):  # of different types
+    with suppress(ModelError):  # raised for values of different types
         return isinstance(value, Scalarlike) and (value == mark).expr.high > 0
-    return all(isinstance(each, Number) and isinstance(each.domain, Option) for each in (value, mark))
+    return all(isinstance(operand, Number) and isinstance(operand.domain, Option) for operand in (value, mark))
 
 
 class _Operand:
@@ -90,7 +105,7 @@ class _Operand:
 
 
 class _Singleton(type):
-    """`case None` runs as a class pattern."""
+    """A metaclass that lets `case None` run as a class pattern, whose `isinstance` test sees the subject."""
 
     value: object
     subject: tuple[bool, _Local | None]
@@ -100,8 +115,9 @@ class _Singleton(type):
 
 
 def _checked(function: object) -> object:
+    """Return a checking version of `operator.is_` or `operator.is_not`, and any other object unchanged."""
     relation = next((name for name in ("Is", "IsNot") if RELATIONS[name] is function), "")
-    return (lambda one, other: _Operand(one, "") == _Operand(other, relation)) if relation else function
+    return (lambda lhs, rhs: _Operand(lhs, "") == _Operand(rhs, relation)) if relation else function
 
 
 def _is_read(node: Any, names: set[str]) -> bool:
@@ -109,44 +125,60 @@ def _is_read(node: Any, names: set[str]) -> bool:
 
 
 def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Module:
-    """A copy, made without recursion: a generated condition may be thousands of levels deep. What its code refers to
-    is added to the namespace."""
+    """Return an instrumented copy of the tree, and add the helpers that it calls to the namespace.
+
+    The copy is made without recursion, since a generated condition may be thousands of levels deep.
+    """
     nodes = list(ast.walk(tree))
-    names = {"is_", "is_not"}
-    names |= {each.asname for each in nodes if isinstance(each, ast.alias) and each.asname and each.name in names}
-    if not any(isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(each, names) for each in nodes):
+    operator_names = {"is_", "is_not"}
+    operator_names |= {
+        candidate.asname
+        for candidate in nodes
+        if isinstance(candidate, ast.alias) and candidate.asname and candidate.name in operator_names
+    }
+    if not any(
+        isinstance(candidate, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(candidate, operator_names)
+        for candidate in nodes
+    ):
         return tree
-    scopes: dict[ast.AST, _Scope] = {tree: _Scope(namespace, names, {})}
+    scopes: dict[ast.AST, _Scope] = {tree: _Scope(namespace, operator_names, {})}
     for node in nodes:
         scopes |= dict.fromkeys(ast.iter_child_nodes(node), scopes[node].inside(node))
-    made: dict[Any, Any] = {}
+    copies: dict[Any, Any] = {}
     for node in reversed(nodes):
-        new = copy(node)
+        new_node = copy(node)
         for name, part in ast.iter_fields(node):
-            setattr(new, name, [made.get(e, e) for e in part] if isinstance(part, list) else made.get(part, part))
-        made[node] = scopes[node].rewritten(new)
-    return ast.fix_missing_locations(made[tree])  # type: ignore[no-any-return]  # a module
+            setattr(
+                new_node,
+                name,
+                [copies.get(child, child) for child in part] if isinstance(part, list) else copies.get(part, part),
+            )
+        copies[node] = scopes[node].rewritten(new_node)
+    return ast.fix_missing_locations(copies[tree])  # type: ignore[no-any-return]  # a module
 
 
 def _assigned(node: ast.AST) -> Iterator[str]:
     """The names that a node binds in its own scope."""
-    parts = list(ast.iter_child_nodes(node))
-    outer: set[str] = set()
-    for each in parts:
-        if isinstance(each, ast.Global | ast.Nonlocal):
-            outer.update(each.names)
-        if not isinstance(each, _SCOPES):
-            parts += ast.iter_child_nodes(each)
-        if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store) and each.id not in outer:
-            yield each.id
+    descendants = list(ast.iter_child_nodes(node))
+    outer_names: set[str] = set()
+    for child in descendants:
+        if isinstance(child, ast.Global | ast.Nonlocal):
+            outer_names.update(child.names)
+        if not isinstance(child, _SCOPES):
+            descendants += ast.iter_child_nodes(child)
+        if isinstance(child, ast.Name) and isinstance(child.ctx, ast.Store) and child.id not in outer_names:
+            yield child.id
 
 
 @dataclass(frozen=True)
 class _Scope:
+    """What is known about the names that are visible at one node of the syntax tree."""
+
     namespace: dict[str, Any]
     operators: set[str]  # the names that `operator.is_` and `is_not` may have
-    variables: dict[str, _Local | None]  # those in sight; None for a parameter
-    with_sentinel: frozenset[str] = frozenset()  # the names in sight that a default or `=` sets to a singleton
+    variables: dict[str, _Local | None]  # None for a parameter
+    with_sentinel: frozenset[str] = frozenset()  # names that a default or `=` sets to None or a bool
+    # The variable that the enclosing `match` tests.
     subject: str = ""
 
     def inside(self, node: Any) -> _Scope:
@@ -157,30 +189,36 @@ class _Scope:
         variables = self.variables | {name: _Local() for name in _assigned(node)}
         if not isinstance(node, ast.FunctionDef | ast.Lambda):
             return replace(self, variables=variables)
-        given = node.args
-        names = [each.arg for each in (*given.posonlyargs, *given.args, *given.kwonlyargs)]
-        values = [*zip(names[::-1], [*given.defaults, *given.kw_defaults][::-1], strict=False)]
-        for each in (each for each in ast.walk(node) if isinstance(each, ast.Assign | ast.AnnAssign)):
-            targets = each.targets if isinstance(each, ast.Assign) else [each.target]
-            values += [(target.id, each.value) for target in targets if isinstance(target, ast.Name)]
-        marked = {name for name, each in values if isinstance(getattr(each, "value", 0), bool | None)}
+        parameters = node.args
+        parameter_names = [
+            parameter.arg for parameter in (*parameters.posonlyargs, *parameters.args, *parameters.kwonlyargs)
+        ]
+        bindings = [*zip(parameter_names[::-1], [*parameters.defaults, *parameters.kw_defaults][::-1], strict=False)]
+        for statement in (
+            statement for statement in ast.walk(node) if isinstance(statement, ast.Assign | ast.AnnAssign)
+        ):
+            targets = statement.targets if isinstance(statement, ast.Assign) else [statement.target]
+            bindings += [(target.id, statement.value) for target in targets if isinstance(target, ast.Name)]
+        sentinel_names = {name for name, value in bindings if isinstance(getattr(value, "value", 0), bool | None)}
         return replace(
-            self, variables=variables | dict.fromkeys(names), with_sentinel=self.with_sentinel - {*names} | marked
+            self,
+            variables=variables | dict.fromkeys(parameter_names),
+            with_sentinel=self.with_sentinel - {*parameter_names} | sentinel_names,
         )
 
     def rewritten(self, node: ast.AST) -> ast.AST:
         match node:
-            case ast.Compare(ops=ops) if any(isinstance(each, ast.Is | ast.IsNot) for each in ops):
+            case ast.Compare(ops=ops) if any(isinstance(op, ast.Is | ast.IsNot) for op in ops):
                 node.left, *node.comparators = map(self._operand, (node.left, *node.comparators), (None, *ops))
                 node.ops = [ast.Eq() for _ in ops]
             case ast.MatchSingleton(value=value):
-                made = _Singleton("", (), {"value": value, "subject": self._history(self.subject)})
-                return ast.copy_location(ast.MatchClass(self._named(made), [], [], []), node)
+                pattern_class = _Singleton("", (), {"value": value, "subject": self._history(self.subject)})
+                return ast.copy_location(ast.MatchClass(self._named(pattern_class), [], [], []), node)
             case ast.Assign() | ast.AnnAssign(value=ast.expr()):
                 targets = node.targets if isinstance(node, ast.Assign) else [node.target]
                 names = _assigned(ast.Tuple([*targets]))  # a := in the value may not have run
-                held = ((self.variables.get(name), ast.Name(name, ast.Load())) for name in names)
-                notes = [ast.Expr(self._call(local.note, name)) for local, name in held if local]
+                histories = ((self.variables.get(name), ast.Name(name, ast.Load())) for name in names)
+                notes = [ast.Expr(self._call(local.note, name)) for local, name in histories if local]
                 return ast.copy_location(ast.If(ast.Constant(True), [node, *notes], []), node) if notes else node
             case ast.Name() | ast.Attribute() if _is_read(node, self.operators):
                 return self._call(_checked, node)

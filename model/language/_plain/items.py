@@ -1,4 +1,12 @@
-"""Iteration: each item that a collection may have, with the condition under which it has it."""
+"""Iterates over collections whose members depend on the state, for loops, comprehensions and built-in functions.
+
+A model in plain Python runs once for all states, so it cannot know what a set or a log holds. `items_of` lists every
+member that the collection may have, each with a condition. For a log of up to two records, the items are `log[0]` if `0
+< length`, and `log[1]` if `1 < length`.
+
+In a proof for all sizes the bounds are unknown, and `symbolic_draft()` is not None. One item then stands for a whole
+range: `log[i]` if `i < length`, with a `Loop` that introduces the variable i. A turn is one iteration of such a loop.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +48,10 @@ _Kind = Literal["list", "view", "iterator", "generator"]
 
 
 class Item(NamedTuple):
-    """With `loops`, it stands for one item for each value of their variables. `bindings` are for reports."""
+    """A possible member of a collection, with the condition that it is there.
+
+    With `loops`, it stands for one member for each value of their variables. `bindings` name the member in reports.
+    """
 
     value: Any
     is_there: Any = True
@@ -50,8 +61,10 @@ class Item(NamedTuple):
 
 
 class Items(Opaque):
-    """A list, a view or an iterator whose items depend on the state. `make` takes the site, as `items_of` does. A range
-    has its start and its end as `edges`."""
+    """A list, a view or an iterator whose items depend on the state.
+
+    `make(site)` lists the items, as `items_of` does. A range has its start and its end as `edges`.
+    """
 
     def __init__(self, kind: _Kind, make: Callable[[Any], list[Item]], edges: tuple[Any, ...] = ()) -> None:
         self.kind = kind
@@ -77,7 +90,7 @@ class Keys(Items):
 
 
 def as_operand(value: Any) -> Any:
-    """Gives the set that a view of keys is in a comparison or an operation. Any other value stays as it is."""
+    """Convert a view of keys to a set, for a comparison or an operator. Return any other value unchanged."""
     if not isinstance(value, Keys):
         return value
     keys = full_set(value.table._domain.key)
@@ -85,12 +98,15 @@ def as_operand(value: Any) -> Any:
 
 
 def source_of(value: Any) -> Callable[[Any], list[Item]]:
-    """Starts an iteration. The result gives the items as they are when it is called."""
+    """Return a function that lists the items as they are when it is called. As in Python, this uses an iterator up."""
     value = present(value)
     if isinstance(value, Either):
-        if any(isinstance(each, Items) and each.is_iterator for each in (value.then, value.otherwise)):
+        if any(
+            isinstance(alternative, Items) and alternative.is_iterator for alternative in (value.then, value.otherwise)
+        ):
             value._refuse()
-        if isinstance(as_it_is(value), SequenceValue | SetValue):  # whose items are read-only
+        # a copy will do, as their items are read-only
+        if isinstance(as_it_is(value), SequenceValue | SetValue):
             return lambda site: _items(as_it_is(value), site)
         then = source_of(value.then)
         otherwise = source_of(value.otherwise)
@@ -105,22 +121,36 @@ def source_of(value: Any) -> Callable[[Any], list[Item]]:
     return partial(_items, value)
 
 
-def _either_items(test: Any, one: list[Item], other: list[Item]) -> list[Item]:
-    """A common start is listed once, or a list that grows under `if` in a loop would double in each turn."""
-    pairs = zip(one, other, strict=False)
-    common = sum(
+def _either_items(test: Any, then: list[Item], other: list[Item]) -> list[Item]:
+    """Merge two branches' items. A common prefix is listed once, or a list that grows under `if` would keep
+    doubling.
+    """
+    pairs = zip(then, other, strict=False)
+    prefix_length = sum(
         takewhile(bool, (a.value is b.value and not a.loops + b.loops and is_as_present(a, b) for a, b in pairs))
     )
-    return one[:common] + each_of(one[common:], lambda _: test) + each_of(other[common:], lambda _: negated(test))
+    return (
+        then[:prefix_length]
+        + each_of(then[prefix_length:], lambda _: test)
+        + each_of(other[prefix_length:], lambda _: negated(test))
+    )
 
 
-def is_as_present(one: Item, other: Item) -> bool:
-    pair = one.is_there, other.is_there
-    return pair[0] is pair[1] if any(isinstance(each, bool) for each in pair) else is_same(*pair)
+def is_as_present(item: Item, other: Item) -> bool:
+    conditions = item.is_there, other.is_there
+    return (
+        conditions[0] is conditions[1]
+        if any(isinstance(condition, bool) for condition in conditions)
+        else is_same(*conditions)
+    )
 
 
 def items_of(value: Any, site: object = None) -> list[Item]:
-    """Symbolic staging unrolls a range of known size, unless a `site` in the code has yet to ask for that."""
+    """List the possible members of a collection.
+
+    `site` identifies the loop in the user's code. With unknown bounds, a range of known size then gets a variable too,
+    until that loop turns out to need concrete values. Without a site, such a range is always unrolled.
+    """
     return source_of(value)(site)
 
 
@@ -128,10 +158,10 @@ def _items(value: Any, site: object) -> list[Item]:
     value = as_domain(value)
     match value:
         case SequenceValue():
-            return each_of(_items(value.offsets, None), lambda at: at < value.length, value.__getitem__)
+            return each_of(_items(value.offsets, None), lambda offset: offset < value.length, value.__getitem__)
         case SetValue():
-            is_inside = is_symbolic(value) and not _may_stray(term_of(value))
-            return each_of(_items(value._domain.element if is_inside else value.members(), site), value.has)
+            stays_in_domain = is_symbolic(value) and not _may_stray(term_of(value))
+            return each_of(_items(value._domain.element if stays_in_domain else value.members(), site), value.has)
         case MapValue():
             return entries_of(value, lambda key, _: key, site)
         case Scalar() if symbolic_draft():
@@ -140,40 +170,49 @@ def _items(value: Any, site: object) -> list[Item]:
             return each_of(variables(value.over, site), lambda _: True, value.item)
         case set() | frozenset() if len(value) > 1:
             refuse("Python leaves the order of this set open", "Write a tuple or a list")
-    found = [*map(Item, islice(value, MOST_ITEMS + 1))]
-    if len(found) > MOST_ITEMS:
+    items = [*map(Item, islice(value, MOST_ITEMS + 1))]
+    if len(items) > MOST_ITEMS:
         refuse(f"this has more than {MOST_ITEMS:,} items", "Use a smaller range")
-    return found
+    return items
 
 
 def _may_stray(members: t.Term) -> bool:
     """Whether a set may have a member outside its domain."""
     if members.op is t.Op.SET:
         element = members.domain.element
-        unknown = (each for each in members.args if t.has(every(element), each) is not t.TRUE)
-        domains = [symbolic_draft().declared(each) for each in unknown]
-        return not all(each and every(each).args == every(element).args for each in domains)
-    sides = {t.Op.MINUS: members.args[:1], t.Op.IF: members.args[1:]}.get(members.op, members.args)
-    return any(map(_may_stray, sides))
+        doubtful_members = (member for member in members.args if t.has(every(element), member) is not t.TRUE)
+        domains = [symbolic_draft().declared(member) for member in doubtful_members]
+        return not all(domain and every(domain).args == every(element).args for domain in domains)
+    operands = {t.Op.MINUS: members.args[:1], t.Op.IF: members.args[1:]}.get(members.op, members.args)
+    return any(map(_may_stray, operands))
 
 
-def variables(over: t.Term, site: object) -> list[Item]:
+def variables(range_term: t.Term, site: object) -> list[Item]:
+    """Return an item for each member of a symbolic range, or one item with a variable that stands for them all."""
     draft = symbolic_draft()
-    members = listed(over)
-    domain = over.domain.element
+    members = listed(range_term)
+    domain = range_term.domain.element
     origin = domain if isinstance(domain, Option) else None
     if members is not None and (site is None or site in draft.unrolled):
-        return [Item(wrap(each, origin)) for each in members]
-    loop = draft.opened(over, site)
+        return [Item(wrap(member, origin)) for member in members]
+    loop = draft.opened(range_term, site)
     return [Item(wrap(loop.variable, origin), loops=(loop,))]
 
 
-def each_of(keys: list[Item], has: Callable[[Any], Any], get: Callable[[Any], Any] = lambda key: key) -> list[Item]:
-    found = ((each, decided(both(each.is_there, has(each.value)))) for each in keys)
-    return [each._replace(value=get(each.value), is_there=there) for each, there in found if there is not False]
+def each_of(
+    keys: list[Item], predicate: Callable[[Any], Any], transform: Callable[[Any], Any] = lambda key: key
+) -> list[Item]:
+    """Return the items of `[transform(key) for key in keys if predicate(key)]`."""
+    candidates = ((item, decided(both(item.is_there, predicate(item.value)))) for item in keys)
+    return [
+        item._replace(value=transform(item.value), is_there=is_there)
+        for item, is_there in candidates
+        if is_there is not False
+    ]
 
 
 def entries_of(table: MapValue, pick: Callable[[Any, Any], Any], site: object) -> list[Item]:
+    """Return `pick(key, value)` for each entry of a map. In a sparse map, a key whose value is none is absent."""
     keys = _items(table._domain.key, site)
     if table._domain._is_sparse:
         return each_of(keys, lambda key: table[key] != none, lambda key: pick(key, split(table[key])[1]))
@@ -187,38 +226,46 @@ def is_generator(value: Any) -> bool:
 
 
 def is_fixed(items: list[Item]) -> bool:
-    return all(each.is_there is True and not each.loops for each in items)
+    return all(item.is_there is True and not item.loops for item in items)
 
 
 def fixed(value: Any, targets: tuple[Any, ...] = ()) -> list[Any]:
-    """The items, for Python to unpack. `targets` has None for a name, and a tuple for a nested target."""
+    """Return the members as a real list, for unpacking. `targets` has None for a name, and a tuple for a nested
+    target.
+    """
     if not is_fixed(items := items_of(value)):
         refuse("the number of these items depends on the state", "Use for, in, len, any, all, sum, min or max")
     pairs = zip_longest(items, targets[: len(items)])
-    return [each.value if inner is None else fixed(each.value, inner) for each, inner in pairs]
+    return [
+        item.value if nested_targets is None else fixed(item.value, nested_targets) for item, nested_targets in pairs
+    ]
 
 
 def as_list(items: list[Item]) -> Any:
-    return [each.value for each in items] if is_fixed(items) else Items("list", lambda _: _renewed(items))
+    return [item.value for item in items] if is_fixed(items) else Items("list", lambda _: _renewed(items))
 
 
 def _renewed(items: list[Item]) -> list[Item]:
-    """With variables of their own, since one loop over a list may run inside another."""
+    """Give the items new loop variables, since one loop over a list may run inside another loop over the same list."""
     draft = symbolic_draft()
-    loops = {loop.variable: loop for each in items for loop in each.loops}
-    new = {old: replace(draft.opened(loop.over, draft.sites.get(old)), name=loop.name) for old, loop in loops.items()}
-    names = {old: loop.variable for old, loop in new.items()}
-    for loop in new.values():
-        loop.over = draft.ranges[loop.variable] = t.substitute(loop.over, names)
+    loops = {loop.variable: loop for item in items for loop in item.loops}
+    new_loops = {
+        old_variable: replace(draft.opened(loop.over, draft.sites.get(old_variable)), name=loop.name)
+        for old_variable, loop in loops.items()
+    }
+    renaming = {old_variable: loop.variable for old_variable, loop in new_loops.items()}
+    for loop in new_loops.values():
+        loop.over = draft.ranges[loop.variable] = t.substitute(loop.over, renaming)
 
-    def renewed(item: Item) -> Item:
-        value, there = substituted(item[:2], names)
-        return Item(value, there, tuple(new[each.variable] for each in item.loops), item.is_reversed)
+    def rename(item: Item) -> Item:
+        value, is_there = substituted(item[:2], renaming)
+        return Item(value, is_there, tuple(new_loops[loop.variable] for loop in item.loops), item.is_reversed)
 
-    return [renewed(each) if each.loops else each for each in items]
+    return [rename(item) if item.loops else item for item in items]
 
 
 def substituted(value: Any, terms: dict[t.Term, t.Term]) -> Any:
+    """Replace loop variables in a value of any kind, including those in the path of a reference into the state."""
     if isinstance(value, Either):
         return Either(*substituted((value.test, value.then, value.otherwise), terms))
     if isinstance(value, t.Term):
@@ -233,39 +280,49 @@ def substituted(value: Any, terms: dict[t.Term, t.Term]) -> Any:
     if isinstance(value, Items):
         value._refuse()
     parts = parts_of(value)
-    return value if parts is None else with_parts(value, [substituted(each, terms) for each in parts])
+    return value if parts is None else with_parts(value, [substituted(part, terms) for part in parts])
 
 
 # Comprehensions
 
 
 def expanded(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]:
-    """What `body` gives for each item, where that is there. It may only read."""
-    found = []
-    before = effects()
+    """Run `body` on each item, under the condition that the item is there, and join the results. It may only read."""
+    results = []
+    effects_before = effects()
     draft = symbolic_draft()
-    for outer in items:
-        known = len(draft.checks) if draft else 0
-        inner = under(outer.is_there, partial(body, outer.value))
-        if effects() != before:
+    for outer_item in items:
+        check_count = len(draft.checks) if draft else 0
+        inner_items = under(outer_item.is_there, partial(body, outer_item.value))
+        if effects() != effects_before:
             refuse("this comprehension changes the state or calls require", "Write a `for` statement")
-        if outer.loops:
-            check_each_turn(known, outer.loops)
-        if inner is DISABLED:
+        if outer_item.loops:
+            check_each_turn(check_count, outer_item.loops)
+        if inner_items is DISABLED:
             continue
-        for each in inner:
-            there = decided(both(outer.is_there, each.is_there))
-            is_reversed = (each if each.loops else outer).is_reversed
-            found.append(Item(each.value, there, outer.loops + each.loops, is_reversed, outer.bindings + each.bindings))
-        if len(found) > MOST_ITEMS:
+        for inner_item in inner_items:
+            is_there = decided(both(outer_item.is_there, inner_item.is_there))
+            is_reversed = (inner_item if inner_item.loops else outer_item).is_reversed
+            results.append(
+                Item(
+                    inner_item.value,
+                    is_there,
+                    outer_item.loops + inner_item.loops,
+                    is_reversed,
+                    outer_item.bindings + inner_item.bindings,
+                )
+            )
+        if len(results) > MOST_ITEMS:
             refuse(f"this has more than {MOST_ITEMS:,} items", "Use smaller ranges")
-    return found
+    return results
 
 
-def check_each_turn(since: int, loops: tuple[Loop, ...], is_run: t.Term = t.TRUE) -> None:
+def check_each_turn(first_check: int, loops: tuple[Loop, ...], is_run: t.Term = t.TRUE) -> None:
+    """Quantify the error checks that a loop's body has added, so that they must hold in every turn that `is_run`."""
     checks = symbolic_draft().checks
-    checks[since:] = [
-        each._replace(holds=quantified(t.Op.ALL, loops, t.implies(is_run, each.holds))) for each in checks[since:]
+    checks[first_check:] = [
+        check._replace(holds=quantified(t.Op.ALL, loops, t.implies(is_run, check.holds)))
+        for check in checks[first_check:]
     ]
 
 
@@ -274,25 +331,26 @@ def mapped(items: list[Item], function: Callable[[Any], Any]) -> list[Item]:
 
 
 def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
-    """One `for` clause. `body` gives a list that holds the items of one turn."""
+    """Run one `for` clause of a comprehension, lazily. `body` returns a list of one element: the items of one turn."""
     source = source_of(iterable)
 
-    def make(_: object) -> list[Item]:
-        return expanded([_named(each, names) for each in source(body.__code__)], lambda each: items_of(*body(each)))
+    def list_items(_: object) -> list[Item]:
+        return expanded([_named(item, names) for item in source(body.__code__)], lambda value: items_of(*body(value)))
 
-    return Items("generator", make)
+    return Items("generator", list_items)
 
 
 def computed(value: Any) -> Any:
-    """In Python, a closure that outlives its turn of a comprehension sees the variables of the last turn."""
+    """Refuse a closure as a comprehension's result, since in Python it would see the variables of the last turn."""
     if callable(value) or is_generator(value):
         refuse("a comprehension of functions or generators is not supported", "Compute their values in it")
-    for each in (value.then, value.otherwise) if isinstance(value, Either) else parts_of(value) or ():
-        computed(each)
+    for part in (value.then, value.otherwise) if isinstance(value, Either) else parts_of(value) or ():
+        computed(part)
     return value
 
 
 def _named(item: Item, names: tuple[str, ...]) -> Item:
+    """Attach the names of the user's loop variables to an item, for reports."""
     if symbolic_draft():
         for loop in item.loops:
             loop.name = "".join(names[:1]).strip("_") or loop.name
@@ -310,51 +368,53 @@ def _named(item: Item, names: tuple[str, ...]) -> Item:
 
 
 def quantify(items: list[Item], *, is_all: bool) -> Any:
-    """Whether all or any of the items hold, which are conditions."""
+    """Return the condition that all, or any, of the items that are there hold."""
     parts = []
-    for holds, there, loops, _, bindings in items:
-        if there is True:
+    for holds, is_there, loops, _, bindings in items:
+        if is_there is True:
             part = holds
         else:
-            part = implies(there, holds) if is_all else both(there, holds)
+            part = implies(is_there, holds) if is_all else both(is_there, holds)
         if loops:
             part = wrap(quantified(t.Op.ALL if is_all else t.Op.ANY, loops, term_of(part, t.BOOLEAN)))
         elif bindings:
             formula = as_truth(part).formula
             part = Truth(replace(formula, bindings=bindings + formula.bindings))
         parts.append(part)
-    if all(isinstance(each, bool) for each in parts):
+    if all(isinstance(condition, bool) for condition in parts):
         return all(parts) if is_all else any(parts)
     return all_of(parts) if is_all else any_of(parts)
 
 
 def has_any(items: list[Item]) -> Any:
-    return quantify([each._replace(value=True) for each in items], is_all=False)
+    return quantify([item._replace(value=True) for item in items], is_all=False)
 
 
 def backwards(items: list[Item]) -> list[Item]:
-    return [each._replace(is_reversed=not each.is_reversed) for each in reversed(items)]
+    return [item._replace(is_reversed=not item.is_reversed) for item in reversed(items)]
 
 
-def only_loop(item: Item, among: list[Item]) -> Loop:
-    """The range of numbers that puts the turns of an item in order."""
-    loop, *inner = item.loops
-    if inner or loop.over.op is not t.Op.RANGE or sum(loop in each.loops for each in among) > 1:
+def only_loop(item: Item, siblings: list[Item]) -> Loop:
+    """Return the loop over a range that puts an item's turns in order. Refuse an item whose order is not that
+    simple.
+    """
+    loop, *inner_loops = item.loops
+    if inner_loops or loop.over.op is not t.Op.RANGE or sum(loop in sibling.loops for sibling in siblings) > 1:
         refuse("the order of these items has no symbolic form", "Use one `for` clause")
     return loop
 
 
 def first_turn(item: Item) -> t.Term:
-    """The variable's value in the first turn that is there, or any of its values if none is."""
+    """Return the loop variable's value in the first turn whose item is there, or the range's start if there is none."""
     (loop,) = item.loops
-    there = term_of(item.is_there, t.BOOLEAN)
+    is_there = term_of(item.is_there, t.BOOLEAN)
     if item.is_reversed:
-        return loop.closed(t.Op.LARGEST, t.INTEGER, t.choose(there, loop.variable, loop.over.args[0]))
-    return loop.first(there, loop.variable, loop.over.args[0])
+        return loop.closed(t.Op.LARGEST, t.INTEGER, t.choose(is_there, loop.variable, loop.over.args[0]))
+    return loop.first(is_there, loop.variable, loop.over.args[0])
 
 
 def first_of(items: list[Item], default: Any = MISSING) -> Any:
-    """Without a default, the result means nothing where there is no item."""
+    """Return the first item that is there. Without a default, the result is arbitrary where there is none."""
     for item in reversed(items):
         value = item.value
         if item.loops:

@@ -1,4 +1,13 @@
-"""Python's operators."""
+"""Gives Python's operators, comparisons and truth tests their usual meaning on symbolic values.
+
+A model in plain Python is rewritten so that it can run once for all states. `a + b` becomes `binary("Add", a, b)`, with
+the operator named as in the module `ast`. `a and b` becomes `junction(True, a, lambda: b)`, so that errors and effects
+of `b` count only in the states where `a` is true.
+
+A condition is a Python bool or a symbolic `Truth`. An `Either` is one of two Python objects, depending on the state,
+and `@in_each_case` runs a function on both. The `note_…` calls change no result. They feed the reports on coverage and
+on comparisons that the bounds are too small to reach.
+"""
 
 from __future__ import annotations
 
@@ -63,6 +72,7 @@ _OPERATORS: Final[dict[str, Callable[..., Any]]] = {
 
 @in_each_case
 def truth(value: Any) -> Any:
+    """Return the condition that `bool(value)` is true."""
     if isinstance(value, Truth | bool):
         return value
     if isinstance(value, Either):
@@ -79,7 +89,7 @@ def truth(value: Any) -> Any:
 
 
 def decision(value: Any) -> Any:
-    """The condition of an `if`, which coverage reports on."""
+    """Return the condition of an `if`, and record it for coverage reports."""
     test = decided(truth(value))
     if isinstance(test, Truth) and not symbolic_draft():
         note_choice(test.expr, 0)
@@ -87,25 +97,27 @@ def decision(value: Any) -> Any:
 
 
 def only(test: Any, rest: Callable[[], Any]) -> Items:
-    """The `if` of a comprehension."""
-    found = expanded([Item(None, decided(truth(test)))], lambda _: items_of(rest()))
-    return Items("view", lambda _: found)
+    """Run the `if` clause of a comprehension. `rest` computes the items that the clause guards."""
+    items = expanded([Item(None, decided(truth(test)))], lambda _: items_of(rest()))
+    return Items("view", lambda _: items)
 
 
 def check(value: Any) -> None:
+    """Run an `assert` statement."""
     fail_if(negated(truth(value)), "fails an assertion", "Correct the assertion, or handle the case with `if`")
 
 
 def junction(is_and: bool, left: Any, *rest: Callable[[], Any]) -> Any:
+    """Run `and` or `or`. As in Python, the result is one of the operands, and need not be a bool."""
     for operand in rest:
         test = truth(left)
-        right = under(test if is_and else negated(test), operand)
-        if right is DISABLED:
+        rhs = under(test if is_and else negated(test), operand)
+        if rhs is DISABLED:
             break
-        if isinstance(left, Truth | bool) and isinstance(right, Truth | bool):
-            left = both(left, right) if is_and else either(left, right)
+        if isinstance(left, Truth | bool) and isinstance(rhs, Truth | bool):
+            left = both(left, rhs) if is_and else either(left, rhs)
         else:
-            left = merged(test, right, left) if is_and else merged(test, split(left)[1], right)
+            left = merged(test, rhs, left) if is_and else merged(test, split(left)[1], rhs)
     return left
 
 
@@ -128,20 +140,20 @@ def binary(name: str, left: Any, right: Any) -> Any:
 def _binary(name: str, left: Any, right: Any) -> Any:
     left = as_operand(left)
     right = as_operand(right)
-    if name == "BitXor" and any(isinstance(each, SetValue) for each in (left, right)):
+    if name == "BitXor" and any(isinstance(side, SetValue) for side in (left, right)):
         return _binary("Sub", left, right) | _binary("Sub", right, left)
     if name not in _OPERATORS:
         refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
     apply = _OPERATORS[name]
-    pair = left, right
+    operands = left, right
     if name in ("FloorDiv", "Mod") and type(left) is type(right) is int:
         note_reach(left, right)
     if is_number(left) and is_number(right):
-        return apply(*pair) if name.startswith("Bit") else apply(*map(as_number, pair))
+        return apply(*operands) if name.startswith("Bit") else apply(*map(as_number, operands))
     if isinstance(left, SetValue) or isinstance(right, SetValue):
         left = left if isinstance(left, SetValue) else empty_set(right._domain.element) | left
         return apply(left, right)
-    return apply(*(concrete(pair, SEE_VALUES) if isinstance(left, str) else concrete(pair)))
+    return apply(*(concrete(operands, SEE_VALUES) if isinstance(left, str) else concrete(operands)))
 
 
 def _is_list(value: object) -> bool:
@@ -154,46 +166,48 @@ def _is_list(value: object) -> bool:
 
 
 def compare(left: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any:
-    right = operand()
-    if type(left) is type(right) is int:  # a loop's index may have a threshold too
-        one, other = (right, left) if name in ("Gt", "LtE") else (left, right)
-        note_threshold(one, "==" if name in ("Eq", "NotEq") else "<", other)
+    """Run a comparison. For a chain such as `a < b < c`, `rest` has the further operators and delayed operands."""
+    rhs = operand()
+    if type(left) is type(rhs) is int:  # a loop's index may have a threshold too
+        lower, upper = (rhs, left) if name in ("Gt", "LtE") else (left, rhs)
+        note_threshold(lower, "==" if name in ("Eq", "NotEq") else "<", upper)
     if name in _POSITIVE:
-        holds = negated(_TESTS[_POSITIVE[name]](left, right))
+        holds = negated(_TESTS[_POSITIVE[name]](left, rhs))
     else:
-        holds = _TESTS[name](left, right) if name in _TESTS else ordered(name, left, right)
-    return junction(True, holds, partial(compare, right, *rest)) if rest else holds
+        holds = _TESTS[name](left, rhs) if name in _TESTS else ordered(name, left, rhs)
+    return junction(True, holds, partial(compare, rhs, *rest)) if rest else holds
 
 
 @in_each_case
 def equal(left: Any, right: Any) -> Any:
+    """Run `==`. Two values are equal if both are None, or if neither is and their contents are equal."""
     if _is_stored_alike(left, right) or _is_stored_alike(right, left):
         return left == right
     lhs_cases, rhs_cases = map(split, (left, right))
-    lacks_left, one = lhs_cases
-    lacks_right, other = rhs_cases
-    if one is None or other is None:
-        return is_none(right if one is None else left)
-    if lacks_left is False and lacks_right is False:
-        return _equal_values(as_operand(one), as_operand(other))
-    are_equal = both(negated(either(lacks_left, lacks_right)), equal(one, other))
+    lhs_is_none, lhs_value = lhs_cases
+    rhs_is_none, rhs_value = rhs_cases
+    if lhs_value is None or rhs_value is None:
+        return is_none(right if lhs_value is None else left)
+    if lhs_is_none is False and rhs_is_none is False:
+        return _equal_values(as_operand(lhs_value), as_operand(rhs_value))
+    are_equal = both(negated(either(lhs_is_none, rhs_is_none)), equal(lhs_value, rhs_value))
     return either(both(is_none(left), is_none(right)), are_equal)
 
 
-def _is_stored_alike(one: Any, other: Any) -> bool:
-    """Whether the codes of two numbers tell if they are equal, even if one is None."""
-    if type(one) is not Number or type(other) not in (Number, int):
+def _is_stored_alike(number: Any, other: Any) -> bool:
+    """Return whether comparing two numbers' stored codes is enough, although None is stored as a number too."""
+    if type(number) is not Number or type(other) not in (Number, int):
         return False
-    if split(other)[1] is other and split(one)[1] is not one:  # only the first is an option
-        return bool((other if isinstance(other, int) else other.expr.low) > one.domain.low)
-    return one.domain == getattr(other, "domain", None)
+    if split(other)[1] is other and split(number)[1] is not number:  # only the first is an option
+        return bool((other if isinstance(other, int) else other.expr.low) > number.domain.low)
+    return number.domain == getattr(other, "domain", None)
 
 
 def _equal_values(left: Any, right: Any) -> Any:
-    pair = left, right
-    if is_number(left) and is_number(right) and not all(isinstance(each, Truth | bool) for each in pair):
+    operands = left, right
+    if is_number(left) and is_number(right) and not all(isinstance(side, Truth | bool) for side in operands):
         return as_number(left) == as_number(right)
-    for container, other in (pair, pair[::-1]):
+    for container, other in (operands, operands[::-1]):
         match container, other:
             case (MapValue(), dict()) | (SequenceValue(), list()) if not other:
                 return negated(truth(container))
@@ -201,12 +215,12 @@ def _equal_values(left: Any, right: Any) -> Any:
                 refuse("these containers cannot be compared", "Compare their parts, as in (r.id, r.epoch) == (0, 1)")
             case Composite(), _:
                 return container == stored(other, container._domain)
-    ours, theirs = map(parts_of, pair)
-    if ours is None or theirs is None or is_concrete(pair):
+    lhs_parts, rhs_parts = map(parts_of, operands)
+    if lhs_parts is None or rhs_parts is None or is_concrete(operands):
         return left == right
-    if type(left) is not type(right) and not all(isinstance(each, tuple) for each in pair):
+    if type(left) is not type(right) and not all(isinstance(side, tuple) for side in operands):
         return False
-    return len(ours) == len(theirs) and all_of([*map(equal, ours, theirs)])
+    return len(lhs_parts) == len(rhs_parts) and all_of([*map(equal, lhs_parts, rhs_parts)])
 
 
 def ordered(name: str, left: Any, right: Any) -> Any:
@@ -227,8 +241,8 @@ def _ordered(name: str, left: Any, right: Any) -> Any:
 
 
 def _identical(left: Any, right: Any) -> Any:
-    for value, mark in ((left, right), (right, left)):
-        if mark is None or mark is none:
+    for value, counterpart in ((left, right), (right, left)):
+        if counterpart is None or counterpart is none:
             return is_none(value)
     return refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
 
@@ -244,11 +258,12 @@ def _contains(item: Any, items: Any) -> Any:
         return concrete(item) in items
     if isinstance(items, SetValue) and isinstance(item, Member | str) and decided(is_none(item)) is not True:
         return items.has(item)
-    # Read one entry, so that the turns of a loop stay independent. Ordinary staging keeps its content hashes.
+    # Read only one entry of a dict, so that the iterations of a loop stay independent. With known bounds, a named key
+    # takes the general path below, since another expression would change the content hashes of existing models.
     is_key = isinstance(item, Number) or (isinstance(item, Member) and is_symbolic(item))
     if isinstance(items, MapValue) and items._domain._is_sparse and is_key:
-        missing, key = split(item)
-        return both(negated(missing), items.get(key, none) != none)
+        is_missing, key = split(item)
+        return both(negated(is_missing), items.get(key, none) != none)
     if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):
         # This run checks that no missing key is read. Only a test of the range shows it that a read is guarded.
         keys = items._domain.key
@@ -257,8 +272,9 @@ def _contains(item: Any, items: Any) -> Any:
             return both(is_some, isinstance(item, Member) or (item + 0 >= keys.low) & (item + 0 <= keys.high))
     if isinstance(item, SetValue | SequenceValue | MapValue | list):  # which a set or a dict could not hash
         refuse("`in` cannot look for a container", "Write any(x == each for each in items)")
-    listed = sorted(items, key=repr) if isinstance(items, set | frozenset) else items  # whatever the hash seed
-    return quantify(mapped(items_of(listed), partial(equal, item)), is_all=False)
+    # Sort a set, so that the result does not depend on the hash seed.
+    ordered_items = sorted(items, key=repr) if isinstance(items, set | frozenset) else items
+    return quantify(mapped(items_of(ordered_items), partial(equal, item)), is_all=False)
 
 
 _TESTS: Final[dict[str, Callable[[Any, Any], Any]]] = {"Eq": equal, "Is": _identical, "In": contains}

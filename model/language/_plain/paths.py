@@ -1,4 +1,12 @@
-"""Code that runs in some states only. A condition is a Python bool or a symbolic one, of either staging."""
+"""Runs pieces of a model under a path condition, so that their effects and errors count in some states only.
+
+A model in plain Python runs once for all states, on a draft that records its guard and its assignments. The rest of
+this package builds `if`, `and` and loops from `run_if`, and Python's exceptions from `fail_if`. For example, `len(log)
+> 0 and log[0] == x` reads `log[0]` under the condition `len(log) > 0`, where it cannot fail.
+
+A condition is a Python bool, a `Truth` with an `expr` when the bounds are known, or a `Truth` with a `_term` when they
+are unknown. `is_symbolic` and `symbolic_draft` test for that last case.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +30,7 @@ DISABLED: Final[Any] = object()
 
 
 def refuse(what: str, instead: str, where: SourceLocation | None = None) -> NoReturn:
-    """Symbolic staging first tries again, with a value for each variable that has few."""
+    """Reject the user's code. With unknown bounds, the function is first retried with its small loops unrolled."""
     draft = symbolic_draft()
     error = Refused(what, instead, *draft.sites) if draft else ModelError(what, instead=instead)
     error.where = where or here()
@@ -30,7 +38,7 @@ def refuse(what: str, instead: str, where: SourceLocation | None = None) -> NoRe
 
 
 def decided(condition: Any) -> Any:
-    """A Python bool, if staging knows the answer."""
+    """Return a Python bool if the condition is constant, and otherwise the symbolic condition."""
     if isinstance(condition, bool):
         return condition
     if is_symbolic(condition):
@@ -44,49 +52,53 @@ def negated(condition: Any) -> Any:
     return wrap(t.negate(condition._term)) if is_symbolic(condition) else ~condition
 
 
-def both(one: Any, other: Any) -> Any:
-    if one is True:
+def both(condition: Any, other: Any) -> Any:
+    if condition is True:
         return other
-    return one if other is True else one & other
+    return condition if other is True else condition & other
 
 
-def either(one: Any, other: Any) -> Any:
-    if one is False:
+def either(condition: Any, other: Any) -> Any:
+    if condition is False:
         return other
-    return one if other is False else one | other
+    return condition if other is False else condition | other
 
 
 def under(condition: Any, run: Callable[[], Any]) -> Any:
-    """Runs code whose effects count only where the condition holds."""
+    """Run code whose effects count only where the condition holds. Return its result, or `DISABLED`."""
     if isinstance(condition := decided(condition), bool):
         return run() if condition else DISABLED
-    with only_if(condition):  # which ends the code at a `require` that always fails
+    with only_if(condition):  # a `require` that always fails raises `Impossible`, which this absorbs
         try:
             return run()
         except Impossible:
-            if drafts[-1].is_ruled_out:  # otherwise it has failed before, and its guards say where
+            if drafts[-1].is_ruled_out:  # otherwise an earlier error must be kept, so nothing is undone
                 raise
     return DISABLED
 
 
 def demand(condition: Any) -> None:
-    """`require`. A bool may stem from the ranges of the state, so it does not excuse an action that never runs."""
+    """Add a condition to the guard.
+
+    A Python False may stem from the ranges of the state. So it is not marked as fixed by the parameters, which would
+    silence the warning about an action that never runs.
+    """
     require(Truth(as_truth(condition).formula) if isinstance(condition, bool) else condition)
 
 
 def is_possible(condition: Any) -> bool:
-    """False if the conditions so far plainly rule it out."""
+    """Return False if the guard and the path condition so far plainly rule the condition out."""
     if isinstance(condition := decided(condition), bool):
         return condition
     if draft := symbolic_draft():
-        known = t.both(*draft.guard, draft._scope)
-        return t.both(known, t.negate(condition._term)) is not known
-    joint = ex.conjunction((condition.expr, *(each.expr for each in drafts[-1].guard)))
-    return joint is not ex.FALSE and may_hold(condition.expr, known_so_far())
+        assumptions = t.both(*draft.guard, draft._scope)
+        return t.both(assumptions, t.negate(condition._term)) is not assumptions
+    with_guard = ex.conjunction((condition.expr, *(conjunct.expr for conjunct in drafts[-1].guard)))
+    return with_guard is not ex.FALSE and may_hold(condition.expr, known_so_far())
 
 
 def fail_if(condition: Any, what: str, instead: str) -> None:
-    """Python would raise where the condition holds. `what` completes "the step …"."""
+    """Record a model error in the states where Python would raise. `what` completes the sentence "the step …"."""
     if not is_possible(condition):
         return
     if draft := symbolic_draft():
@@ -98,11 +110,16 @@ def fail_if(condition: Any, what: str, instead: str) -> None:
 
 
 def state_now() -> object:
-    """To notice a change. Ranges are left out, since `only_if` may widen that of a cell which keeps its value."""
+    """Return a value that compares unequal once the state has changed.
+
+    It leaves out the ranges of expressions, since `only_if` may widen the range of a value that stays the same.
+    """
     if draft := symbolic_draft():
         return draft.state, len(draft.writes)
     cells = drafts[-1].cells
-    return {at: (cells[at].op, cells[at].args, cells[at].value) for at in drafts[-1].assigned}, drafts[-1]._time
+    return {cell: (cells[cell].op, cells[cell].args, cells[cell].value) for cell in drafts[-1].assigned}, drafts[
+        -1
+    ]._time
 
 
 def effects() -> object:

@@ -1,4 +1,10 @@
-"""A query in either dialect. In the explicit one a `Dict` has every key, but `in` gets its plain meaning."""
+"""Prepares the syntax tree of a query, a condition on the state that a user gives as text, for `checker/spec` to run.
+
+A query may be in either dialect of the language. The plain dialect is ordinary Python, and is rewritten like a model's
+file. The explicit dialect uses `&`, `|` and `all_of` directly on symbolic values, and so sees a `Dict` as it is stored:
+a sparse map that has every key, with none for the absent ones. `k in d` would then always be true, so it is rewritten
+to test for none. Other uses that would see the absent keys get a warning.
+"""
 
 from __future__ import annotations
 
@@ -18,24 +24,36 @@ from tidegauge.model.language._plain.files import RUNTIME, is_rewritten
 from tidegauge.model.language._plain.functions import BUILT_IN
 from tidegauge.model.language.scalars import none
 
-BUILT_IN_NAMES: Final = {each.__name__: each for each in BUILT_IN}
+BUILT_IN_NAMES: Final = {function.__name__: function for function in BUILT_IN}
 _ABSENT: Final = "a query sees the absent keys of a Dict too, with the value none. Unless you mean that, test `k in d`."
 
 
 def as_plain(
     tree: ast.Module, file: str, scope: Mapping[str, Any], hooks: Mapping[str, Any]
 ) -> tuple[ast.Module, dict[str, Any]]:
-    """The code and its names. A query only reads, so it may call an explicit function under a condition."""
-    explicit = {name: each for name, each in scope.items() if hasattr(each, "__globals__") and not is_rewritten(each)}
-    names = {name: Method(call_language, each) for name, each in explicit.items() if "__syntax__" in each.__globals__}
-    names |= {name: Method(each) for name, each in hooks.items()}
-    return rewriting.rewritten(tree, file), {**BUILT_IN_NAMES, **scope, **names, RUNTIME: runtime}
+    """Return the rewritten query and its globals.
+
+    A query only reads, so it may call a user's explicit function even under a condition. `Method` permits the call.
+    """
+    explicit_functions = {
+        name: function
+        for name, function in scope.items()
+        if hasattr(function, "__globals__") and not is_rewritten(function)
+    }
+    # The loader sets `__syntax__` in a user's file.
+    wrappers = {
+        name: Method(call_language, function)
+        for name, function in explicit_functions.items()
+        if "__syntax__" in function.__globals__
+    }
+    wrappers |= {name: Method(function) for name, function in hooks.items()}
+    return rewriting.rewritten(tree, file), {**BUILT_IN_NAMES, **scope, **wrappers, RUNTIME: runtime}
 
 
 def as_explicit(tree: ast.Module, cautions: list[Caution]) -> tuple[ast.Module, dict[str, Any]]:
-    """The names are not identifiers, so a query cannot rebind them."""
-    wholes = {"<whole>": partial(_whole, cautions), "<refused>": partial(_whole, None)}
-    return _DictUses().visit(tree), {"<In>": _contains, "<NotIn>": _lacks, **wholes}
+    """Return the instrumented query and its helpers, whose names are not identifiers so that it cannot rebind them."""
+    key_checks = {"<whole>": partial(_whole, cautions), "<refused>": partial(_whole, None)}
+    return _DictUses().visit(tree), {"<In>": _contains, "<NotIn>": _lacks, **key_checks}
 
 
 def _contains(key: Any, items: Any) -> Any:
@@ -43,29 +61,39 @@ def _contains(key: Any, items: Any) -> Any:
 
 
 def _lacks(key: Any, items: Any) -> Any:
-    found = _contains(key, items)
-    return not found if isinstance(found, bool) else ~found
+    is_member = _contains(key, items)
+    return not is_member if isinstance(is_member, bool) else ~is_member
 
 
 def _whole(cautions: list[Caution] | None, items: Any) -> Any:
-    """Released queries rely on the absent keys, so a loop only gets a warning."""
-    if isinstance(items, MapValue) and items._domain._is_sparse and (at := here()):
+    """Pass a value through. For a `Dict`, add a warning to `cautions`, or raise an error if that is None.
+
+    Queries written for earlier releases rely on the absent keys, so a loop gets only the warning.
+    """
+    if isinstance(items, MapValue) and items._domain._is_sparse and (location := here()):
         if cautions is None:
-            raise ModelError("`in` would find absent keys here", where=at, instead="Write k in d, on the Dict itself")
-        cautions.append(Caution(at, _ABSENT))
+            raise ModelError(
+                "`in` would find absent keys here", where=location, instead="Write k in d, on the Dict itself"
+            )
+        cautions.append(Caution(location, _ABSENT))
     return items
 
 
 class _DictUses(ast.NodeTransformer):
+    """Routes `in`, and every use that would see all keys of a `Dict`, through the helpers of `as_explicit`."""
+
     def visit(self, node: ast.AST) -> Any:
-        def call(hook: str, *given: ast.expr) -> ast.expr:
-            name = ast.copy_location(ast.Name(f"<{hook}>", ast.Load()), given[-1])
-            return ast.copy_location(ast.Call(name, list(given), []), name)
+        def call(hook: str, *arguments: ast.expr) -> ast.expr:
+            name = ast.copy_location(ast.Name(f"<{hook}>", ast.Load()), arguments[-1])
+            return ast.copy_location(ast.Call(name, list(arguments), []), name)
 
         node = self.generic_visit(node)
         match node:
             case ast.Compare(left, [ast.In() | ast.NotIn() as relation], [items]):
-                for name in (each for each in ast.walk(items) if isinstance(each, ast.Name) and each.id == "<whole>"):
+                # `k in d.keys()` would find absent keys, so its warning becomes an error.
+                for name in (
+                    child for child in ast.walk(items) if isinstance(child, ast.Name) and child.id == "<whole>"
+                ):
                     name.id = "<refused>"
                 return call(type(relation).__name__, left, items)
             case ast.comprehension():

@@ -1,4 +1,14 @@
-"""Gives each function of a plain file a second body for staging. Outside staging it runs as it was written."""
+"""Rewrites the syntax tree of a model in plain Python, so that its functions can run on symbolic values.
+
+Running a function on symbolic values, once for all states, is called staging. Python cannot overload `if`, `and` or
+`is`, so every operation becomes a call of a helper in the module `runtime`:
+
+    a.up and n > 0      becomes      junction(True, field(a, "up"), lambda: compare(n, "Gt", lambda: 0))
+
+Blocks become lists of closures, which a `Flow` runs under their conditions. Each function also keeps its original body,
+which runs outside staging, when the stack `drafts` is empty. Most unsupported syntax becomes a call that raises an
+error, so it is refused only if staging reaches it. `compiling` and `queries` call `rewrite_module`.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +24,7 @@ from tidegauge.model.language._plain.values import SEE_VALUES
 
 _FLOW: Final = "__flow__"
 _PASS_IT: Final = "Pass the value as an argument and return the new one, or keep it in the state"
-#: These change what the whole function is.
+#: These change the meaning of the whole function, so they are refused even where they are not reached.
 _OF_FUNCTIONS: Final[dict[type, tuple[str, str]]] = {
     ast.Global: ("`global`", _PASS_IT),
     ast.Nonlocal: ("`nonlocal`", _PASS_IT),
@@ -33,7 +43,8 @@ _REFUSED: Final[dict[type, tuple[str, str]]] = {
     ast.Assign: ("unpacking in a chained assignment", "Write two assignments"),
 }
 _LATE: Final = (ast.NamedExpr, "`:=` is not supported in this position", "Assign in a statement of its own")
-#: A part that runs later becomes a lambda, where `:=` would bind another name. Staging would bypass a special method.
+#: A delayed operand becomes a lambda, in which `:=` would bind a different variable. A class may have no methods, since
+#: staging would bypass a special method.
 _NOT_WITHIN: Final[dict[type, tuple[Any, str, str]]] = {
     **dict.fromkeys((ast.Lambda, ast.arguments), _LATE),
     ast.ClassDef: (ast.FunctionDef | ast.Assign, "a plain class can only declare fields", "Move this out of it"),
@@ -46,45 +57,45 @@ _KEPT: Final = (
 
 
 def rewritten(tree: ast.Module, file: str) -> ast.Module:
-    """A new tree, whose code needs the module `runtime` under the name `RUNTIME`."""
-    made: ast.Module = _with_both_bodies(tree)
+    """Return a new tree, whose code needs the module `runtime` under the name `RUNTIME`."""
+    new_tree: ast.Module = _with_both_bodies(tree)
     # Test the original first, since the new tree is far larger.
-    if not any(isinstance(each, ast.NamedExpr | ast.ClassDef) for each in ast.walk(tree)):
-        return ast.fix_missing_locations(made)
-    for scope in (each for each in ast.walk(made) if type(each) in _NOT_WITHIN):
-        kinds, what, instead = _NOT_WITHIN[type(scope)]
-        for node in (each for each in _in_scope(ast.iter_child_nodes(scope)) if isinstance(each, kinds)):
-            raise ModelError(what, where=SourceLocation(file, node.lineno), instead=instead)
-    return ast.fix_missing_locations(made)
+    if not any(isinstance(child, ast.NamedExpr | ast.ClassDef) for child in ast.walk(tree)):
+        return ast.fix_missing_locations(new_tree)
+    for scope in (child for child in ast.walk(new_tree) if type(child) in _NOT_WITHIN):
+        kinds, problem, instead = _NOT_WITHIN[type(scope)]
+        for node in (child for child in _in_scope(ast.iter_child_nodes(scope)) if isinstance(child, kinds)):
+            raise ModelError(problem, where=SourceLocation(file, node.lineno), instead=instead)
+    return ast.fix_missing_locations(new_tree)
 
 
 def _with_both_bodies(node: Any) -> Any:
-    made = _with_parts(node, _with_both_bodies)
+    new_node = _with_parts(node, _with_both_bodies)
     if isinstance(node, ast.Lambda):
-        made.body = ast.IfExp(_runtime("drafts"), _staged(node).body, made.body)
+        new_node.body = ast.IfExp(_runtime("drafts"), _staged(node).body, new_node.body)
     elif isinstance(node, ast.FunctionDef):
         docstring = node.body[: ast.get_docstring(node) is not None]
-        made.body = [*docstring, ast.If(ast.UnaryOp(ast.Not(), _runtime("drafts")), made.body, _body(node))]
-    return made
+        new_node.body = [*docstring, ast.If(ast.UnaryOp(ast.Not(), _runtime("drafts")), new_node.body, _body(node))]
+    return new_node
 
 
-def _with_parts(node: Any, change: Callable[[Any], Any]) -> Any:
+def _with_parts(node: Any, transform: Callable[[Any], Any]) -> Any:
     if isinstance(node, ast.Name | ast.Constant) or not node._fields:
         return node
-    made = copy.copy(node)
+    new_node = copy.copy(node)
     for name, part in ast.iter_fields(node):
         if isinstance(part, list):
-            setattr(made, name, [change(each) if isinstance(each, ast.AST) else each for each in part])
+            setattr(new_node, name, [transform(child) if isinstance(child, ast.AST) else child for child in part])
         elif isinstance(part, ast.AST):
-            setattr(made, name, change(part))
-    return made
+            setattr(new_node, name, transform(part))
+    return new_node
 
 
 # New nodes
 
 
 def _at(source: Any, node: Any) -> Any:
-    """On the first line of its source, which errors and reports then name."""
+    """Put a new node on the first line of its source, which errors and reports then name."""
     node.lineno = node.end_lineno = source.lineno
     node.col_offset = node.end_col_offset = source.col_offset
     return node
@@ -99,8 +110,8 @@ def _runtime(name: str, owner: str = RUNTIME) -> ast.Attribute:
 
 
 def _call(name: str, *arguments: Any, owner: str = RUNTIME) -> ast.Call:
-    given = [each if isinstance(each, ast.expr) else ast.Constant(each) for each in arguments]
-    return ast.Call(_runtime(name, owner), given, [])
+    argument_nodes = [argument if isinstance(argument, ast.expr) else ast.Constant(argument) for argument in arguments]
+    return ast.Call(_runtime(name, owner), argument_nodes, [])
 
 
 def _parameters(*names: str) -> ast.arguments:
@@ -119,13 +130,16 @@ def _kind(node: ast.AST) -> str:
 
 
 def _staged(node: Any) -> Any:
+    """Return the form of a node for staging. Each `_rewrite_…` function returns None for syntax that it does not
+    handle.
+    """
     if isinstance(node, _KEPT) or not isinstance(node, ast.expr | ast.stmt):
         return _with_parts(node, _staged)
-    made = _statement(node) if isinstance(node, ast.stmt) else _operation(node) or _expression(node)
-    if made is None:
-        made = _call("unsupported", *_REFUSED.get(type(node), ("this", "Move it out of the function")))
-        made = ast.Expr(made) if isinstance(node, ast.stmt) else made
-    return made if hasattr(made, "lineno") else _at(node, made)
+    new_node = _statement(node) if isinstance(node, ast.stmt) else _operation(node) or _expression(node)
+    if new_node is None:
+        new_node = _call("unsupported", *_REFUSED.get(type(node), ("this", "Move it out of the function")))
+        new_node = ast.Expr(new_node) if isinstance(node, ast.stmt) else new_node
+    return new_node if hasattr(new_node, "lineno") else _at(node, new_node)
 
 
 def _operation(node: ast.expr) -> ast.expr | None:
@@ -134,15 +148,15 @@ def _operation(node: ast.expr) -> ast.expr | None:
             return _call("junction", isinstance(operator, ast.And), _staged(first), *map(_later, rest))
         case ast.UnaryOp(operator, operand):
             return _call("unary", _kind(operator), _staged(operand))
-        case ast.BinOp(left, operator, right):
-            return _call("binary", _kind(operator), _staged(left), _staged(right))
+        case ast.BinOp(lhs, operator, rhs):
+            return _call("binary", _kind(operator), _staged(lhs), _staged(rhs))
         case ast.IfExp(test, then, otherwise):
             return _call("choose", _call("decision", _staged(test)), _later(then), _later(otherwise))
-        case ast.Compare(left, [ast.In() | ast.NotIn()] as relations, [ast.Set(members)]):
-            return _operation(ast.Compare(left, relations, [ast.Tuple(members, ast.Load())]))
-        case ast.Compare(left, relations, rights):
-            links = zip(map(_kind, relations), map(_later, rights), strict=True)
-            return _call("compare", _staged(left), *itertools.chain(*links))
+        case ast.Compare(lhs, [ast.In() | ast.NotIn()] as relations, [ast.Set(members)]):
+            return _operation(ast.Compare(lhs, relations, [ast.Tuple(members, ast.Load())]))
+        case ast.Compare(lhs, relations, comparators):
+            links = zip(map(_kind, relations), map(_later, comparators), strict=True)
+            return _call("compare", _staged(lhs), *itertools.chain(*links))
         case ast.Call(function, arguments, keywords):
             return ast.Call(_runtime("call"), [*map(_staged, (function, *arguments))], [*map(_staged, keywords)])
     return None
@@ -154,20 +168,24 @@ def _expression(node: ast.expr) -> ast.expr | None:
             return _call("field", _staged(owner), name)
         case ast.Subscript(owner, key, ast.Load()):
             return _call("entry", _staged(owner), _staged(key))
-        case ast.Attribute(owner, name, use):
-            return ast.Subscript(_call("Target", _staged(owner), True), ast.Constant(name), use)
-        case ast.Subscript(owner, key, use):
-            return ast.Subscript(_call("Target", _staged(owner), False), _staged(key), use)
+        case ast.Attribute(owner, name, context):
+            return ast.Subscript(_call("Target", _staged(owner), True), ast.Constant(name), context)
+        case ast.Subscript(owner, key, context):
+            return ast.Subscript(_call("Target", _staged(owner), False), _staged(key), context)
         case ast.Slice(start, stop, step):
-            return _call("Slice", *(each and _staged(each) for each in (start, stop, step)))
-        case ast.Starred(value, use):
-            return ast.Starred(_call("fixed", _staged(value)) if isinstance(use, ast.Load) else _staged(value), use)
-        case ast.FormattedValue(value, conversion, form):
-            return ast.FormattedValue(_call("concrete", _staged(value), SEE_VALUES), conversion, form and _staged(form))
+            return _call("Slice", *(limit and _staged(limit) for limit in (start, stop, step)))
+        case ast.Starred(value, context):
+            return ast.Starred(
+                _call("fixed", _staged(value)) if isinstance(context, ast.Load) else _staged(value), context
+            )
+        case ast.FormattedValue(value, conversion, format_spec):
+            return ast.FormattedValue(
+                _call("concrete", _staged(value), SEE_VALUES), conversion, format_spec and _staged(format_spec)
+            )
         case ast.Set(members):
             return _call("set_of", ast.List([*map(_staged, members)], ast.Load()))
         case ast.Dict(keys, values) if None not in keys:
-            return ast.Dict([_call("concrete", _staged(each)) for each in keys], [*map(_staged, values)])
+            return ast.Dict([_call("concrete", _staged(dict_key)) for dict_key in keys], [*map(_staged, values)])
         case ast.Lambda(parameters, body):
             result = ast.Call(ast.Attribute(_call("Flow"), "result", ast.Load()), [_staged(body)], [])
             return ast.Lambda(_with_defaults(parameters), result)
@@ -179,28 +197,29 @@ def _expression(node: ast.expr) -> ast.expr | None:
 
 
 def _with_defaults(parameters: ast.arguments) -> Any:
-    return _with_parts(parameters, lambda each: _staged(each) if isinstance(each, ast.expr) else each)
+    return _with_parts(parameters, lambda child: _staged(child) if isinstance(child, ast.expr) else child)
 
 
 def _comprehension(item: ast.expr, clauses: list[ast.comprehension]) -> ast.expr:
     """Each clause becomes a function from one of its items to the items of the result."""
-    made: ast.expr = ast.List([_staged(item)], ast.Load())
+    new_node: ast.expr = ast.List([_staged(item)], ast.Load())
     parts = item, *clauses[1:]
-    if any(isinstance(each, ast.Lambda | ast.GeneratorExp) for part in parts for each in ast.walk(part)):
-        made = _call("computed", made)
+    if any(isinstance(child, ast.Lambda | ast.GeneratorExp) for part in parts for child in ast.walk(part)):
+        new_node = _call("computed", new_node)
     for clause in reversed(clauses):
         for test in reversed(clause.ifs):
-            made = _call("only", _staged(test), ast.Lambda(_parameters(), made))
+            new_node = _call("only", _staged(test), ast.Lambda(_parameters(), new_node))
         target = clause.target
         binding = ast.comprehension(_staged(target), ast.List([_unpacked(target, _name("<item>"))], ast.Load()), [], 0)
-        body = ast.Lambda(_parameters("<item>"), ast.ListComp(made, [binding]))
-        names = tuple(getattr(each, "id", "") for each in getattr(target, "elts", [target]))
-        made = _call("generator", _staged(clause.iter), body, names)
-    return made
+        body = ast.Lambda(_parameters("<item>"), ast.ListComp(new_node, [binding]))
+        names = tuple(getattr(child, "id", "") for child in getattr(target, "elts", [target]))
+        new_node = _call("generator", _staged(clause.iter), body, names)
+    return new_node
 
 
 def _unpacked(target: ast.expr, value: ast.expr) -> ast.expr:
-    if any(isinstance(each, ast.Starred) for each in ast.walk(target)):
+    """Wrap a value that is assigned to a tuple of targets, so that it becomes a real list of known length."""
+    if any(isinstance(child, ast.Starred) for child in ast.walk(target)):
         return _call("unsupported", "`*` in a target", "Take [0] or [-1]")
     return value if _shape(target) is None else _call("fixed", value, _shape(target))
 
@@ -213,22 +232,22 @@ def _statement(node: ast.stmt) -> ast.stmt | None:
     match node:
         case ast.Assign([target], value) | ast.AnnAssign(target, _, ast.expr() as value):
             return ast.Assign([_staged(target)], _unpacked(target, _staged(value)))
-        case ast.Assign(targets, value) if all(_shape(each) is None for each in targets):
+        case ast.Assign(targets, value) if all(_shape(child) is None for child in targets):
             return ast.Assign([*map(_staged, targets)], _staged(value))
         case ast.AugAssign(ast.Name(name) as target, operator, value):
             return ast.Assign([target], _call("augmented", _kind(operator), _name(name), _staged(value)))
         case ast.AugAssign(target, operator, value):
-            place = _staged(target)
-            return ast.Expr(_call("update", place.value, place.slice, _kind(operator), _later(value)))
+            subscript = _staged(target)
+            return ast.Expr(_call("update", subscript.value, subscript.slice, _kind(operator), _later(value)))
         case ast.Assert(test):
             return ast.Expr(_call("check", _staged(test)))
         case ast.Return(result):
             return ast.Return(_call("result", result and _staged(result), owner=_FLOW))
         case ast.FunctionDef(decorator_list=[]):
-            made = copy.copy(node)
-            made.args = _with_defaults(node.args)
-            made.body = _body(node)
-            return made
+            new_node = copy.copy(node)
+            new_node.args = _with_defaults(node.args)
+            new_node.body = _body(node)
+            return new_node
     return None
 
 
@@ -248,8 +267,8 @@ def _assigned(nodes: Iterable[ast.AST]) -> tuple[str, ...]:
         match node:
             case ast.Name(name, ast.Store() | ast.Del()) | ast.FunctionDef(name):
                 names.add(name)
-            case ast.alias(name, other):
-                names.add(other or name.partition(".")[0])
+            case ast.alias(name, alias):
+                names.add(alias or name.partition(".")[0])
     return tuple(sorted(names))
 
 
@@ -260,18 +279,24 @@ def _body(function: ast.FunctionDef) -> list[ast.stmt]:
         if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Del):
             return [_at(node, ast.Expr(_call("unsupported", "`del` of a name", "Leave it out")))]
     flow = ast.Name(_FLOW, ast.Store())
-    if not any(isinstance(each, ast.If | ast.For) for each in function.body):
+    if not any(isinstance(child, ast.If | ast.For) for child in function.body):
         return [ast.Assign([flow], _call("Flow")), *map(_staged, function.body)]
     names = _assigned(function.body)
     blocks = _Blocks(names)
     steps = blocks.steps([*function.body, _at(function.body[-1], ast.Return(None))])
-    declared = (ast.AnnAssign(ast.Name(each, ast.Store()), ast.Constant(None), None, 1) for each in names)
-    start = ast.Assign([flow], _call("Flow", _later(ast.List([*map(_name, names)], ast.Load()))))
-    return [*declared, start, *blocks.functions, _at(function.body[-1], ast.Return(_call("run", steps, owner=_FLOW)))]
+    # A bare annotation makes each name a local of the function, so that the closures can declare it `nonlocal`.
+    declarations = (ast.AnnAssign(ast.Name(name, ast.Store()), ast.Constant(None), None, 1) for name in names)
+    create_flow = ast.Assign([flow], _call("Flow", _later(ast.List([*map(_name, names)], ast.Load()))))
+    return [
+        *declarations,
+        create_flow,
+        *blocks.functions,
+        _at(function.body[-1], ast.Return(_call("run", steps, owner=_FLOW))),
+    ]
 
 
 class _Blocks:
-    """A block is a list of steps: functions that share the locals, and end with a branch, a loop or a jump."""
+    """Cuts blocks into steps: closures that share the function's locals, and end at a branch, a loop or a jump."""
 
     def __init__(self, names: tuple[str, ...]) -> None:
         self._shared: list[ast.stmt] = []
@@ -310,6 +335,6 @@ class _Blocks:
     def _function(self, statements: list[ast.stmt], *parameters: str) -> ast.expr:
         name = f"<step {len(self.functions)}>"  # like `<lambda>`, which the tools that watch calls skip
         end = _at(statements[-1], ast.Return(_call("end", owner=_FLOW)))
-        made = ast.FunctionDef(name, _parameters(*parameters), [*self._shared, *statements, end], [], None)
-        self.functions.append(_at(statements[0], made))
+        new_node = ast.FunctionDef(name, _parameters(*parameters), [*self._shared, *statements, end], [], None)
+        self.functions.append(_at(statements[0], new_node))
         return _name(name)

@@ -1,4 +1,8 @@
-"""What rewritten code calls."""
+"""The helpers that a rewritten model calls in place of Python's own operations, which fail on symbolic values.
+
+`rewriting` turns `a.b + 1` into `binary("Add", field(a, "b"), 1)`, and looks both helpers up in this module. It refers
+to them by strings, so a helper that is renamed here must be renamed there too.
+"""
 
 # ruff: noqa: F401  # `rewriting` names them
 

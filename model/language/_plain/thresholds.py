@@ -1,4 +1,9 @@
-"""The comparisons that an operation implies. For `_margins`, `x in range(5)` has the same threshold as `x < 5`."""
+"""Records the comparisons that an operation of plain Python implies, such as `x < 5` in `x in range(5)`.
+
+If the bounds keep x below 3, the check never sees that test fail, and the user should be told. `_margins.compared`
+collects a model's comparisons for that report. The operators and built-ins of this package call the functions here for
+comparisons that would otherwise go unrecorded. Nothing here changes a result.
+"""
 
 from __future__ import annotations
 
@@ -13,29 +18,34 @@ from tidegauge.model.language.expr import constant
 from tidegauge.model.language.scalars import Number
 
 
-def note_threshold(left: Any, how: How, right: Any, operand: int = 0) -> None:
-    if not symbolic_draft() and all(type(each) is int or isinstance(each, Number) for each in (left, right)):
-        one, other = (constant(each) if type(each) is int else each.expr for each in (left, right))
-        compared(one, how, other, operand)
+def note_threshold(left: Any, kind: How, right: Any, operand: int = 0) -> None:
+    """Record a comparison of two numbers, if the bounds are known. `operand` tells apart those of one operation."""
+    if not symbolic_draft() and all(type(side) is int or isinstance(side, Number) for side in (left, right)):
+        lhs_expr, rhs_expr = (constant(side) if type(side) is int else side.expr for side in (left, right))
+        compared(lhs_expr, kind, rhs_expr, operand)
 
 
 def note_reach(number: int, limit: int) -> None:
-    """A Python number must reach this limit. It need not also fall short of it, since it may be a bound."""
-    for each in (number, min(number, limit - 1)):
-        note_threshold(each, "<", limit)
+    """Record that a Python number should reach this limit.
+
+    The number may be a bound, so it need not also fall short. A value below the limit is recorded to cover that side.
+    """
+    for value in (number, min(number, limit - 1)):
+        note_threshold(value, "<", limit)
 
 
 def note_edges(item: Any, items: Any) -> None:
-    """Where `item in items` changes as the item grows."""
+    """Record the values at which `item in items` changes as the item grows. For (1, 2, 5) they are 1, 3, 5 and 6."""
     _, item = split(item)
     edges: list[Any] = []
     if isinstance(items, Items):
         edges = [*items.edges]
     if isinstance(items, range):
-        edges = [each + (items.step < 0) for each in (items.start, items.stop)]
+        edges = [number + (items.step < 0) for number in (items.start, items.stop)]
     elif isinstance(items, tuple | list | set | frozenset | dict):
-        numbers = {each for each in items if type(each) is int}
-        edges = sorted(numbers ^ {each + 1 for each in numbers}, reverse=True)  # the top keeps its site as gaps close
+        numbers = {number for number in items if type(number) is int}
+        # Highest first, so that the top edge keeps its operand number when larger bounds close gaps below it.
+        edges = sorted(numbers ^ {number + 1 for number in numbers}, reverse=True)
     elif isinstance(items, MapValue) and not symbolic_draft():
         for key in items:
             note_threshold(item, "==", key)

@@ -1,4 +1,13 @@
-"""Values that depend on the path taken, and `None`."""
+"""Merges the values of two branches into one, and translates between Python's `None` and the language's `none`.
+
+A model in plain Python runs once for all states, through both branches of an `if`. `merge_branches(test, a, b)` then
+builds the value of `a if test else b`. Two numbers become one symbolic number, and two tuples are merged part by part.
+Values without a common form, such as a number and None, are kept side by side in an `Either`.
+
+The state stores an absent number (`none`) as the code just below its range, usually -1, while Python tells None from
+-1. So values are split into "is it None?" and the number when they are read, and checked when they are stored. Adding 0
+turns an optional number into an ordinary one. `is_symbolic` is true of values in a run with unknown bounds.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +49,7 @@ SEE_VALUES: Final = "To see values, step through the model with `tidegauge explo
 
 
 class Opaque:
-    """Python itself must not look at it."""
+    """The base of values that only this package can interpret. Python's own `bool` and `==` on them are refused."""
 
     __hash__: Any = None
 
@@ -58,7 +67,7 @@ class Either(Opaque):
         self.test = test
         self.then = then
         self.otherwise = otherwise
-        self.cases: int = sum(each.cases if isinstance(each, Either) else 1 for each in (then, otherwise))
+        self.cases: int = sum(side.cases if isinstance(side, Either) else 1 for side in (then, otherwise))
         if self.cases > _MOST_CASES:
             instead = "Build a list with a comprehension, or keep a key and look it up later"
             refuse(f"more than {_MOST_CASES} paths choose the object that a name stands for", instead)
@@ -68,25 +77,31 @@ STAGED: Final = (Scalarlike, Composite, Opaque, KindValue, MessageValue)
 
 
 def choose(test: Any, then: Callable[[], Any], otherwise: Callable[[], Any]) -> Any:
-    one = under(test, then)
-    other = under(negated(test), otherwise)
-    if one is other is DISABLED:
+    """Run a conditional expression. A branch gives `DISABLED` if it is never taken, or always fails a `require`."""
+    then_value = under(test, then)
+    else_value = under(negated(test), otherwise)
+    if then_value is else_value is DISABLED:
         demand(False)
-    if one is DISABLED:
-        return other
-    return one if other is DISABLED else merged(test, one, other)
+    if then_value is DISABLED:
+        return else_value
+    return then_value if else_value is DISABLED else merged(test, then_value, else_value)
 
 
 def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
-    """The function is never given an `Either`, except for one that says whether a value is None."""
+    """Decorate a function so that it runs on both sides of each `Either` argument, and the results are merged.
+
+    An `Either` that only says whether a value is None is passed on as it is.
+    """
 
     @wraps(function)
-    def apply(*given: Any) -> Any:
-        at = next((at for at, each in enumerate(given) if isinstance(each, Either) and each.then is not None), None)
-        if at is None:
-            return function(*given)
-        before = given[:at]
-        value, *after = given[at:]
+    def apply(*args: Any) -> Any:
+        index = next(
+            (index for index, arg in enumerate(args) if isinstance(arg, Either) and arg.then is not None), None
+        )
+        if index is None:
+            return function(*args)
+        before = args[:index]
+        value, *after = args[index:]
         return choose(
             value.test, lambda: apply(*before, value.then, *after), lambda: apply(*before, value.otherwise, *after)
         )
@@ -98,7 +113,9 @@ def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def _is_option(value: Any) -> bool:
-    """A number is optional only if it was declared so. The language's functions use none for -1."""
+    """Return whether a scalar may be None. A number must be declared so, as the language's functions use none for
+    -1.
+    """
     if not is_symbolic(value):
         return isinstance(value.domain, Option) and not isinstance(value, Choice)
     domain = value._origin
@@ -108,7 +125,9 @@ def _is_option(value: Any) -> bool:
 
 
 def split(value: Any) -> tuple[Any, Any]:
-    """Where a value is None, and what it is elsewhere. A member keeps its own none."""
+    """Return the condition that a value is None, and what it is otherwise. A `Member` keeps its none, and is not
+    split.
+    """
     if value is None or value is none:
         return True, None
     if isinstance(value, Either) and value.then is None:
@@ -128,17 +147,17 @@ def is_none(value: Any) -> Any:
         refuse("this number does not tell None from -1", "Compare it with UNDEFINED, or compute it with `if`")
     if isinstance(value, Scalarlike):
         return _is_option(value) and value == none
-    missing, rest = split(value)
-    return either(missing, is_none(rest)) if isinstance(value, Either) else missing
+    missing, content = split(value)
+    return either(missing, is_none(content)) if isinstance(value, Either) else missing
 
 
 def present(value: Any) -> Any:
-    """The value, for an operation that None does not have."""
-    missing, rest = split(value)
-    if rest is None:
+    """Return the value for an operation that None does not support. It is a model error where the value is None."""
+    missing, content = split(value)
+    if content is None:
         refuse("this uses None as a value", _TEST_IT)
     fail_if(missing, "uses None as a value", _TEST_IT)
-    return rest
+    return content
 
 
 def as_number(value: Any) -> Any:
@@ -155,126 +174,130 @@ def is_number(value: object) -> bool:
 
 
 def parts_of(value: Any) -> list[Any] | None:
-    """Of a tuple, a list, a dict or a dataclass such as `Cut`."""
+    """List the parts of a tuple, a list, a dict or a registered dataclass. Return None for any other value."""
     if isinstance(value, tuple) or type(value) in (list, dict):
         return list(value.values() if isinstance(value, dict) else value)
-    return [getattr(value, each) for each in value.__match_args__] if type(value) in VALUE_CLASSES else None
+    return [getattr(value, name) for name in value.__match_args__] if type(value) in VALUE_CLASSES else None
 
 
-def with_parts(like: Any, parts: list[Any]) -> Any:
-    if isinstance(like, dict):
-        return dict(zip(like, parts, strict=True))
-    return type(like)(parts) if type(like) in (tuple, list) else type(like)(*parts)
+def with_parts(template: Any, parts: list[Any]) -> Any:
+    if isinstance(template, dict):
+        return dict(zip(template, parts, strict=True))
+    return type(template)(parts) if type(template) in (tuple, list) else type(template)(*parts)
 
 
 def is_reference(value: Any) -> bool:
     """Whether it is a container of the state, which may still change."""
     if not isinstance(value, Composite):
         return False
-    held: Any = value
+    container: Any = value
     if is_symbolic(value):
-        return not isinstance(held._held, t.Term)
+        return not isinstance(container._held, t.Term)
     return isinstance(value._source, Draft) or bool(value._source._addresses(value._base))
 
 
-def merged(test: Any, one: Any, other: Any) -> Any:
-    """`one if test else other`."""
+def merged(test: Any, then: Any, other: Any) -> Any:
+    """Return the value of `then if test else otherwise`."""
     test = decided(test)
-    pair = one, other
-    if one is other or isinstance(test, bool):
-        return other if test is False else one
-    if type(one) is type(other) and type(one) in (int, str) and one == other:
-        return one
-    if all(isinstance(each, Truth | bool) for each in pair):
-        return _merged_conditions(test, one, other)
-    if any(isinstance(each, Member) for each in pair) and any(each is None for each in pair):
-        return _where(test, *(none if each is None else each for each in pair))
-    then_cases, else_cases = map(split, pair)
-    lacks_one, one = then_cases
-    lacks_other, other = else_cases
-    if one is None:
-        rest = other
+    sides = then, other
+    if then is other or isinstance(test, bool):
+        return other if test is False else then
+    if type(then) is type(other) and type(then) in (int, str) and then == other:
+        return then
+    if all(isinstance(side, Truth | bool) for side in sides):
+        return _merged_conditions(test, then, other)
+    if any(isinstance(side, Member) for side in sides) and any(side is None for side in sides):
+        return _where(test, *(none if side is None else side for side in sides))
+    then_cases, else_cases = map(split, sides)
+    then_is_none, then = then_cases
+    else_is_none, other = else_cases
+    if then is None:
+        content = other
     elif other is None:
-        rest = one
+        content = then
     else:
-        rest = _merged_values(test, one, other)
-    missing = decided(merged(test, lacks_one, lacks_other))
+        content = _merged_values(test, then, other)
+    missing = decided(merged(test, then_is_none, else_is_none))
     if missing is False:
-        return rest
-    return None if missing is True else Either(missing, None, rest)
+        return content
+    return None if missing is True else Either(missing, None, content)
 
 
-def _merged_conditions(test: Any, one: Any, other: Any) -> Any:
-    """Unlike `where`, a junction keeps its parts for reports."""
-    one, other = (
-        known if type(each) is type(test) and is_same(test, each) else each
-        for each, known in ((one, True), (other, False))
+def _merged_conditions(test: Any, then: Any, other: Any) -> Any:
+    """Merge two conditions with "and" or "or" if possible, since these keep their parts for reports, unlike `where`."""
+    then, other = (
+        test_outcome if type(side) is type(test) and is_same(test, side) else side
+        for side, test_outcome in ((then, True), (other, False))
     )
     if isinstance(other, bool):
         test = negated(test)
-        one, other = other, one
-    if not isinstance(one, bool):
-        return _where(test, one, other)
-    if one is other:
-        return one
-    return either(test, other) if one else both(negated(test), other)
+        then, other = other, then
+    if not isinstance(then, bool):
+        return _where(test, then, other)
+    if then is other:
+        return then
+    return either(test, other) if then else both(negated(test), other)
 
 
-def _merged_values(test: Any, one: Any, other: Any) -> Any:
-    pair = one, other
-    if all(isinstance(each, Truth | bool) for each in pair):
-        return merged(test, one, other)
-    if all(is_number(each) and not isinstance(each, Truth | bool) for each in pair):
-        return _merged_numbers(test, one, other)
-    if type(one) is type(other) and (parts := parts_of(one)) is not None:
-        others = parts_of(other) or []
-        if [*one] == [*other] if isinstance(one, dict) else len(parts) == len(others):
-            return with_parts(one, [merged(test, *each) for each in zip(parts, others, strict=True)])
-    if _have_one_domain(one, other) or _have_one_domain(other, one):
+def _merged_values(test: Any, then: Any, other: Any) -> Any:
+    sides = then, other
+    if all(isinstance(side, Truth | bool) for side in sides):
+        return merged(test, then, other)
+    if all(is_number(side) and not isinstance(side, Truth | bool) for side in sides):
+        return _merged_numbers(test, then, other)
+    if type(then) is type(other) and (then_parts := parts_of(then)) is not None:
+        else_parts = parts_of(other) or []
+        if [*then] == [*other] if isinstance(then, dict) else len(then_parts) == len(else_parts):
+            return with_parts(
+                then, [merged(test, *part_pair) for part_pair in zip(then_parts, else_parts, strict=True)]
+            )
+    if _have_one_domain(then, other) or _have_one_domain(other, then):
         with suppress(ModelError):  # a name or a number that the domain lacks
-            return _where(test, one, other)
-    return Either(test, one, other)
+            return _where(test, then, other)
+    return Either(test, then, other)
 
 
-def _have_one_domain(one: Any, other: Any) -> bool:
-    if isinstance(one, Member):
+def _have_one_domain(value: Any, other: Any) -> bool:
+    if isinstance(value, Member):
         return isinstance(other, Member | str)
-    if not isinstance(one, Composite) or is_reference(one) or is_reference(other):
+    if not isinstance(value, Composite) or is_reference(value) or is_reference(other):
         return False
     if not isinstance(other, Composite):
-        return isinstance(one, SetValue) and isinstance(other, set | frozenset)
-    is_named = all(isinstance(each, SetValue) and each._domain.element.sort != INT for each in (one, other))
-    return one._domain is other._domain or (is_named and one._domain == other._domain)
+        return isinstance(value, SetValue) and isinstance(other, set | frozenset)
+    are_sets_of_names = all(isinstance(side, SetValue) and side._domain.element.sort != INT for side in (value, other))
+    return value._domain is other._domain or (are_sets_of_names and value._domain == other._domain)
 
 
-def _merged_numbers(test: Any, one: Any, other: Any) -> Any:
-    for holds, constant, value in ((test, one, other), (negated(test), other, one)):
+def _merged_numbers(test: Any, then: Any, other: Any) -> Any:
+    for holds, constant, value in ((test, then, other), (negated(test), other, then)):
         is_default = isinstance(constant, int) and type(value) is Number and not is_symbolic(test)
         if is_default and holds.expr is ex.equal(value.expr, ex.constant(constant)):
             return value  # `-1 if x is None else x`
-    made = _where(test, one, other)
-    return made + 0 if is_symbolic(made) else made
+    choice = _where(test, then, other)
+    return choice + 0 if is_symbolic(choice) else choice
 
 
-def _where(test: Any, one: Any, other: Any) -> Any:
-    """Coverage lists the user's `if`, and not each value that it chooses."""
+def _where(test: Any, then: Any, other: Any) -> Any:
+    """Call `where` without recording a branch. Coverage lists the user's `if`, and not each value that it chooses."""
     choices = getattr(drafts[-1], "choices", [])
-    known = len(choices)
-    made = where(test, one, other)
-    del choices[known:]
-    return made
+    choice_count = len(choices)
+    choice = where(test, then, other)
+    del choices[choice_count:]
+    return choice
 
 
 def as_it_is(value: Any) -> Any:
-    """For a use that only reads: a choice between containers becomes one, where their copies can be merged."""
+    """Turn an `Either` of containers into one container, if their copies can be merged. The result is for reading
+    only.
+    """
     if not isinstance(value, Either):
         return value
     sides = map(as_it_is, (value.then, value.otherwise))
-    return merged(value.test, *(copy_of(each) if isinstance(each, Composite) else each for each in sides))
+    return merged(value.test, *(copy_of(side) if isinstance(side, Composite) else side for side in sides))
 
 
 def for_the_state(value: Any) -> Any:
-    """With the language's none in place of None."""
+    """Convert a value for the language's own operations, with `none` in place of None."""
     if value is None:
         return none
     if isinstance(value := as_it_is(value), Either) and value.then is None:
@@ -291,38 +314,40 @@ def for_the_state(value: Any) -> Any:
 
 
 def stored(value: Any, domain: object, is_part: bool = False) -> Any:
-    """A value for a place of this domain. The language would take None and -1 for each other, at any depth."""
+    """Convert a value for a variable of this domain. The language alone would confuse None and -1, at any depth."""
     value = as_it_is(value)
-    missing, rest = split(value)
-    match domain, rest:
+    missing, content = split(value)
+    match domain, content:
         case Record(fields=fields), dict():
-            return {name: stored(each, fields.get(name), is_part=True) for name, each in present(value).items()}
+            return {name: stored(part, fields.get(name), is_part=True) for name, part in present(value).items()}
         case Sequence(element), list():
-            return [stored(each, element) for each in present(value)]
-        case Sequence(), Opaque() if not isinstance(rest, Either):
+            return [stored(part, element) for part in present(value)]
+        case Sequence(), Opaque() if not isinstance(content, Either):
             refuse("a list whose length depends on the state cannot be stored", "Append its items in a loop")
         case (Map(), dict()) | (Sequence(), tuple()):
-            refuse(f"a {type(rest).__name__} cannot be stored here", "Write a list, or assign and del single entries")
+            refuse(
+                f"a {type(content).__name__} cannot be stored here", "Write a list, or assign and del single entries"
+            )
         case Option(none=code), Number() | int():
             instead = "Write `None if x == UNDEFINED else x`"
-            fail_if(both(negated(missing), rest + 0 == code), f"uses {code} in place of None", instead)
+            fail_if(both(negated(missing), content + 0 == code), f"uses {code} in place of None", instead)
         case Range(low=int(low)), _ if is_part and low >= 0:
             return for_the_state(value)  # None is outside the range, which the step reports
         case _, Composite() if not symbolic_draft():
-            _want_alike(rest._domain, domain)
+            _want_alike(content._domain, domain)
     return for_the_state(present(value) if isinstance(domain, Range) else value)
 
 
-def _want_alike(one: Any, other: Any) -> None:
-    """In containers of these domains, one code must not stand for two of None, a number and a missing key."""
-    match one, other:
+def _want_alike(source: Any, other: Any) -> None:
+    """Refuse a copy between domains in which one code means different things: None, a number or a missing key."""
+    match source, other:
         case Record(), Record():
-            for name, each in one.fields.items():
-                _want_alike(each, other.fields.get(name))
+            for name, field_domain in source.fields.items():
+                _want_alike(field_domain, other.fields.get(name))
         case Sequence(), Sequence():
-            _want_alike(one.element, other.element)
-        case Map(), Map() if one._is_sparse == other._is_sparse:
-            _want_alike(one.value, other.value)
+            _want_alike(source.element, other.element)
+        case Map(), Map() if source._is_sparse == other._is_sparse:
+            _want_alike(source.value, other.value)
         case (Map(), Map()) | (Option(), Range()) | (Range(), Option()):
             refuse("only one of these containers is a Dict, or can hold None", "Declare both with the same domain")
 
@@ -332,15 +357,17 @@ def is_concrete(value: Any) -> bool:
 
 
 def concrete(value: Any, instead: str = _COMPARE) -> Any:
-    """The Python value of a parameter, for an operation that has no symbolic form. A member is its name."""
+    """Return the Python value of a constant, such as a parameter, and refuse anything else. A member becomes its
+    name.
+    """
     if isinstance(value, Scalarlike):
-        given: Any = value
-        node, domain = (given._term, given._term.domain) if is_symbolic(value) else (value.expr, value.domain)
+        scalar: Any = value
+        node, domain = (scalar._term, scalar._term.domain) if is_symbolic(value) else (value.expr, value.domain)
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if decided(is_none(value)) else domain.to_json(node.value)
         if is_symbolic(value):
-            note_opaque(given._term)
+            note_opaque(scalar._term)
     if isinstance(value, STAGED):
         refuse("this operation needs a value that does not depend on the state", instead)
     parts = None if is_concrete(value) else parts_of(value)
-    return value if parts is None else with_parts(value, [concrete(each, instead) for each in parts])
+    return value if parts is None else with_parts(value, [concrete(part, instead) for part in parts])
