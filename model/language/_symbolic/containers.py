@@ -123,7 +123,8 @@ class MapValue(_Container, containers.MapValue):
         return loops.where(wrap(t.has(every(self._domain.key), term_of(key, self._domain.key))), self[key], default)
 
     def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
-        domain, made = self._domain, t.lowest(self._domain)
+        domain = self._domain
+        made = t.lowest(self._domain)
         for loop, key, value in loops.through(every(domain.key), lambda key: entry(key, self[key]), entry):
             term = term_of(value, domain.value)
             if loop is None:

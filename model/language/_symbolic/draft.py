@@ -103,7 +103,11 @@ class Place:
 
 
 def _is_numeric(domain: Domain) -> bool:
-    inner = domain.key if isinstance(domain, Map) else domain.element if isinstance(domain, Set) else domain
+    inner = domain
+    if isinstance(domain, Map):
+        inner = domain.key
+    elif isinstance(domain, Set):
+        inner = domain.element
     return not isinstance(inner, Record) and (not isinstance(inner, Scalar) or inner.sort == INT)
 
 
@@ -117,16 +121,22 @@ class Draft:
     """Stands in for `language.draft.Draft`. The language's functions call its methods of the same name."""
 
     is_symbolic = True
-    all_of, any_of, count = staticmethod(loops.all_of), staticmethod(loops.any_of), staticmethod(loops.count)
-    first, implies, where = staticmethod(loops.first), staticmethod(loops.implies), staticmethod(loops.where)
-    minimum, maximum = staticmethod(loops.minimum), staticmethod(loops.maximum)
-    enabled, quiet = (
-        unsupported(each, "Select other invariants with --invariant") for each in ("enabled()", "quiet()")
-    )
+    all_of = staticmethod(loops.all_of)
+    any_of = staticmethod(loops.any_of)
+    count = staticmethod(loops.count)
+    first = staticmethod(loops.first)
+    implies = staticmethod(loops.implies)
+    where = staticmethod(loops.where)
+    minimum = staticmethod(loops.minimum)
+    maximum = staticmethod(loops.maximum)
+    enabled = unsupported("enabled()", "Select other invariants with --invariant")
+    quiet = unsupported("quiet()", "Select other invariants with --invariant")
     cells = property(unsupported("a given initial state"))
 
     def __init__(self, state: Term, mechanisms: Mapping[str, object], unrolled: Collection[object]) -> None:
-        self.state, self.mechanisms, self._variables = state, mechanisms, state.domain
+        self.state = state
+        self.mechanisms = mechanisms
+        self._variables = state.domain
         self.unrolled = unrolled  # the loops and parameters whose values Python has asked for
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
@@ -263,7 +273,8 @@ class Draft:
         return wrap(every(element))
 
     def subsets(self, element: Scalar) -> list[Any]:
-        members, choices = list(Span(every(element))), itertools.product((False, True), repeat=element.size)
+        members = list(Span(every(element)))
+        choices = itertools.product((False, True), repeat=element.size)
         chosen = (map(term_of, itertools.compress(members, flags)) for flags in choices)
         return [wrap(t.node(Op.SET, Set(element), *each)) for each in chosen]
 
@@ -274,34 +285,45 @@ class Draft:
 
     @contextmanager
     def only_if(self, condition: Any) -> Iterator[None]:
-        outer, saved = self._scope, self._saved()
+        outer = self._scope
+        saved = self._saved()
         self._scope = t.both(outer, term_of(condition, t.BOOLEAN))
         try:
             yield
         except Impossible:
-            checks, self._scope, self.is_ruled_out = self.checks[:], outer, False
+            checks = self.checks[:]
+            self._scope = outer
+            self.is_ruled_out = False
             saved()
             self.checks = checks
             self.require(~condition)
         self._scope = outer
 
     def _saved(self) -> Callable[[], None]:
-        kept = self.state, self.writes[:], self.guard[:], self.checks[:]
+        state = self.state
+        writes = self.writes[:]
+        guard = self.guard[:]
+        checks = self.checks[:]
 
         def restore() -> None:
-            self.state, self.writes, self.guard, self.checks = kept[0], kept[1][:], kept[2][:], kept[3][:]
+            self.state = state
+            self.writes = writes[:]
+            self.guard = guard[:]
+            self.checks = checks[:]
 
         return restore
 
     @contextmanager
     def unguarded(self, _state: object) -> Iterator[None]:
-        was, self.ignores_guards = self.ignores_guards, True
+        was = self.ignores_guards
+        self.ignores_guards = True
         yield
         self.ignores_guards = was
 
     @contextmanager
     def unless_it_needs_its_guard(self) -> Iterator[None]:
-        state, ignored = self.state, len(self._ignored)
+        state = self.state
+        ignored = len(self._ignored)
         yield
         if self.state is not state and self._ignored[ignored:]:
             what = "a handler assigns after a condition that may be false in the initial state"
@@ -313,8 +335,12 @@ class Draft:
         if site in self.unrolled or self._scope is not t.TRUE:
             yield from list(span)
             return
-        loop, restore, start = self.opened(span.over, site), self._saved(), self.state
-        time, guards, checks = len(self.writes), len(self.guard), len(self.checks)
+        loop = self.opened(span.over, site)
+        restore = self._saved()
+        start = self.state
+        time = len(self.writes)
+        guards = len(self.guard)
+        checks = len(self.checks)
         yield wrap(loop.variable)
         touched = tuple(path for each in self.writes[time:] for path in each.touched)
         names = list(dict.fromkeys(str(path[0]) for path in touched))
@@ -323,7 +349,9 @@ class Draft:
         for name, term in so_far.items():
             self.state = t.updated(self.state, name, term)
         yield wrap(loop.variable)
-        end, required, checked = self.state, self.guard[guards:], self.checks[checks:]
+        end = self.state
+        required = self.guard[guards:]
+        checked = self.checks[checks:]
         conditions = [*required, *(each.holds for each in checked)]
         for name, terms in (("", conditions), *((name, [t.field(end, name)]) for name in names)):
             others = {term for other, term in so_far.items() if other != name}

@@ -17,10 +17,12 @@ from tidegauge.model.language.domains import Record
 class Gaps:
     def __init__(self, variables: Record) -> None:
         self._variables = variables
-        self.is_defined, self._limit = cache(self._is_defined), cache(self._limit_of)
+        self.is_defined = cache(self._is_defined)
+        self._limit = cache(self._limit_of)
 
     def _is_defined(self, term: Term) -> Term:
-        args, defined = term.args, [self.is_defined(each) for each in term.args]
+        args = term.args
+        defined = [self.is_defined(each) for each in term.args]
         if term.op is Op.ENTRY:
             return t.both(*defined, _has_key(*args))
         if term.op is Op.ELEMENT:  # an unused slot may be read, but not an offset that can never exist
@@ -45,7 +47,8 @@ class Gaps:
 
     def _limit_of(self, number: Term, is_upper: bool) -> Term:
         """A limit of the range that ordinary staging infers. A parameter or a loop's variable is a constant there."""
-        limit, args = partial(self._limit, is_upper=is_upper), number.args
+        limit = partial(self._limit, is_upper=is_upper)
+        args = number.args
         if domain := t.declared(number, self._variables):
             return term_of(domain.high if is_upper else domain.low)
         match number.op:
@@ -73,7 +76,9 @@ def _for_all(binder: Term, holds: Term) -> Term:
 
 
 def _in_each_turn(fold: Term, holds: Term) -> Term:
-    (over, step, value), key, turns = fold.args, fold.value, []
+    over, step, value = fold.args
+    key = fold.value
+    turns = []
     so_far = [each for each in t.walk([holds]) if each.op is Op.SO_FAR and each.args[0] is key]
     if not so_far or (members := listed(over)) is None:
         return t.FALSE if so_far else _for_all(fold, holds)

@@ -81,7 +81,9 @@ class Span:
     __hash__: Any = None
 
     def __init__(self, over: Term, item: Callable[..., Any] = lambda each: each, table: Any = None) -> None:
-        self.over, self.item, self._table = over, item, table
+        self.over = over
+        self.item = item
+        self._table = table
         self._before = None if table is None else _version(table)
 
     def _stored(self, key: Any) -> Any:
@@ -98,7 +100,8 @@ class Span:
         return self.iterated_by(sys._getframe(1))
 
     def iterated_by(self, frame: FrameType) -> Iterator[Any]:
-        site, is_clause = (frame.f_code, frame.f_lasti), starts_clause(frame) if symbolic_draft() else False
+        site = frame.f_code, frame.f_lasti
+        is_clause = starts_clause(frame) if symbolic_draft() else False
         if is_clause or (is_clause is None and bytecode.starts_loop(*site)):
             return self._turns(site, is_clause)
         return self._unrolled()
@@ -141,7 +144,8 @@ class Span:
             self._members()
         if not isinstance(at, slice):
             return self._stored(wrap(self._position(at)))
-        start, stop = self._position(0 if at.start is None else at.start), high
+        start = self._position(0 if at.start is None else at.start)
+        stop = high
         if at.stop is not None:
             stop = self._position(at.stop)
             variable, offset = t.split(stop)
@@ -216,22 +220,27 @@ def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
 
 
 def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop, ...], Any]]:
-    draft, frame, found = symbolic_draft(), generator.gi_frame, []
+    draft = symbolic_draft()
+    frame = generator.gi_frame
+    found = []
     loops: list[Loop] = []
     draft.quantifying.append((frame, loops))
     for item in generator:
-        for name, value in frame.f_locals.items() if loops and frame else ():
-            for loop in loops:
-                if isinstance(value, Value) and vars(value).get("_term") is loop.variable:
-                    loop.name = name.strip("_") or loop.name
+        if loops and frame:
+            for name, value in frame.f_locals.items():
+                for loop in loops:
+                    if isinstance(value, Value) and vars(value).get("_term") is loop.variable:
+                        loop.name = name.strip("_") or loop.name
         found.append((tuple(loops), item))
     draft.quantifying.pop()
     return found
 
 
 def quantified(op: Op, loops: Iterable[Loop], body: Term) -> Term:
+    trivial_body = t.TRUE if op is Op.ALL else t.FALSE
     for loop in reversed(list(loops)):
-        body = body if body is (t.TRUE if op is Op.ALL else t.FALSE) else loop.closed(op, t.BOOLEAN, body)
+        if body is not trivial_body:
+            body = loop.closed(op, t.BOOLEAN, body)
     return body
 
 
@@ -266,7 +275,8 @@ def _begins_at_0(value: object) -> bool:
     """Whether ordinary staging is known to have -1 for the none below this number."""
     if not isinstance(value, Scalarlike):
         return True
-    term, origin = term_of(value, t.INTEGER), getattr(value, "_origin", None)
+    term = term_of(value, t.INTEGER)
+    origin = getattr(value, "_origin", None)
     if origin is COMPUTED:
         return False
     domain = origin if isinstance(origin, Scalar) else symbolic_draft().declared(term)

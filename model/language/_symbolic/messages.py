@@ -29,7 +29,8 @@ def sent(kind: Kind, table: Term, keys: Sequence[Term], payload: Sequence[Term],
 
 def discarded(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
     def less(slot: Term) -> Term:
-        copies, empty = wrap(slot).copies, t.lowest(kind.slot)
+        copies = wrap(slot).copies
+        empty = t.lowest(kind.slot)
         if kind.most == 1:
             return empty
         return t.choose(
@@ -82,7 +83,8 @@ def _changed(table: Term, keys: Sequence[Term], change: Callable[[Term], Term]) 
 
 
 def _inside(domain: Scalar, value: object) -> Term:
-    key, keys = term_of(value, domain), every(domain)
+    key = term_of(value, domain)
+    keys = every(domain)
     over = symbolic_draft().ranges.get(key)
     return t.TRUE if over and (over.op, over.args) == (keys.op, keys.args) else t.has(keys, key)
 
@@ -108,21 +110,25 @@ class KindValue(cells.KindValue):
             terms = (loops.quantified(Op.ALL if is_all else Op.ANY, opened, each) for opened, each in cases)
             return wrap(t.junction(Op.AND if is_all else Op.OR, terms))
 
-        given, found = wrap(self._given(fields)), over(list(self._kind.keys), ())
+        given = wrap(self._given(fields))
+        found = over(list(self._kind.keys), ())
         return loops.implies(given, found) if is_all else given & found
 
     def _each(self, name: str, body: Callable[[Any], Any], site: Any) -> Iterator[tuple[list[loops.Loop], Term]]:
         """The condition for a variable or, if Python has asked for its value, for each member."""
         for loop, _, held in loops.through(every(self._kind.keys[name]), body, (site.__code__, name)):
+            open_loops = []
             if loop:
                 loop.name = name
-            yield [loop] if loop else [], term_of(held, t.BOOLEAN)
+                open_loops.append(loop)
+            yield open_loops, term_of(held, t.BOOLEAN)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Any:
         """A binder counts over one key field, so the others are listed."""
         domains = {name: each for name, each in self._kind.keys.items() if name not in fields}
         free = sorted(domains, key=lambda name: loops.listed(every(domains[name])) is None)
-        given, total = wrap(self._given(fields)), wrap(t.ZERO)
+        given = wrap(self._given(fields))
+        total = wrap(t.ZERO)
 
         def holds(chosen: Fields) -> Any:
             return given & body(tuple(self._key(name, {**fields, **chosen}) for name in self._kind.keys))
@@ -157,7 +163,8 @@ class KindValue(cells.KindValue):
         names = list(self._kind.address)
 
         def rest(keys: Keys) -> Any:
-            old, left = self._slot(keys), names[len(keys) :]
+            old = self._slot(keys)
+            left = names[len(keys) :]
             if any(name not in fields for name in left):
                 is_free = left[0] not in fields
                 return old.mapped(

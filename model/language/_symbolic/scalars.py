@@ -18,7 +18,8 @@ from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
 
 #: A result of arithmetic, and an `int` or `bool` such as a bound or one of `log.offsets`.
-COMPUTED, PYTHON = "computed", "python"
+COMPUTED = "computed"
+PYTHON = "python"
 _CHOOSE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
 
 
@@ -35,8 +36,9 @@ class Refused(ModelError):
 
 def unsupported(what: str, instead: str = "Write it with other operations of the language") -> Callable[..., NoReturn]:
     def refuse(*values: object, **_: object) -> NoReturn:
-        for each in (needed := [each._term for each in values if isinstance(each, Value)]):
-            note_opaque(each)
+        needed = [each._term for each in values if isinstance(each, Value)]
+        for term in needed:
+            note_opaque(term)
         raise Refused(f"{what} has no symbolic form", instead, *needed)
 
     return refuse
@@ -45,7 +47,8 @@ def unsupported(what: str, instead: str = "Write it with other operations of the
 def note_opaque(term: Term) -> None:
     """It is not just added and compared. If it grows with the bounds, no constant says what size is enough."""
     if (found := OPAQUE.get()) is not None:
-        draft, parts = symbolic_draft(), [term] if term.domain is t.INTEGER else t.walk([term])
+        draft = symbolic_draft()
+        parts = [term] if term.domain is t.INTEGER else t.walk([term])
         is_fixed = draft._is_fixed if draft else lambda each: each.op is Op.CONSTANT
         if any(each.domain is t.INTEGER and not is_fixed(each) for each in parts):
             found.append(here())
@@ -79,7 +82,8 @@ class Value:
 
 def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
     def apply(self: Value, other: object) -> Any:
-        ours, theirs = self._term, term_of(other, self._term.domain)
+        ours = self._term
+        theirs = term_of(other, self._term.domain)
         _note(ours, theirs)
         return _result(build(theirs, ours) if is_reflected else build(ours, theirs), self, other)
 
@@ -88,7 +92,9 @@ def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -
 
 def _result(term: Term, *operands: object) -> Any:
     is_python = all(each._origin is PYTHON if isinstance(each, Value) else isinstance(each, int) for each in operands)
-    return wrap(term, PYTHON if is_python else COMPUTED if term.domain is t.INTEGER else None)
+    if is_python:
+        return wrap(term, PYTHON)
+    return wrap(term, COMPUTED if term.domain is t.INTEGER else None)
 
 
 class _Scalar(Value):
@@ -96,7 +102,8 @@ class _Scalar(Value):
     domain: Any = property(unsupported("the range of a value"))
 
     def __init__(self, term: Term, origin: Scalar | str | None = None) -> None:
-        self._term, self._origin = term, origin
+        self._term = term
+        self._origin = origin
 
     def __deepcopy__(self, _: object = None) -> _Scalar:
         return self
@@ -126,7 +133,8 @@ class _Scalar(Value):
 
 
 class Truth(_Scalar, scalars.Truth):
-    __and__, __rand__ = _operator(t.both), _operator(t.both, True)
+    __and__ = _operator(t.both)
+    __rand__ = _operator(t.both, is_reflected=True)
     __or__ = _operator(lambda a, b: t.junction(Op.OR, (a, b)))
     __ror__ = _operator(lambda a, b: t.junction(Op.OR, (b, a)))
 
@@ -147,8 +155,10 @@ class Number(_Scalar, scalars.Number):
     __mul__ = __rmul__ = _operator(_product)
     __sub__ = _operator(partial(t.arithmetic, Op.SUBTRACT))
     __rsub__ = _operator(partial(t.arithmetic, Op.SUBTRACT), True)
-    __lt__, __gt__ = _operator(partial(t.compare, Op.LESS)), _operator(partial(t.compare, Op.LESS), True)
-    __le__, __ge__ = _operator(partial(t.compare, Op.AT_MOST)), _operator(partial(t.compare, Op.AT_MOST), True)
+    __lt__ = _operator(partial(t.compare, Op.LESS))
+    __gt__ = _operator(partial(t.compare, Op.LESS), is_reflected=True)
+    __le__ = _operator(partial(t.compare, Op.AT_MOST))
+    __ge__ = _operator(partial(t.compare, Op.AT_MOST), is_reflected=True)
     __floordiv__ = __mod__ = __pow__ = __rfloordiv__ = __rmod__ = __rpow__ = unsupported("//, % or **")
 
     def __abs__(self) -> Any:
@@ -190,7 +200,10 @@ def wrap(term: Term, origin: Scalar | str | None = None) -> Any:
 def pair(one: object, other: object) -> tuple[Term, Term]:
     """Two values of one domain, which at least one of them shows."""
     typed = [each for each in (one, other) if isinstance(each, Value | scalars.Scalarlike | composites.Composite)]
-    domain = _term_of(typed[0]).domain if typed else t.BOOLEAN if isinstance(one, bool) else t.INTEGER
+    if typed:
+        domain = _term_of(typed[0]).domain
+    else:
+        domain = t.BOOLEAN if isinstance(one, bool) else t.INTEGER
     return term_of(one, domain), term_of(other, domain)
 
 
@@ -207,7 +220,8 @@ def _term_of(value: Any, domain: Domain | None = None) -> Term:
         want_plain_none(value.domain)
         term = t.constant(value.expr.value, value.domain)
     elif isinstance(value, composites.Composite) and isinstance(value._domain, Set):
-        element, flags = value._domain.element, composites.load(value)
+        element = value._domain.element
+        flags = composites.load(value)
         codes = (code for code, flag in zip(element.codes(), flags, strict=True) if flag.value)
         term = t.node(Op.SET, value._domain, *(t.constant(code, element) for code in codes))
     else:

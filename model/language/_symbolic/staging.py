@@ -105,7 +105,9 @@ class Form:
 
     def predicate(self, marked: PredicateFunction) -> Predicate:
         function = marked.function
-        after = [wrap(self._state(Op.NEXT))] if compares_states(function) else []
+        after = []
+        if compares_states(function):
+            after.append(wrap(self._state(Op.NEXT)))
         draft = Draft(self._state(Op.STATE), self.mechanisms, set())
         while not (found := self._run(function, draft, after, marked.role is Role.LEMMA)):
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)

@@ -120,11 +120,15 @@ def node(op: Op, domain: Domain, *args: Term, value: Any = None) -> Term:
     key = (op, args, value, domain if isinstance(domain, Scalar) or is_plain else id(domain))
     if (term := _nodes.get(key)) is None:
         term = _nodes[key] = Term()
-        term.op, term.args, term.value, term.domain = op, args, value, domain
+        term.op = op
+        term.args = args
+        term.value = value
+        term.domain = domain
         term.free = frozenset([term]) if op is Op.VARIABLE else frozenset().union(*(arg.free for arg in args))
         term.level = max((arg.level for arg in args), default=0)
         if op in BINDERS:
-            term.free, term.level = term.free - {value}, max(term.level, value.value.level)
+            term.free = term.free - {value}
+            term.level = max(term.level, value.value.level)
     return term
 
 
@@ -140,9 +144,9 @@ ZERO: Final = constant(0)
 def lowest(domain: Domain) -> Term:
     if isinstance(domain, Scalar):
         return constant(domain.low, domain)
-    return node(
-        Op.SET if isinstance(domain, Set) else Op.SEQUENCE if isinstance(domain, Sequence) else Op.LOWEST, domain
-    )
+    if isinstance(domain, Set):
+        return node(Op.SET, domain)
+    return node(Op.SEQUENCE if isinstance(domain, Sequence) else Op.LOWEST, domain)
 
 
 def negate(term: Term) -> Term:
@@ -187,7 +191,8 @@ def split(term: Term) -> tuple[Term, int]:
 
 def arithmetic(op: Op, left: Term, right: Term) -> Term:
     if left.op is right.op is Op.CONSTANT:
-        a, b = left.value, right.value
+        a = left.value
+        b = right.value
         return constant(
             {Op.ADD: a + b, Op.SUBTRACT: a - b, Op.MULTIPLY: a * b, Op.MINIMUM: min(a, b)}.get(op, max(a, b))
         )
@@ -202,8 +207,9 @@ def arithmetic(op: Op, left: Term, right: Term) -> Term:
 
 def compare(op: Op, left: Term, right: Term) -> Term:
     """`LESS` or `AT_MOST`."""
-    (a, i), (b, j) = split(left), split(right)
-    j += op is Op.AT_MOST
+    a, i = split(left)
+    b, j = split(right)
+    j += op is Op.AT_MOST  # x <= y is x < y + 1
     if a is b:
         return TRUE if i < j else FALSE
     if a is ZERO and b.op is Op.BOUND and i < b.value.least + j:
@@ -309,7 +315,8 @@ def bind(op: Op, domain: Domain, variable: Term, name: str, *args: Term) -> Term
 
 def substitute(root: Term, values: Mapping[Term, Term]) -> Term:
     """Replace subterms, each of which has a free variable."""
-    made, variables = dict(values), frozenset().union(*(each.free for each in values))
+    made = dict(values)
+    variables = frozenset().union(*(each.free for each in values))
 
     def visit(term: Term) -> Term:
         if term not in made and term.free & variables:

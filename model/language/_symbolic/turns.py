@@ -32,8 +32,13 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
 
     The loop is accepted only if no unknown is left in its guards, its checks and the values that it assigns.
     """
-    loop, restore, start = draft.opened(over, None), draft._saved(), draft.state
-    key, time, guards, checks = loop.variable, len(draft.writes), len(draft.guard), len(draft.checks)
+    loop = draft.opened(over, None)
+    restore = draft._saved()
+    start = draft.state
+    key = loop.variable
+    time = len(draft.writes)
+    guards = len(draft.guard)
+    checks = len(draft.checks)
     body(wrap(key))
     assigned = [each.path for each in draft.writes[time:]]
     replacing = [each for each in draft.writes[time:] if each.replaces is not t.FALSE]
@@ -55,7 +60,8 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
             read = t.entry if isinstance(old.domain, Map) else t.has
             own[read(old, key)] = read(draft.at(start, path), key)
     steps = {path: t.substitute(draft.at(draft.state, path), own) for path in paths}
-    checked, conditions = draft.checks[checks:], [t.both(*draft.guard[guards:])]
+    checked = draft.checks[checks:]
+    conditions = [t.both(*draft.guard[guards:])]
     conditions = [t.substitute(each, own) for each in (*conditions, *(each.holds for each in checked))]
     restore()
     ends = {path: _end(draft, loop, steps[path], old, draft.at(start, path)) for path, old in so_far.items()}
@@ -90,7 +96,8 @@ def _changes_only(key: Term, new: Term, old: Term) -> bool:
 
 def _end(draft: Draft, loop: Loop, step: Term, old: Term, start: Term) -> Term:
     """The value after the loop, if each turn makes `step` of `old`. It mentions `old` if turns depend on each other."""
-    domain, key = start.domain, loop.variable
+    domain = start.domain
+    key = loop.variable
     if isinstance(domain, Record):
         fields = (_end(draft, loop, *(t.field(each, name) for each in (step, old, start))) for name in domain.fields)
         return t.node(Op.RECORD, domain, *fields)

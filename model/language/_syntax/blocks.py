@@ -29,9 +29,11 @@ class Block:
     """`path` leads from a function to a `with` statement in it."""
 
     def __init__(self, path: list[Any], code: CodeType, entered_at: int) -> None:
-        self._path, self._node = path, path[-1]
+        self._path = path
+        self._node = path[-1]
         self._jumps = bytecode.Block(code, entered_at) if _may_leave(self._node) else None
-        self.reads, self.reads_later = cache(self._reads), cache(self._reads_later)
+        self.reads = cache(self._reads)
+        self.reads_later = cache(self._reads_later)
 
     def is_left_early(self, left_at: int) -> bool:
         """A `return` that parameters rule out is allowed, and no source position tells whether it was taken."""
@@ -50,9 +52,15 @@ class Block:
 
 
 def _may_leave(node: ast.AST, jumps: Any = ast.Return | ast.Break | ast.Continue) -> bool:
-    looped = node.body if isinstance(node, ast.For | ast.While) else ()
-    parts = () if isinstance(node, _FUNCTION | ast.expr) else ast.iter_child_nodes(node)
-    return isinstance(node, jumps) or any(_may_leave(each, ast.Return if each in looped else jumps) for each in parts)
+    if isinstance(node, jumps):
+        return True
+    if isinstance(node, _FUNCTION | ast.expr):
+        return False
+    for statement in ast.iter_child_nodes(node):
+        is_in_loop = isinstance(node, ast.For | ast.While) and statement in node.body
+        if _may_leave(statement, ast.Return if is_in_loop else jumps):
+            return True
+    return False
 
 
 class _Exits(NamedTuple):
@@ -108,7 +116,8 @@ class _Liveness:
                 return live(head, after | live(rest, after))
             case ast.Match(subject, cases):
                 bodies = [live(each, after) for each in cases]
-                is_total = isinstance(last := cases[-1].pattern, ast.MatchAs) and not (last.pattern or cases[-1].guard)
+                last = cases[-1].pattern
+                is_total = isinstance(last, ast.MatchAs) and not (last.pattern or cases[-1].guard)
                 return live(subject, any(bodies) or (after and not is_total))
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
                 after = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
@@ -149,7 +158,8 @@ class _Liveness:
             after = self.before(node.orelse, after, exits)
             return self.before(node.body, after, exits._replace(raised=exits.raised or any(caught)))
         iterable, target, test = (getattr(node, each, None) for each in ("iter", "target", "test"))
-        head, ended = False, self.before(node.orelse, after, exits)
+        head = False
+        ended = self.before(node.orelse, after, exits)
         for _ in range(2):  # the second pass knows what the next turn reads
             turn = self.before([target, node.body], head, exits._replace(broken=after, continued=head))
             head = self._before_test(test, turn, ended, exits)

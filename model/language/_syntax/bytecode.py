@@ -19,7 +19,8 @@ class Block:
     def __init__(self, code: CodeType, entered_at: int) -> None:
         self._start = entered_at
         bytecode: Any = dis.Bytecode(code)
-        listed, self._handlers = list(bytecode), bytecode.exception_entries
+        listed = list(bytecode)
+        self._handlers = bytecode.exception_entries
         self._at: dict[int, dis.Instruction] = {each.offset: each for each in listed}
         self._offsets = list(self._at)
         self.end: int | None = None
@@ -47,7 +48,8 @@ class Block:
     def _is_left_early(self, left_at: int) -> bool:
         """Whether the call of `__exit__` here leads elsewhere than to the end. The compiler may copy what follows."""
         assert self.end is not None
-        ours, theirs = self._settled(self._next(left_at)), self._settled(self.end)
+        ours = self._settled(self._next(left_at))
+        theirs = self._settled(self.end)
         while ours is not theirs:
             if _effect(ours) != _effect(theirs):
                 return True
@@ -67,7 +69,8 @@ class Block:
         formats = 0 if is_in_template else named.count("format") + named.count("format_map")
         if named.count("locals") > formats or any(name in each.co_freevars for each in running):
             return True
-        waiting, seen = [self.end], set()
+        waiting = [self.end]
+        seen = set()
         while waiting:
             if (offset := waiting.pop()) in seen:
                 continue
@@ -78,8 +81,10 @@ class Block:
                 return True
             if not use:
                 waiting += self._handlers_of(offset)
-                waiting += [each.argval] if each.opcode in dis.hasjrel else []
-                waiting += [] if each.opname in _ENDS | _JUMPS else [self._next(offset)]
+                if each.opcode in dis.hasjrel:
+                    waiting.append(each.argval)
+                if each.opname not in _ENDS | _JUMPS:
+                    waiting.append(self._next(offset))
         return False
 
 

@@ -34,14 +34,17 @@ def once_per_site(ask: Callable[[FrameType], _Answer]) -> Callable[[FrameType], 
 
 def path_to(frame: FrameType) -> list[Any]:
     """The nodes from the module down to the one being run; empty if the code has no source."""
-    code, names = frame.f_code, frame.f_globals
+    code = frame.f_code
+    names = frame.f_globals
     line, last, column, end = next(islice(code.co_positions(), frame.f_lasti // 2, None))
     tree = names.get("__syntax__") if names.get("__file__") == code.co_filename else None
     if tree is None:
         tree, codes = _parsed("".join(linecache.getlines(code.co_filename, names)))
         if code not in codes:  # the file was edited, or a tool has rewritten the code
             return []
-    return [] if column is None else _descent(tree, (line, column), (last, end))
+    if column is None:
+        return []
+    return _descent(tree, (line, column), (last, end))
 
 
 @lru_cache(maxsize=64)
@@ -57,7 +60,8 @@ def _parsed(text: str) -> tuple[ast.Module | None, set[CodeType]]:
 def _nested(code: CodeType) -> Iterator[CodeType]:
     yield code
     for each in code.co_consts:
-        yield from _nested(each) if isinstance(each, CodeType) else ()
+        if isinstance(each, CodeType):
+            yield from _nested(each)
 
 
 def _descent(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[Any]:
@@ -66,7 +70,9 @@ def _descent(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[An
         if start < (first.lineno, first.col_offset) or end > (node.end_lineno, node.end_col_offset):
             return []
     below = next(filter(None, (_descent(each, start, end) for each in ast.iter_child_nodes(node))), [])
-    return [node, *below] if has_place or below else []
+    if has_place or below:
+        return [node, *below]
+    return []
 
 
 def drops_result(frame: FrameType) -> bool:
