@@ -1,4 +1,13 @@
-"""Records, maps, sets and sequences that stand for terms, or for places in the state."""
+"""The records, maps, sets and sequences that a model's functions see when the bounds are unknown.
+
+Proofs for all sizes and the export to TLA+ run the model without knowing, say, the capacity of a log. A container then
+cannot be split into scalars, as its base class in `_internal` does. These subclasses keep the same methods, but build
+terms over whole containers: `log.append(x)` assigns the term `APPEND(log, x)`, and adds a check that the log is not
+full.
+
+`term_of` converts a value to its term, and `wrap` converts back. `every(domain)` is the set of a domain's values, and a
+`Span` lets a quantifier iterate over such a set. An operation that no term can express raises `Refused`.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +44,7 @@ def _is_count(number: Term) -> bool:
 
 
 class _Container(Value):
-    """A computed term, or a `Place` of the draft, which is read again each time."""
+    """A container whose `_held` is either a computed term or a `Place` in the state, which is read anew at each use."""
 
     _source: Any = property(unsupported("this operation"))
     _domain: Any
@@ -54,11 +63,13 @@ class _Container(Value):
     def __copy__(self) -> Any:
         return wrap(self._term)
 
-    def _get(self, step: str | Term, domain: Domain) -> Any:
+    def _get(self, selector: str | Term, domain: Domain) -> Any:
         origin = domain if isinstance(domain, Scalar) else None
         if isinstance(self._held, Term):
-            return wrap(t.field(self._held, step) if isinstance(step, str) else t.entry(self._held, step), origin)
-        place = self._held.part(step, domain)
+            return wrap(
+                t.field(self._held, selector) if isinstance(selector, str) else t.entry(self._held, selector), origin
+            )
+        place = self._held.part(selector, domain)
         return wrap(place.read(), origin) if origin else CONTAINERS[type(domain)](place)
 
     @property
@@ -67,8 +78,11 @@ class _Container(Value):
             raise ModelError("this is a computed value, not a part of the state", where=here())
         return self._held
 
-    def _set(self, step: str | Term, domain: Domain, value: object) -> None:
-        place = self._place.part(step, domain)
+    def _set(self, selector: str | Term, domain: Domain, value: object) -> None:
+        """Assign to a field or an entry. Storing a container back in its own place, as `a.b |= c` does, changes
+        nothing.
+        """
+        place = self._place.part(selector, domain)
         if not (isinstance(value, _Container) and not isinstance(value._held, Term) and value._held.is_at(place)):
             place.write(term_of(value, domain), replaces=not isinstance(domain, Scalar))
 
@@ -90,6 +104,8 @@ class RecordValue(_Container, containers.RecordValue):
 
 
 class _Entries(Span):
+    """The result of a map's `values()` or `items()`, with `pick(key, value)` for each key."""
+
     def __init__(self, table: MapValue, pick: Callable[[Any, Any], Any]) -> None:
         super().__init__(every(table._domain.key), lambda key: pick(key, table[key]), table)
         self._pick = pick
@@ -124,14 +140,15 @@ class MapValue(_Container, containers.MapValue):
 
     def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
         domain = self._domain
-        made = t.lowest(self._domain)
+        new_map = t.lowest(self._domain)
         for loop, key, value in loops.through(every(domain.key), lambda key: entry(key, self[key]), entry):
             term = term_of(value, domain.value)
+            # There is either one result for each concrete key, or a single result with a loop variable for all keys.
             if loop is None:
-                made = t.updated(made, key, term)
+                new_map = t.updated(new_map, key, term)
             else:
-                made = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
-        return wrap(made)
+                new_map = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
+        return wrap(new_map)
 
 
 class SequenceValue(_Container, containers.SequenceValue[Any]):
@@ -160,17 +177,17 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         self._place.write(self._changed(Op.APPEND, term_of(element, self._domain.element)))
 
     def truncate(self, to: object) -> None:
-        kept = term_of(to)
-        symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept), "truncates at a negative offset")
-        self._place.write(t.lowest(self._domain) if kept is t.ZERO else self._changed(Op.TAKE, kept))
+        kept_count = term_of(to)
+        symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept_count), "truncates at a negative offset")
+        self._place.write(t.lowest(self._domain) if kept_count is t.ZERO else self._changed(Op.TAKE, kept_count))
 
     def pop(self, offset: object = None) -> Any:
         if not (offset is None or (isinstance(offset, int) and offset in (0, -1))):
             raise Refused("pop() at this offset has no symbolic form", "Pop the first or the last element")
         symbolic_draft().check(term_of(self.length > 0), "pops from an empty sequence")
-        taken, rest = (self[0], self.drop(1)._term) if offset == 0 else (self.last, None)
-        self._place.write(rest or self._changed(Op.TAKE, term_of(self.length - 1)))
-        return taken
+        element, remainder = (self[0], self.drop(1)._term) if offset == 0 else (self.last, None)
+        self._place.write(remainder or self._changed(Op.TAKE, term_of(self.length - 1)))
+        return element
 
     def _sliced(self, op: Op, count: object) -> Any:
         if not _is_count(term_of(count)):
@@ -192,9 +209,10 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
 
 class SetValue(_Container, sets.SetValue):
     def members(self) -> Any:
+        """Return the whole element domain. Refuse a computed set that may have a member outside that domain."""
         domain = every(self._domain.element)
-        added = (item for each in t.walk([self._term]) if each.op is Op.SET for item in each.args)
-        if all(t.has(domain, each) is t.TRUE for each in added):
+        added_members = (item for term in t.walk([self._term]) if term.op is Op.SET for item in term.args)
+        if all(t.has(domain, term) is t.TRUE for term in added_members):
             return Members(domain)
         instead = "Write s.all(lambda x: ...) or s.any(...). For a message's field, loop over replicas and compare"
         raise Refused("members() of a computed set has no symbolic form", instead)
@@ -228,6 +246,7 @@ class SetValue(_Container, sets.SetValue):
         return self.minus(self.just(item))
 
     def _become(self, result: Any) -> Any:
+        """Finish `|=`, `&=` or `-=`, which change a set of the state in place."""
         if isinstance(self._held, Term):
             return result
         self._held.write(result._term)
@@ -254,18 +273,24 @@ class SetValue(_Container, sets.SetValue):
         return self == self.just(item)
 
     def _bound(self, op: Op, holds: Callable[[Any], Any]) -> Any:
-        over = self._term
+        """Build `all`, `any` or `filter` with a bound variable, or member by member if `holds` needs concrete
+        values.
+        """
+        set_term = self._term
         if getattr(holds, "__code__", type(holds)) in symbolic_draft().unrolled:
-            cases = [(each, self.has(each), holds(each)) for each in list(self.members())]
+            cases = [(member, self.has(member), holds(member)) for member in list(self.members())]
             if op is Op.FILTER:
-                parts = (loops.where(there & held, self.just(each), set()) for each, there, held in cases)
+                parts = (
+                    loops.where(is_member & condition, self.just(member), set())
+                    for member, is_member, condition in cases
+                )
                 return reduce(SetValue.union, parts)
             if op is Op.ALL:
-                return loops.all_of([loops.implies(there, held) for _, there, held in cases])
-            return loops.any_of([there & held for _, there, held in cases])
-        ((loop, _, held),) = loops.through(over, holds, holds)
+                return loops.all_of([loops.implies(is_member, condition) for _, is_member, condition in cases])
+            return loops.any_of([is_member & condition for _, is_member, condition in cases])
+        ((loop, _, condition),) = loops.through(set_term, holds, holds)
         assert loop is not None
-        body = term_of(held, t.BOOLEAN)
+        body = term_of(condition, t.BOOLEAN)
         return wrap(loop.closed(op, self._domain, body) if op is Op.FILTER else loops.quantified(op, [loop], body))
 
     def all(self, holds: Callable[[Any], Any]) -> Any:

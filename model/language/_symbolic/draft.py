@@ -1,4 +1,12 @@
-"""The state while a function is staged symbolically: a term for each variable, the guard, and what must not fail."""
+"""Records what a model's function does when it runs with unknown bounds, for proofs for all sizes and for TLA+.
+
+`staging` makes a `Draft` for each run. The draft holds the whole state as one term, the guard, and the checks whose
+failure is a model error. After `state.logs[r].append(x)`, the variable `logs` is `PUT(logs, r, APPEND(logs[r], x))`,
+and a check says that the log was not full. Containers of the state read and write the draft through a `Place`.
+
+The draft also tracks the largest constant that the function uses, such as the 5 in `offset > 5`. That tells the checker
+how large concrete bounds must be to reach the code behind such a test.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +28,7 @@ from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
 
 Path = tuple["str | Term", ...]  # names of fields, and keys
-Constant = tuple[int, "SourceLocation | None"]  # and where it is used
+Constant = tuple[int, "SourceLocation | None"]  # a constant's magnitude, and the line that uses it
 
 
 class Check(NamedTuple):
@@ -32,13 +40,18 @@ class Check(NamedTuple):
 
 
 class Presumed(str):
-    """The text of a check that only the symbolic form needs. A proof must show it, and the audit may not assume it."""
+    """The text of a check that only the form with unknown bounds needs.
+
+    A proof must show it. The test that both forms of the model agree at small bounds may not assume it.
+    """
 
 
 class _Write(NamedTuple):
+    """One assignment in the draft's log."""
+
     path: Path
     value: Term
-    replaces: Term  # where references to the container that was there keep it
+    replaces: Term  # the condition that it replaces a container, which older references then keep
     before: Term  # the whole state
     touched: tuple[Path, ...]  # the path or, for a loop, those that its body assigns
     place: SourceLocation | None
@@ -49,7 +62,11 @@ class _Write(NamedTuple):
 
 @dataclass(frozen=True, eq=False)
 class Place:
-    """A reference into the state. `times` has, for each step of the path, the number of writes when it was taken."""
+    """A reference into the state. As in Python, it keeps the old container if another is assigned to its path.
+
+    `times` has, for each field or key of the path, the number of writes before it was looked up. `has_keys` is the
+    condition that all keys of the path exist.
+    """
 
     draft: Draft
     domain: Domain
@@ -57,24 +74,24 @@ class Place:
     times: tuple[int, ...] = ()
     has_keys: Term = t.TRUE
 
-    def part(self, step: str | Term, domain: Domain) -> Place:
+    def part(self, selector: str | Term, domain: Domain) -> Place:
         has_key = t.TRUE
         self.draft.has_seen_numbers |= _is_numeric(domain)
-        if isinstance(step, Term) and isinstance(self.domain, Map):
+        if isinstance(selector, Term) and isinstance(self.domain, Map):
             keys = every(self.domain.key)
-            over = self.draft.ranges.get(step)
-            is_same = over is not None and over.op is keys.op and over.args == keys.args
-            has_key = t.TRUE if is_same else t.has(keys, step)
+            key_range = self.draft.ranges.get(selector)
+            ranges_over_keys = key_range is not None and key_range.op is keys.op and key_range.args == keys.args
+            has_key = t.TRUE if ranges_over_keys else t.has(keys, selector)
         times = (*self.times, len(self.draft.writes))
-        return Place(self.draft, domain, (*self.path, step), times, t.both(self.has_keys, has_key))
+        return Place(self.draft, domain, (*self.path, selector), times, t.both(self.has_keys, has_key))
 
     def _replacements(self) -> list[tuple[int, Term]]:
-        """The writes that have put another container at this place or around it, each with its condition."""
-        found = []
+        """List the time and condition of each write that has replaced this container, or one that encloses it."""
+        replacements = []
         for time, write in enumerate(self.draft.writes):
             if write.is_around(self) and self.times[len(write.path) - 1] <= time:
-                found.append((time, t.both(write.replaces, self.draft.overlap(write.path, self.path))))
-        return [each for each in found if each[1] is not t.FALSE]
+                replacements.append((time, t.both(write.replaces, self.draft.overlap(write.path, self.path))))
+        return [replacement for replacement in replacements if replacement[1] is not t.FALSE]
 
     def is_at(self, other: Place) -> bool:
         return self.draft is other.draft and self.path == other.path and not self._replacements()
@@ -85,8 +102,10 @@ class Place:
         value = draft.at(draft.state, self.path)
         for time, condition in reversed(self._replacements()):
             # The new value may be the old container, which the reference would then follow.
-            changes = (path for each in draft.writes[time + 1 :] if not each.is_around(self) for path in each.touched)
-            if any(draft.overlap(path, self.path) is not t.FALSE for path in changes):
+            later_paths = (
+                path for write in draft.writes[time + 1 :] if not write.is_around(self) for path in write.touched
+            )
+            if any(draft.overlap(path, self.path) is not t.FALSE for path in later_paths):
                 self._refuse()
             value = t.choose(condition, draft.at(draft.writes[time].before, self.path), value)
         return value
@@ -98,7 +117,7 @@ class Place:
         self.draft.write(self.path, value, replaces)
 
     def _refuse(self) -> None:
-        keys = (each for each in self.path if isinstance(each, Term))
+        keys = (selector for selector in self.path if isinstance(selector, Term))
         raise Refused("this refers to a value that may have been replaced", "Look it up again, or use copy_of", *keys)
 
 
@@ -112,13 +131,14 @@ def _is_numeric(domain: Domain) -> bool:
 
 
 def _is_headcount(number: Term) -> bool:
+    """Return whether a term is the unknown number of replicas, min ISR, or the size of a set of such replicas."""
     if number.op is Op.BOUND:
         return number.value.name in (t.CROWD, t.QUORUM)
     return number.op is Op.SIZE and number.args[0].domain.element._is_crowd
 
 
 class Draft:
-    """Stands in for `language.draft.Draft`. The language's functions call its methods of the same name."""
+    """Stands in for `_internal.draft.Draft`. The language's functions hand over to its methods of the same name."""
 
     is_symbolic = True
     all_of = staticmethod(loops.all_of)
@@ -141,27 +161,33 @@ class Draft:
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
         self.checks: list[Check] = []
+        # The set that each loop variable or parameter ranges over.
         self.ranges: dict[Term, Term] = {}
-        self.sites: dict[Term, object] = {}  # of the variables that have few enough values to be unrolled
+        # For each variable with a known number of values, the loop or parameter to unroll if Python needs its value.
+        self.sites: dict[Term, object] = {}
+        # The quantifiers that are running, each with its generator's frame and its open loops.
         self.quantifying: list[tuple[object, list[Loop]]] = []
         self.has_seen_numbers = False  # has looked at a part of the state whose values may depend on a bound
         self.largest: Constant = (0, None)
+        # The largest constant that is compared or combined with a number of replicas.
         self.most_members = 0
         self.magnitudes: dict[Term, int] = {}
         self._is_fixed = cache(self._has_fixed_range)
         self._counts_members = cache(self._has_headcount)
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
+        # The condition of the enclosing `if` and `when` blocks.
         self._scope = t.TRUE
         self._ignored: list[Term] = []
 
     def close(self) -> None:
-        """Nothing outlives the function that may be changed."""
+        """Do nothing. Unlike the ordinary draft, this one need not guard against later use."""
 
     def allow_overwriting(self) -> None:
-        """Ordinary staging reports assignments that have no effect."""
+        """Do nothing. The run with known bounds reports assignments that have no effect."""
 
     def opened(self, over: Term, site: object) -> Loop:
+        """Start a loop over a set, with a fresh variable. `site` identifies the loop in the model's code."""
         variable = t.node(Op.VARIABLE, over.domain.element, value=t.Name("", -1 - len(self.ranges)))
         self.ranges[variable] = over
         if loops.listed(over if over.op is Op.RANGE else every(over.domain.element)) is not None:
@@ -169,11 +195,14 @@ class Draft:
         return Loop(variable, over)
 
     def declared(self, term: Term) -> Any:
-        """The domain of a variable, or of what is read from the state. None if it is computed."""
+        """Return the declared domain of a variable or of a read of the state, or None for a computed term."""
         return self.ranges[term].domain.element if term in self.ranges else t.declared(term, self.state.domain)
 
     def note(self, *numbers: Term, meets_bound: bool) -> None:
-        """Of two numbers that meet, both count: `length - 2 > 3` is about 5. No bound changes `timer < 100`."""
+        """Track the largest constant, given numbers that are compared or combined.
+
+        Their constants add up, so `length - 2 > 3` counts as 5. `timer < 100` is ignored if no bound affects the timer.
+        """
         total = sum(map(self._magnitude, numbers))
         if total > self.largest[0] and (meets_bound or not all(map(self._is_fixed, numbers))):
             self.largest = total, here()
@@ -181,13 +210,14 @@ class Draft:
             self.most_members = total
 
     def _has_headcount(self, number: Term) -> bool:
-        """Whether it may grow with the cluster."""
         if number.domain is t.INTEGER and (domain := self.declared(number)):
             return not isinstance(domain.high, int) and any(map(_is_headcount, t.walk([domain.high._term])))
-        return _is_headcount(number) or any(self._counts_members(e) for e in number.args if e.domain is t.INTEGER)
+        return _is_headcount(number) or any(
+            self._counts_members(operand) for operand in number.args if operand.domain is t.INTEGER
+        )
 
     def _has_fixed_range(self, number: Term) -> bool:
-        """In one cluster."""
+        """Return whether a number's range is independent of the bounds, once the replicas and min ISR are fixed."""
         if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM, Op.IF):
             return all(map(self._is_fixed, number.args[number.op is Op.IF :]))
         if _is_headcount(number):
@@ -200,7 +230,9 @@ class Draft:
         return self.magnitudes[number]
 
     def _magnitude_of(self, number: Term) -> int:
-        """What constants contribute to a number. The lower limit of a domain is one, and so is a fixed upper limit."""
+        """Return how much constants contribute to a number. A domain's lower limit counts, as does a fixed upper
+        limit.
+        """
         if (number.domain is not t.INTEGER and number.op is not Op.DROP) or number.op is Op.CONSTANT:
             return abs(number.value) if number.domain is t.INTEGER else 0
         if number.op is Op.SIZE and is_fixed(element := number.args[0].domain.element):
@@ -208,7 +240,7 @@ class Draft:
         if domain := self.declared(number):
             low = self._magnitude(term_of(domain.without_none.low, t.INTEGER))
             return max(low, abs(domain.high)) if is_fixed(domain) else low
-        parts = [self._magnitude(each) for each in number.args]
+        parts = [self._magnitude(operand) for operand in number.args]
         if number.op is Op.MULTIPLY:
             return max(parts[0], 1) * max(parts[1], 1)
         return sum(parts) if number.op in (Op.ADD, Op.SUBTRACT, Op.DROP) else max(parts, default=0)
@@ -216,19 +248,19 @@ class Draft:
     # The state
 
     def at(self, term: Term, path: Path) -> Term:
-        for step in path:
-            term = t.field(term, step) if isinstance(step, str) else t.entry(term, step, self.guard)
+        for selector in path:
+            term = t.field(term, selector) if isinstance(selector, str) else t.entry(term, selector, self.guard)
         return term
 
-    def overlap(self, one: Path, other: Path) -> Term:
-        """Whether one path begins with the other."""
-        keys = []
-        for a, b in zip(one, other, strict=False):
+    def overlap(self, path: Path, other: Path) -> Term:
+        """Return the condition that one of the paths is a prefix of the other."""
+        equalities = []
+        for a, b in zip(path, other, strict=False):
             if isinstance(a, Term) and isinstance(b, Term):
-                keys.append(t.same(a, b, self.guard))
+                equalities.append(t.same(a, b, self.guard))
             elif a != b:
                 return t.FALSE
-        return t.both(*keys)
+        return t.both(*equalities)
 
     def write(self, path: Path, value: Term, replaces: bool = False, touched: tuple[Path, ...] = ()) -> None:
         self._want_no_quantifier("the state changes", "Assign outside it")
@@ -239,7 +271,7 @@ class Draft:
         self.state = self._with(self.state, path, value)
 
     def _want_no_quantifier(self, what: str, instead: str) -> None:
-        if variables := [each.variable for _, opened in self.quantifying for each in opened]:
+        if variables := [loop.variable for _, open_loops in self.quantifying for loop in open_loops]:
             raise Refused(f"{what} inside a quantifier", instead, *variables)
 
     def _with(self, whole: Term, path: Path, value: Term) -> Term:
@@ -275,8 +307,8 @@ class Draft:
     def subsets(self, element: Scalar) -> list[Any]:
         members = list(Span(every(element)))
         choices = itertools.product((False, True), repeat=element.size)
-        chosen = (map(term_of, itertools.compress(members, flags)) for flags in choices)
-        return [wrap(t.node(Op.SET, Set(element), *each)) for each in chosen]
+        member_lists = (map(term_of, itertools.compress(members, flags)) for flags in choices)
+        return [wrap(t.node(Op.SET, Set(element), *subset)) for subset in member_lists]
 
     def members(self, domain: Scalar, frame: Any) -> Iterator[Any]:
         return Span(every(domain)).iterated_by(frame)
@@ -285,21 +317,25 @@ class Draft:
 
     @contextmanager
     def only_if(self, condition: Any) -> Iterator[None]:
-        outer = self._scope
-        saved = self._saved()
-        self._scope = t.both(outer, term_of(condition, t.BOOLEAN))
+        """Apply a block only where the condition holds. If it always fails a `require`, require the opposite
+        condition.
+        """
+        outer_scope = self._scope
+        restore = self._saved()
+        self._scope = t.both(outer_scope, term_of(condition, t.BOOLEAN))
         try:
             yield
         except Impossible:
             checks = self.checks[:]
-            self._scope = outer
+            self._scope = outer_scope
             self.is_ruled_out = False
-            saved()
+            restore()
             self.checks = checks
             self.require(~condition)
-        self._scope = outer
+        self._scope = outer_scope
 
     def _saved(self) -> Callable[[], None]:
+        """Return a function that rolls the draft back to this point, and may be called more than once."""
         state = self.state
         writes = self.writes[:]
         guard = self.guard[:]
@@ -315,62 +351,74 @@ class Draft:
 
     @contextmanager
     def unguarded(self, _state: object) -> Iterator[None]:
-        was = self.ignores_guards
+        was_ignoring = self.ignores_guards
         self.ignores_guards = True
         yield
-        self.ignores_guards = was
+        self.ignores_guards = was_ignoring
 
     @contextmanager
     def unless_it_needs_its_guard(self) -> Iterator[None]:
-        state = self.state
-        ignored = len(self._ignored)
+        state_before = self.state
+        ignored_count = len(self._ignored)
         yield
-        if self.state is not state and self._ignored[ignored:]:
-            what = "a handler assigns after a condition that may be false in the initial state"
-            raise Refused(what, "Assign with where(condition, new, old)", *self._ignored[ignored:])
+        if self.state is not state_before and self._ignored[ignored_count:]:
+            problem = "a handler assigns after a condition that may be false in the initial state"
+            raise Refused(problem, "Assign with where(condition, new, old)", *self._ignored[ignored_count:])
 
     def in_turn(self, keys: Any, site: object) -> Iterator[Any]:
-        """The first turn shows which variables the loop assigns. The second begins with these unknown."""
+        """Drive a `for` statement of unknown length, and turn it into a fold for each variable that it assigns.
+
+        The body runs twice. The first run shows which variables it assigns. The second starts with an unknown
+        accumulator in each of them, and so stands for any iteration.
+        """
         span: Span = keys if isinstance(keys, Span) else keys.keys()
         if site in self.unrolled or self._scope is not t.TRUE:
             yield from list(span)
             return
         loop = self.opened(span.over, site)
         restore = self._saved()
-        start = self.state
-        time = len(self.writes)
-        guards = len(self.guard)
-        checks = len(self.checks)
+        state_before = self.state
+        write_count = len(self.writes)
+        guard_count = len(self.guard)
+        check_count = len(self.checks)
         yield wrap(loop.variable)
-        touched = tuple(path for each in self.writes[time:] for path in each.touched)
+        touched = tuple(path for write in self.writes[write_count:] for path in write.touched)
         names = list(dict.fromkeys(str(path[0]) for path in touched))
         restore()
-        so_far = {name: t.node(Op.SO_FAR, start.domain.fields[name], loop.variable, value=name) for name in names}
-        for name, term in so_far.items():
+        accumulators = {
+            name: t.node(Op.SO_FAR, state_before.domain.fields[name], loop.variable, value=name) for name in names
+        }
+        for name, term in accumulators.items():
             self.state = t.updated(self.state, name, term)
         yield wrap(loop.variable)
-        end = self.state
-        required = self.guard[guards:]
-        checked = self.checks[checks:]
-        conditions = [*required, *(each.holds for each in checked)]
-        for name, terms in (("", conditions), *((name, [t.field(end, name)]) for name in names)):
-            others = {term for other, term in so_far.items() if other != name}
-            if others.intersection(t.walk(terms)) or (required and checked):
+        state_after = self.state
+        new_guards = self.guard[guard_count:]
+        new_checks = self.checks[check_count:]
+        conditions = [*new_guards, *(check.holds for check in new_checks)]
+        for name, terms in (("", conditions), *((name, [t.field(state_after, name)]) for name in names)):
+            other_accumulators = {term for other, term in accumulators.items() if other != name}
+            if other_accumulators.intersection(t.walk(terms)) or (new_guards and new_checks):
                 raise Refused("the turns of this loop depend on each other", "Use a quantifier", loop.variable)
         restore()
-        self.require(wrap(loops.quantified(Op.ALL, [loop], t.both(*required))))
-        self.checks += [each._replace(holds=loops.quantified(Op.ALL, [loop], each.holds)) for each in checked]
+        self.require(wrap(loops.quantified(Op.ALL, [loop], t.both(*new_guards))))
+        self.checks += [check._replace(holds=loops.quantified(Op.ALL, [loop], check.holds)) for check in new_checks]
         for name in names:
-            self.write((name,), _folded(loop, so_far[name], t.field(end, name), t.field(start, name)), touched=touched)
+            self.write(
+                (name,),
+                _folded(loop, accumulators[name], t.field(state_after, name), t.field(state_before, name)),
+                touched=touched,
+            )
 
 
-def _folded(loop: Loop, so_far: Term, step: Term, start: Term) -> Term:
-    """A loop in which each turn reads and assigns only its own entry of a map is that map, mapped."""
+def _folded(loop: Loop, accumulator: Term, next_value: Term, start: Term) -> Term:
+    """Return a variable's value after a loop. If each iteration touches only its own entry of a map, no fold is
+    needed.
+    """
     key = loop.variable
-    if step is so_far:
+    if next_value is accumulator:
         return start
-    if step.op is Op.PUT and step.args[:2] == (so_far, key) and loop.over.op is Op.EVERY:
-        value = t.substitute(step.args[2], {t.entry(so_far, key): t.entry(start, key)})
-        if so_far not in t.walk([value]):
+    if next_value.op is Op.PUT and next_value.args[:2] == (accumulator, key) and loop.over.op is Op.EVERY:
+        value = t.substitute(next_value.args[2], {t.entry(accumulator, key): t.entry(start, key)})
+        if accumulator not in t.walk([value]):
             return loop.closed(Op.MAPPED, start.domain, value)
-    return loop.closed(Op.FOLD, start.domain, step, start)
+    return loop.closed(Op.FOLD, start.domain, next_value, start)

@@ -1,8 +1,13 @@
-"""Loops whose body runs once, with a variable, and the quantifiers that close it.
+"""Turns Python's iteration into quantified terms, when a model runs with unknown bounds.
 
-Python must never see the number of turns, for it would be one. So a range of unknown size can be iterated only by a
-`for` clause of a generator expression that a quantifier itself is running. `list`, `enumerate`, `zip`, `*` and `for`
-statements get the members of a range of known size, and are refused otherwise.
+In `all_of(log[i] > 0 for i in log.offsets)`, the offsets are a `Span` of unknown size. The span yields a single fresh
+variable, so the body runs once. `all_of` then binds that variable, which gives "for all i in offsets: log[i] > 0". The
+draft (the record of the function being run) routes the language's `all_of`, `count` and so on to the versions here.
+
+Python must never see the number of iterations, since it would be one. So a range of unknown size can be iterated only
+by a `for` clause of a generator expression that a quantifier itself is running. `list`, `enumerate`, `zip`, `*` and
+`for` statements get the members of a range of known size, and are refused otherwise. A site identifies one loop in the
+model's code. If the body needs a concrete value, the function is run again with that site in `draft.unrolled`.
 """
 
 from __future__ import annotations
@@ -42,11 +47,14 @@ _QUANTIFY: Final = (
 
 @dataclass
 class Loop:
+    """A variable that ranges over the set `over`, and is not bound yet. `name` is how exports will spell it."""
+
     variable: Term
     over: Term
     name: str = "each"
 
     def closed(self, op: Op, domain: Any, *args: Term) -> Term:
+        """Return the term that binds the variable in `args`, with a binder such as `Op.ALL`."""
         return t.bind(op, domain, self.variable, self.name, self.over, *args)
 
     def first(self, condition: Term, value: Term, otherwise: Term) -> Term:
@@ -54,10 +62,10 @@ class Loop:
 
 
 def listed(over: Term) -> list[Term] | None:
-    """The members of a range, unless they depend on a bound."""
+    """List the members of a range, or return None if they depend on a bound."""
     if over.op is Op.EVERY:
         return [t.constant(code, over.domain.element) for code in over.domain.element.codes()]
-    if over.op is Op.RANGE and all(each.op is Op.CONSTANT for each in over.args):
+    if over.op is Op.RANGE and all(limit.op is Op.CONSTANT for limit in over.args):
         return [t.constant(code) for code in range(over.args[0].value, over.args[1].value)]
     if over.op is Op.UNION and over.args[0].op is Op.EVERY and over.args[1].op is Op.SET:  # an option
         return [*over.args[1].args, *(listed(over.args[0]) or ())]
@@ -65,22 +73,22 @@ def listed(over: Term) -> list[Term] | None:
 
 
 def _version(table: Any) -> Term:
-    """Its value, only to notice a change. That is no look at the numbers in it."""
+    """Return a map's current term, only to notice a later change. This does not count as reading the numbers in it."""
     draft = symbolic_draft()
-    seen = draft and draft.has_seen_numbers
+    had_seen_numbers = draft and draft.has_seen_numbers
     term: Term = table._term
     if draft:
-        draft.has_seen_numbers = seen
+        draft.has_seen_numbers = had_seen_numbers
     return term
 
 
 class Span:
-    """`item(x)` for each x of a range: what `log.offsets` and the keys of a map are."""
+    """A lazy list with `item(x)` for each x of the range `over`, such as `log.offsets` or the values of a map."""
 
     __eq__: Any = unsupported("a comparison of two ranges")
     __hash__: Any = None
 
-    def __init__(self, over: Term, item: Callable[..., Any] = lambda each: each, table: Any = None) -> None:
+    def __init__(self, over: Term, item: Callable[..., Any] = lambda member: member, table: Any = None) -> None:
         self.over = over
         self.item = item
         self._table = table
@@ -100,6 +108,9 @@ class Span:
         return self.iterated_by(sys._getframe(1))
 
     def iterated_by(self, frame: FrameType) -> Iterator[Any]:
+        """Return an iterator for the code in this frame. Only a `for` clause may get a variable in place of the
+        members.
+        """
         site = frame.f_code, frame.f_lasti
         is_clause = starts_clause(frame) if symbolic_draft() else False
         if is_clause or (is_clause is None and bytecode.starts_loop(*site)):
@@ -113,22 +124,23 @@ class Span:
         return members
 
     def _unrolled(self) -> Iterator[Any]:
-        return (self.item(wrap(each)) for each in self._members())
+        return (self.item(wrap(member)) for member in self._members())
 
     def _turns(self, site: object, is_clause: bool | None) -> Iterator[Any]:
+        """Yield one item with fresh variables if a quantifier is running the caller, and otherwise every member."""
         draft = symbolic_draft()
-        frame, loops = draft.quantifying[-1] if draft.quantifying else (None, [])
+        frame, open_loops = draft.quantifying[-1] if draft.quantifying else (None, [])
         caller = sys._getframe(1)
         is_quantified = frame is caller and (is_clause or bytecode.runs_clause(caller.f_code, caller.f_lasti))
         if not is_quantified or site in draft.unrolled:
             yield from self._unrolled()
             return
-        own = self._loops(site)
-        loops += own
-        memory = Memory(seen_by(caller))
-        yield self.item(*(wrap(each.variable) for each in own))
-        del loops[-len(own) :]
-        _want_unchanged(memory, own[0].variable)
+        new_loops = self._loops(site)
+        open_loops += new_loops
+        snapshot = Memory(seen_by(caller))
+        yield self.item(*(wrap(loop.variable) for loop in new_loops))
+        del open_loops[-len(new_loops) :]
+        _want_unchanged(snapshot, new_loops[0].variable)
 
     def _loops(self, site: object) -> list[Loop]:
         return [symbolic_draft().opened(self.over, site)]
@@ -141,6 +153,7 @@ class Span:
             return list(Span(self.over, self._stored)._unrolled())[at]
         low, high = self.over.args
         if low is not t.ZERO or (isinstance(at, slice) and at.step is not None):
+            # This raises `Refused`, since the size is unknown.
             self._members()
         if not isinstance(at, slice):
             return self._stored(wrap(self._position(at)))
@@ -154,10 +167,10 @@ class Span:
         return Span(t.node(Op.RANGE, self.over.domain, start, stop), self._stored)
 
     def _position(self, at: object) -> Term:
-        """Python counts a negative position from the end."""
-        rest, offset = t.split(term_of(at))
-        over = symbolic_draft().ranges.get(rest)
-        if offset < 0 or not (rest is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
+        """Return an index as a term. Refuse one that may be negative, which Python would count from the unknown end."""
+        base, offset = t.split(term_of(at))
+        over = symbolic_draft().ranges.get(base)
+        if offset < 0 or not (base is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
             raise Refused("this position may be counted from an end that depends on the bounds", _QUANTIFY)
         return term_of(at)
 
@@ -167,15 +180,15 @@ def all_but(over: Term, member: Term) -> Term:
 
 
 class Pairs(Span):
-    """`item(x, y)` for each two different members of a crowd."""
+    """A lazy list with `item(x, y)` for every two different replicas, whose number is unknown."""
 
     def _loops(self, site: object) -> list[Loop]:
-        first = symbolic_draft().opened(self.over, site)
-        return [first, symbolic_draft().opened(all_but(self.over, first.variable), site)]
+        outer_loop = symbolic_draft().opened(self.over, site)
+        return [outer_loop, symbolic_draft().opened(all_but(self.over, outer_loop.variable), site)]
 
 
 class Members(Span):
-    """Ordinary staging gives an iterator, which has nothing left for a second loop."""
+    """The result of a set's `members()`. With known bounds that is an iterator, so this too can be used only once."""
 
     __next__ = unsupported("next()")
     _is_used = False
@@ -191,25 +204,25 @@ class Members(Span):
 
 
 def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
-    """The function's result for a variable or, if `site` has asked for values, for each member of the range."""
+    """Yield (loop, argument, result) once for a fresh variable or, if the site is unrolled, for each member."""
     draft = symbolic_draft()
     code: Any = site if isinstance(site, tuple) else getattr(site, "__code__", type(site))
     if code in draft.unrolled:
-        yield from ((None, each, function(wrap(each))) for each in Span(over)._members())
+        yield from ((None, member, function(wrap(member))) for member in Span(over)._members())
         return
     loop = draft.opened(over, code)
     if getattr(code, "co_argcount", 0):
         loop.name = code.co_varnames[0].strip("_") or loop.name
     draft.quantifying.append((None, [loop]))
-    memory = Memory(lambda: [function])
+    snapshot = Memory(lambda: [function])
     result = function(wrap(loop.variable))
-    _want_unchanged(memory, loop.variable)
+    _want_unchanged(snapshot, loop.variable)
     draft.quantifying.pop()
     yield loop, loop.variable, result
 
 
 def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
-    """What a quantifier is given, each with the loops around it."""
+    """Yield each value that a quantifier is given, with the loops that are open around it."""
     for value in values:
         if isinstance(value, GeneratorType):
             yield from _generated(value)
@@ -220,9 +233,10 @@ def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
 
 
 def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop, ...], Any]]:
+    """Collect a generator's items with their open loops, and name each loop after the generator's own variable."""
     draft = symbolic_draft()
     frame = generator.gi_frame
-    found = []
+    items = []
     loops: list[Loop] = []
     draft.quantifying.append((frame, loops))
     for item in generator:
@@ -231,9 +245,9 @@ def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop
                 for loop in loops:
                     if isinstance(value, Value) and vars(value).get("_term") is loop.variable:
                         loop.name = name.strip("_") or loop.name
-        found.append((tuple(loops), item))
+        items.append((tuple(loops), item))
     draft.quantifying.pop()
-    return found
+    return items
 
 
 def quantified(op: Op, loops: Iterable[Loop], body: Term) -> Term:
@@ -245,12 +259,12 @@ def quantified(op: Op, loops: Iterable[Loop], body: Term) -> Term:
 
 
 def all_of(*conditions: Any) -> Any:
-    parts = (quantified(Op.ALL, loops, term_of(each, t.BOOLEAN)) for loops, each in _items(conditions))
+    parts = (quantified(Op.ALL, loops, term_of(condition, t.BOOLEAN)) for loops, condition in _items(conditions))
     return wrap(t.junction(Op.AND, parts))
 
 
 def any_of(*conditions: Any) -> Any:
-    parts = (quantified(Op.ANY, loops, term_of(each, t.BOOLEAN)) for loops, each in _items(conditions))
+    parts = (quantified(Op.ANY, loops, term_of(condition, t.BOOLEAN)) for loops, condition in _items(conditions))
     return wrap(t.junction(Op.OR, parts))
 
 
@@ -265,14 +279,15 @@ def where(condition: Any, then: Any, otherwise: Any) -> Any:
 
 
 def _either(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
-    term = choose(*pair(*(wrap(each.assigned) if isinstance(each, Choice) else each for each in values)))
-    has_none = term.domain is t.INTEGER and any(each is none for each in values)
-    is_choice = any(isinstance(each, Choice) or (has_none and not _begins_at_0(each)) for each in values)
+    """Choose between two values. If the code for none may not be -1, return a `Choice`, which can only be assigned."""
+    term = choose(*pair(*(wrap(value.assigned) if isinstance(value, Choice) else value for value in values)))
+    has_none = term.domain is t.INTEGER and any(value is none for value in values)
+    is_choice = any(isinstance(value, Choice) or (has_none and not _begins_at_0(value)) for value in values)
     return Choice(term) if is_choice else wrap(term)
 
 
 def _begins_at_0(value: object) -> bool:
-    """Whether ordinary staging is known to have -1 for the none below this number."""
+    """Return whether the number's range is known to begin at 0, so that with known bounds none would be -1 too."""
     if not isinstance(value, Scalarlike):
         return True
     term = term_of(value, t.INTEGER)
@@ -283,49 +298,49 @@ def _begins_at_0(value: object) -> bool:
     return term_of(domain.without_none.low) is t.ZERO if domain else term.op is Op.LENGTH
 
 
-def _only(loops: tuple[Loop, ...], what: str) -> Loop:
+def _only(loops: tuple[Loop, ...], operation: str) -> Loop:
     if len(loops) > 1:
-        needed = (each.variable for each in loops)
-        raise Refused(f"{what} over two ranges at once has no symbolic form", "Use one `for` clause", *needed)
+        variables = (loop.variable for loop in loops)
+        raise Refused(f"{operation} over two ranges at once has no symbolic form", "Use one `for` clause", *variables)
     return loops[0]
 
 
 def count(*conditions: Any) -> Any:
     total = wrap(t.ZERO)
-    for loops, each in _items(conditions):
+    for loops, condition in _items(conditions):
         if loops:
             loop = _only(loops, "count()")
-            members = loop.closed(Op.FILTER, Set(loop.over.domain.element), term_of(each, t.BOOLEAN))
+            members = loop.closed(Op.FILTER, Set(loop.over.domain.element), term_of(condition, t.BOOLEAN))
             total += wrap(t.node(Op.SIZE, t.INTEGER, members))
         else:
-            total += where(each, 1, 0)
+            total += where(condition, 1, 0)
     return total
 
 
 def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
-    later: list[Term] = []
+    used_variables: list[Term] = []
     for loops, (condition, value) in reversed(list(_items((cases,)))):
         if not loops:
             otherwise = where(condition, value, otherwise)
             continue
         loop = _only(loops, "first()")
-        if loop.over.op is not Op.RANGE or loop.variable in later or isinstance(value, dict):
+        if loop.over.op is not Op.RANGE or loop.variable in used_variables or isinstance(value, dict):
             raise Refused("this first() has no symbolic form", "Give one value for each number", loop.variable)
-        later.append(loop.variable)
+        used_variables.append(loop.variable)
         otherwise = _either(partial(loop.first, term_of(condition, t.BOOLEAN)), value, otherwise)
     return copy_of(otherwise)
 
 
-def _extreme(of_two: Op, of_all: Op, values: tuple[Any, ...]) -> Any:
+def _extreme(binary_op: Op, binder_op: Op, values: tuple[Any, ...]) -> Any:
     terms = []
-    for loops, each in _items(values):
-        term = term_of(each, t.INTEGER)
+    for loops, number in _items(values):
+        term = term_of(number, t.INTEGER)
         for loop in reversed(loops):
             if loop.over.op is Op.RANGE and t.compare(Op.LESS, *loop.over.args) is not t.TRUE:
                 raise Refused("this range may be empty", "Use the whole range, with where(...)", loop.variable)
-            term = loop.closed(of_all, t.INTEGER, term)
+            term = loop.closed(binder_op, t.INTEGER, term)
         terms.append(term)
-    return wrap(reduce(lambda a, b: t.arithmetic(of_two, a, b), terms), COMPUTED)
+    return wrap(reduce(lambda a, b: t.arithmetic(binary_op, a, b), terms), COMPUTED)
 
 
 def minimum(*values: Any) -> Any:
@@ -336,8 +351,8 @@ def maximum(*values: Any) -> Any:
     return _extreme(Op.MAXIMUM, Op.LARGEST, values)
 
 
-def _want_unchanged(memory: Memory, variable: Term) -> None:
-    """The one turn that is staged must stand for all."""
-    if memory.has_changed() or memory.has_iterator():
+def _want_unchanged(snapshot: Memory, variable: Term) -> None:
+    """Refuse a body that may have changed a Python object, since its single run must stand for every iteration."""
+    if snapshot.has_changed() or snapshot.has_iterator():
         instead = "Compute each item from the loop's variable alone, without next(), append() or nonlocal"
         raise Refused("this loop may keep a Python value from one turn to the next", instead, variable)

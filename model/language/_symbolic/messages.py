@@ -1,4 +1,12 @@
-"""Operations on messages that build terms. Each changes a whole table, so that the export can give it a name."""
+"""Sends, discards and queries messages when a model runs with unknown bounds, for proofs for all sizes and for TLA+.
+
+Each kind of message is a table: nested maps from its key fields to a slot, which holds the number of copies and the
+other fields (the payload). A `per_pair` kind has a short list of slots for each sender and receiver. The base classes
+in `_internal/message_values` visit every slot, which is impossible if the number of keys is unknown. These subclasses
+build terms with quantifiers instead. `term_of` converts a value to its term, and `wrap` converts back.
+
+Each `table_after_…` function maps a whole table to a new one, so that the export to TLA+ can give the operation a name.
+"""
 
 from __future__ import annotations
 
@@ -21,14 +29,14 @@ from tidegauge.model.language.domains import Scalar
 
 
 def sent(kind: Kind, table: Term, keys: Sequence[Term], payload: Sequence[Term], copies: int | None = None) -> Term:
-    def filled(slot: Term) -> Term:
+    def fill_slot(slot: Term) -> Term:
         return t.node(Op.RECORD, kind.slot, term_of(copies or after_sending(kind, wrap(slot))), *payload)
 
-    return _changed(table, keys, filled)
+    return _changed(table, keys, fill_slot)
 
 
 def discarded(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
-    def less(slot: Term) -> Term:
+    def remove_copy(slot: Term) -> Term:
         copies = wrap(slot).copies
         empty = t.lowest(kind.slot)
         if kind.most == 1:
@@ -37,27 +45,27 @@ def discarded(kind: Kind, table: Term, keys: Sequence[Term]) -> Term:
             term_of(copies > 1), t.node(Op.WITH, kind.slot, slot, term_of(copies - 1), value="copies"), empty
         )
 
-    return _changed(table, keys, less)
+    return _changed(table, keys, remove_copy)
 
 
 def appended(kind: Kind, table: Term, pair: Sequence[Term], payload: Sequence[Term]) -> Term:
     """Add a message to the list of a pair."""
 
-    def longer(row: Term) -> Term:
+    def append_to_row(row: Term) -> Term:
         slots = _slots(kind, row)
-        is_held = [term_of(wrap(each).copies > 0) for each in slots]
-        return _with_slots(row, pairs.appended(slots, is_held, _one_copy(kind, payload), t.choose))
+        is_occupied = [term_of(wrap(slot).copies > 0) for slot in slots]
+        return _with_slots(row, pairs.appended(slots, is_occupied, _one_copy(kind, payload), t.choose))
 
-    return _changed(table, pair, longer)
+    return _changed(table, pair, append_to_row)
 
 
 def dropped(kind: Kind, table: Term, pair: Sequence[Term], is_chosen: Sequence[Term]) -> Term:
     """Remove the chosen messages from the list of a pair."""
 
-    def shorter(row: Term) -> Term:
+    def remove_from_row(row: Term) -> Term:
         return _with_slots(row, pairs.without(_slots(kind, row), is_chosen, t.lowest(kind.slot), t.choose))
 
-    return _changed(table, pair, shorter)
+    return _changed(table, pair, remove_from_row)
 
 
 def _one_copy(kind: Kind, payload: Sequence[Term]) -> Term:
@@ -65,77 +73,87 @@ def _one_copy(kind: Kind, payload: Sequence[Term]) -> Term:
 
 
 def _slots(kind: Kind, row: Term) -> list[Term]:
-    return [t.entry(row, t.constant(at)) for at in range(kind.per_pair)]
+    return [t.entry(row, t.constant(index)) for index in range(kind.per_pair)]
 
 
 def _with_slots(row: Term, slots: Sequence[Term]) -> Term:
-    for at, slot in enumerate(slots):
-        row = t.node(Op.PUT, row.domain, row, t.constant(at), slot)
+    for index, slot in enumerate(slots):
+        row = t.node(Op.PUT, row.domain, row, t.constant(index), slot)
     return row
 
 
 def _changed(table: Term, keys: Sequence[Term], change: Callable[[Term], Term]) -> Term:
-    """Nothing is simplified, so the result has the same form for any table."""
+    """Apply `change` to the entry at these keys. Nothing is simplified, so the result has the same form for any
+    table.
+    """
     if not keys:
         return change(table)
-    inner = _changed(t.node(Op.ENTRY, table.domain.value, table, keys[0]), keys[1:], change)
-    return t.node(Op.PUT, table.domain, table, keys[0], inner)
+    new_entry = _changed(t.node(Op.ENTRY, table.domain.value, table, keys[0]), keys[1:], change)
+    return t.node(Op.PUT, table.domain, table, keys[0], new_entry)
 
 
 def _inside(domain: Scalar, value: object) -> Term:
     key = term_of(value, domain)
     keys = every(domain)
-    over = symbolic_draft().ranges.get(key)
-    return t.TRUE if over and (over.op, over.args) == (keys.op, keys.args) else t.has(keys, key)
+    key_range = symbolic_draft().ranges.get(key)
+    return t.TRUE if key_range and (key_range.op, key_range.args) == (keys.op, keys.args) else t.has(keys, key)
 
 
 class KindValue(cells.KindValue):
+    """The messages of one kind. A `fields` argument has the values by which the user selects messages."""
+
     def _terms(self, keys: Keys) -> list[Term]:
         return list(map(term_of, keys, self._kind.keys.values()))
 
     def _given(self, fields: Fields) -> Term:
-        """That the given key fields are in their domains."""
+        """Return the condition that the key fields among `fields` are in their domains."""
         return t.both(*(_inside(domain, fields[name]) for name, domain in self._kind.keys.items() if name in fields))
 
     def _key(self, name: str, fields: Fields) -> Any:
         return wrap(term_of(fields[name], self._kind.keys[name]), self._kind.keys[name])
 
     def _quantified(self, is_all: bool, fields: Fields, body: Callable[[Keys], Any]) -> Any:
-        def over(names: list[str], keys: Keys) -> Any:
+        """Quantify `body` over every key field that `fields` does not fix."""
+
+        def quantify_keys(names: list[str], keys: Keys) -> Any:
             if not names:
                 return body(keys)
             if names[0] in fields:
-                return over(names[1:], (*keys, self._key(names[0], fields)))
-            cases = self._each(names[0], lambda key: over(names[1:], (*keys, key)), body)
-            terms = (loops.quantified(Op.ALL if is_all else Op.ANY, opened, each) for opened, each in cases)
+                return quantify_keys(names[1:], (*keys, self._key(names[0], fields)))
+            cases = self._each(names[0], lambda key: quantify_keys(names[1:], (*keys, key)), body)
+            terms = (loops.quantified(Op.ALL if is_all else Op.ANY, open_loops, term) for open_loops, term in cases)
             return wrap(t.junction(Op.AND if is_all else Op.OR, terms))
 
-        given = wrap(self._given(fields))
-        found = over(list(self._kind.keys), ())
-        return loops.implies(given, found) if is_all else given & found
+        keys_are_valid = wrap(self._given(fields))
+        condition = quantify_keys(list(self._kind.keys), ())
+        return loops.implies(keys_are_valid, condition) if is_all else keys_are_valid & condition
 
     def _each(self, name: str, body: Callable[[Any], Any], site: Any) -> Iterator[tuple[list[loops.Loop], Term]]:
-        """The condition for a variable or, if Python has asked for its value, for each member."""
-        for loop, _, held in loops.through(every(self._kind.keys[name]), body, (site.__code__, name)):
+        """Yield the body's condition for a variable of one key field or, if the body needs its value, for each
+        value.
+        """
+        for loop, _, condition in loops.through(every(self._kind.keys[name]), body, (site.__code__, name)):
             open_loops = []
             if loop:
                 loop.name = name
                 open_loops.append(loop)
-            yield open_loops, term_of(held, t.BOOLEAN)
+            yield open_loops, term_of(condition, t.BOOLEAN)
 
     def _count(self, fields: Fields, body: Callable[[Keys], Any]) -> Any:
-        """A binder counts over one key field, so the others are listed."""
-        domains = {name: each for name, each in self._kind.keys.items() if name not in fields}
-        free = sorted(domains, key=lambda name: loops.listed(every(domains[name])) is None)
-        given = wrap(self._given(fields))
+        """Count messages. A term can count over only one key, so the others are unrolled, and an unknown size goes
+        last.
+        """
+        domains = {name: domain for name, domain in self._kind.keys.items() if name not in fields}
+        free_keys = sorted(domains, key=lambda name: loops.listed(every(domains[name])) is None)
+        keys_are_valid = wrap(self._given(fields))
         total = wrap(t.ZERO)
 
         def holds(chosen: Fields) -> Any:
-            return given & body(tuple(self._key(name, {**fields, **chosen}) for name in self._kind.keys))
+            return keys_are_valid & body(tuple(self._key(name, {**fields, **chosen}) for name in self._kind.keys))
 
-        for keys in product(*(list(domains[name]) for name in free[:-1])):
-            lasts = domains[free[-1]] if free else [None]
-            total += loops.count(holds(dict(zip(free, (*keys, each), strict=False))) for each in lasts)
+        for keys in product(*(list(domains[name]) for name in free_keys[:-1])):
+            last_domain = domains[free_keys[-1]] if free_keys else [None]
+            total += loops.count(holds(dict(zip(free_keys, (*keys, each), strict=False))) for each in last_domain)
         return total
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
@@ -149,32 +167,37 @@ class KindValue(cells.KindValue):
         symbolic_draft().check(
             self._given(dict(zip(kind.address, keys, strict=True))), "sends a key outside its domain"
         )
-        return [term_of(each, kind.slot.fields[name]) for name, each in payload.items()]
+        return [term_of(value, kind.slot.fields[name]) for name, value in payload.items()]
 
     def _remove(self, fields: Fields) -> None:
-        def less(table: Term, inner: list[Term], keys: Keys) -> tuple[Term, Term]:
+        def discard_slot(table: Term, inner: list[Term], keys: Keys) -> tuple[Term, Term]:
             return discarded(self._kind, table, inner), term_of(self._carries(keys, fields))
 
-        self._change(fields, less)
+        self._change(fields, discard_slot)
 
     def _change(self, fields: Fields, change: Callable[[Term, list[Term], Keys], tuple[Term, Term]]) -> None:
-        """Change each address that the fields select. `change` takes a part of the table, the keys into that part and
-        the whole address. It gives the new part, and the condition under which that replaces the old one."""
+        """Change the table at each address (combination of key fields) that `fields` selects.
+
+        `change` takes a part of the table, the keys into that part and the whole address. It returns the new part, and
+        the condition under which that replaces the old part.
+        """
         names = list(self._kind.address)
 
-        def rest(keys: Keys) -> Any:
-            old = self._slot(keys)
-            left = names[len(keys) :]
-            if any(name not in fields for name in left):
-                is_free = left[0] not in fields
-                return old.mapped(
-                    lambda key, row: loops.where(is_free or key == fields[left[0]], rest((*keys, key)), row)
+        def rebuild_part(keys: Keys) -> Any:
+            old_part = self._slot(keys)
+            remaining = names[len(keys) :]
+            if any(name not in fields for name in remaining):
+                is_free = remaining[0] not in fields
+                return old_part.mapped(
+                    lambda key, row: loops.where(
+                        is_free or key == fields[remaining[0]], rebuild_part((*keys, key)), row
+                    )
                 )
-            whole = (*keys, *(self._key(name, fields) for name in left))
-            new, applies = change(old._term, self._terms(whole)[len(keys) :], whole)
-            return wrap(t.choose(t.both(self._given(fields), applies), new, old._term))
+            address = (*keys, *(self._key(name, fields) for name in remaining))
+            new_part, applies = change(old_part._term, self._terms(address)[len(keys) :], address)
+            return wrap(t.choose(t.both(self._given(fields), applies), new_part, old_part._term))
 
-        setattr(self._net, self._kind.name, rest(()))
+        setattr(self._net, self._kind.name, rebuild_part(()))
 
     def _fail(self, keys: Keys, condition: Any, what: Misuse) -> None:  # noqa: ARG002  # a check has no cell
         symbolic_draft().check(t.negate(term_of(condition)), what)
@@ -188,10 +211,10 @@ class PairsValue(cells.PairsValue, KindValue):
         return wrap(_one_copy(kind, terms))
 
     def _drop(self, fields: Fields, chosen: Callable[[Keys], list[Any]]) -> None:
-        def less(table: Term, inner: list[Term], pair: Keys) -> tuple[Term, Term]:
+        def drop_from_row(table: Term, inner: list[Term], pair: Keys) -> tuple[Term, Term]:
             return dropped(self._kind, table, inner, [*map(term_of, chosen(pair))]), t.TRUE
 
-        self._change(fields, less)
+        self._change(fields, drop_from_row)
 
 
 class MessagesValue(RecordValue):

@@ -1,4 +1,12 @@
-"""Conditions, numbers and members that stand for terms, and the conversion of Python's values to terms."""
+"""The conditions, numbers and members that a model's functions compute with when the bounds are unknown.
+
+Each class wraps a `Term` and overloads Python's operators, so `length + 1 < limit` builds a larger term. `term_of`
+converts any value to a term, and `wrap` converts back. The whole package `_symbolic` is built on these two.
+
+The same functions also run with known bounds, on the base classes, which is called ordinary staging. Both runs must
+mean the same, so an operation raises `Refused` wherever they could differ. For example, none is always -1 here, while
+ordinary staging stores it as the number just below the variable's range.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +25,8 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
 
-#: A result of arithmetic, and an `int` or `bool` such as a bound or one of `log.offsets`.
+#: Origins of a value: a result of arithmetic, or what ordinary staging has as a Python `int` or `bool`, such as a
+#: bound.
 COMPUTED = "computed"
 PYTHON = "python"
 _CHOOSE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
@@ -26,48 +35,54 @@ _CHOOSE = "Choose with where(condition, a, b), restrict with implies(...), and w
 class Refused(ModelError):
     """Code that has no symbolic form. It may have one once the `variables` are replaced by each of their values."""
 
-    def __init__(self, what: str, instead: str, *needed: Term) -> None:
+    def __init__(self, what: str, instead: str, *needed_terms: Term) -> None:
         why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
         super().__init__(what, where=here(), why=why, instead=instead)
-        self.variables = frozenset().union(*(each.free for each in needed))
+        self.variables = frozenset().union(*(term.free for term in needed_terms))
         if draft := symbolic_draft():
             draft.refusal = draft.refusal or self  # even if the function catches it
 
 
 def unsupported(what: str, instead: str = "Write it with other operations of the language") -> Callable[..., NoReturn]:
+    """Return a method that refuses the operation that `what` names."""
+
     def refuse(*values: object, **_: object) -> NoReturn:
-        needed = [each._term for each in values if isinstance(each, Value)]
-        for term in needed:
+        terms = [value._term for value in values if isinstance(value, Value)]
+        for term in terms:
             note_opaque(term)
-        raise Refused(f"{what} has no symbolic form", instead, *needed)
+        raise Refused(f"{what} has no symbolic form", instead, *terms)
 
     return refuse
 
 
 def note_opaque(term: Term) -> None:
-    """It is not just added and compared. If it grows with the bounds, no constant says what size is enough."""
-    if (found := OPAQUE.get()) is not None:
+    """Record the current line if it uses a number that grows with the bounds for more than adding and comparing.
+
+    After such a use, as in `offset * offset`, the constants in the code no longer tell which bounds are large enough.
+    """
+    if (opaque_lines := OPAQUE.get()) is not None:
         draft = symbolic_draft()
         parts = [term] if term.domain is t.INTEGER else t.walk([term])
-        is_fixed = draft._is_fixed if draft else lambda each: each.op is Op.CONSTANT
-        if any(each.domain is t.INTEGER and not is_fixed(each) for each in parts):
-            found.append(here())
+        is_fixed = draft._is_fixed if draft else lambda part: part.op is Op.CONSTANT
+        if any(part.domain is t.INTEGER and not is_fixed(part) for part in parts):
+            opaque_lines.append(here())
 
 
 class Value:
     """Anything that stands for a term."""
 
     _term: Term
-    #: What ordinary staging has in its place, which a term does not show: a value that was read from this domain,
-    #: `COMPUTED` or `PYTHON`.
+    #: What ordinary staging has in place of this value, which a term does not show: the domain that the value was read
+    #: from, `COMPUTED` or `PYTHON`.
     _origin: Scalar | str | None = None
 
     def __eq__(self, other: object) -> Any:
-        if other is scalars.none and self._origin is PYTHON:  # not even if it is -1
+        # a Python int never equals none, even if it is -1
+        if other is scalars.none and self._origin is PYTHON:
             return wrap(t.FALSE, PYTHON)
-        ours, theirs = pair(self, other)
-        _note(ours, theirs)
-        return _result(t.equal(ours, theirs), self, other)
+        self_term, other_term = pair(self, other)
+        _note(self_term, other_term)
+        return _result(t.equal(self_term, other_term), self, other)
 
     def __ne__(self, other: object) -> Any:
         return _result(t.negate((self == other)._term), self, other)
@@ -82,16 +97,18 @@ class Value:
 
 def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
     def apply(self: Value, other: object) -> Any:
-        ours = self._term
-        theirs = term_of(other, self._term.domain)
-        _note(ours, theirs)
-        return _result(build(theirs, ours) if is_reflected else build(ours, theirs), self, other)
+        self_term = self._term
+        other_term = term_of(other, self._term.domain)
+        _note(self_term, other_term)
+        return _result(build(other_term, self_term) if is_reflected else build(self_term, other_term), self, other)
 
     return apply
 
 
 def _result(term: Term, *operands: object) -> Any:
-    is_python = all(each._origin is PYTHON if isinstance(each, Value) else isinstance(each, int) for each in operands)
+    is_python = all(
+        operand._origin is PYTHON if isinstance(operand, Value) else isinstance(operand, int) for operand in operands
+    )
     if is_python:
         return wrap(term, PYTHON)
     return wrap(term, COMPUTED if term.domain is t.INTEGER else None)
@@ -122,7 +139,7 @@ class _Scalar(Value):
     def __repr__(self) -> str:
         """Ordinary staging shows the value of whatever does not depend on the state."""
         if not (symbolic_draft() or UNSTAGED.get()) or any(
-            each.op in (Op.STATE, Op.NEXT) for each in t.walk([self._term])
+            term.op in (Op.STATE, Op.NEXT) for term in t.walk([self._term])
         ):
             return super().__repr__()
         return str(self._code() if self._term.domain is t.INTEGER else self._term.domain.show(self._code()))
@@ -144,10 +161,10 @@ class Truth(_Scalar, scalars.Truth):
         return Truth(t.negate(self._term))
 
 
-def _product(one: Term, other: Term) -> Term:
-    note_opaque(one)
+def _product(factor: Term, other: Term) -> Term:
+    note_opaque(factor)
     note_opaque(other)
-    return t.arithmetic(Op.MULTIPLY, one, other)
+    return t.arithmetic(Op.MULTIPLY, factor, other)
 
 
 class Number(_Scalar, scalars.Number):
@@ -197,18 +214,20 @@ def wrap(term: Term, origin: Scalar | str | None = None) -> Any:
     return {BOOL: Truth, INT: Number}.get(term.domain.sort, Member)(term, origin)
 
 
-def pair(one: object, other: object) -> tuple[Term, Term]:
-    """Two values of one domain, which at least one of them shows."""
-    typed = [each for each in (one, other) if isinstance(each, Value | scalars.Scalarlike | composites.Composite)]
-    if typed:
-        domain = _term_of(typed[0]).domain
+def pair(value: object, other: object) -> tuple[Term, Term]:
+    """Convert two values to terms of one domain, taken from the first value that is not a Python literal."""
+    typed_values = [
+        operand for operand in (value, other) if isinstance(operand, Value | scalars.Scalarlike | composites.Composite)
+    ]
+    if typed_values:
+        domain = _term_of(typed_values[0]).domain
     else:
-        domain = t.BOOLEAN if isinstance(one, bool) else t.INTEGER
-    return term_of(one, domain), term_of(other, domain)
+        domain = t.BOOLEAN if isinstance(value, bool) else t.INTEGER
+    return term_of(value, domain), term_of(other, domain)
 
 
 def term_of(value: Any, domain: Domain | None = None) -> Term:
-    """The term of anything that can stand for a value of the domain, which is a number unless the value says."""
+    """Convert a value to a term of the domain. Without a domain, a Python literal is taken for a number."""
     term = _term_of(value, domain)
     return _note(term, meets_bound=not is_fixed(domain)) if term.domain is t.INTEGER else term
 
@@ -237,14 +256,16 @@ def is_fixed(domain: Any) -> bool:
 
 
 def _note(term: Term, *others: Term, meets_bound: bool = False) -> Term:
-    """Simplification may drop a number, so it is noted when it is used."""
+    """Tell the draft, which tracks the model's largest constant, of these numbers before simplification can drop
+    them.
+    """
     if term.domain is t.INTEGER and (draft := symbolic_draft()):
         draft.note(term, *others, meets_bound=meets_bound)
     return term
 
 
 def _shape(domain: Domain, is_slot: bool = False) -> object:
-    """What a term takes from its domain: the keys, the capacity, and what a read beyond the end of a sequence gives."""
+    """Return what two domains must share to be mixed: keys, capacity, and the value beyond the end of a sequence."""
     match domain:
         case Record(fields=fields):
             return [(name, _shape(part, is_slot)) for name, part in fields.items()]
@@ -266,9 +287,11 @@ def _literal(value: Any, domain: Domain) -> Term:
         case Record(fields=fields) if isinstance(value, Mapping) and value.keys() == fields.keys():
             return t.node(Op.RECORD, domain, *(term_of(value[name], part) for name, part in fields.items()))
         case Set(element) if isinstance(value, set | frozenset):
-            return t.node(Op.SET, domain, *sorted((term_of(each, element) for each in value), key=lambda x: x.value))
+            return t.node(
+                Op.SET, domain, *sorted((term_of(part, element) for part in value), key=lambda term: term.value)
+            )
         case Sequence(element) if isinstance(value, list | tuple):
-            return t.node(Op.SEQUENCE, domain, *(term_of(each, element) for each in value))
+            return t.node(Op.SEQUENCE, domain, *(term_of(part, element) for part in value))
     raise ModelError(f"{value!r} is not a value of this {type(domain).__name__}", where=here())
 
 
@@ -278,7 +301,7 @@ def want_plain_none(domain: Scalar) -> None:
 
 
 def every(domain: Scalar) -> Term:
-    """The set of a domain's values."""
+    """Return the term for the set of all values of a domain. Replicas of unknown number are a range of integers."""
     want_plain_none(domain)
     if domain.sort == INT or domain._is_crowd:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
@@ -290,5 +313,7 @@ def every(domain: Scalar) -> Term:
 def member(domain: Scalar, code: int) -> Term:
     if isinstance(domain, Subsets):
         element = domain.element
-        return t.node(Op.SET, Set(element), *(t.constant(each, element) for each in domain.members_of(code)))
+        return t.node(
+            Op.SET, Set(element), *(t.constant(member_code, element) for member_code in domain.members_of(code))
+        )
     return t.constant(code, domain)

@@ -1,4 +1,13 @@
-"""From a protocol's functions to its symbolic form."""
+"""Runs a protocol's functions with unknown bounds, and collects the resulting terms as its symbolic `Form`.
+
+The proof for all sizes and the export to TLA+ ask a `Form` for actions and properties. Each function is staged, which
+means run on symbolic values while a `Draft` records its guard and assignments. Parameters and loop indices are
+variables, so one run normally covers all their values.
+
+Sometimes Python needs a concrete value, as in `PRIORITIES[replica.position]`. The run then raises `Refused`, which
+names the variables involved. If they have a known number of values, their loops or parameters are added to the set
+`unrolled`, and the function runs again. Otherwise the error reaches the caller.
+"""
 
 from __future__ import annotations
 
@@ -31,17 +40,21 @@ from tidegauge.model.language.signature import compares_states, mechanisms_for
 
 
 def bound(name: str, least: int) -> Any:
-    """An unknown integer, to declare domains with."""
-    made = wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)), PYTHON)
+    """Return an unknown integer of at least `least`, with which domains can be declared."""
+    number = wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)), PYTHON)
     if name == t.CROWD:
-        made._crowd = made._term
-    return made
+        # This attribute tells a `Scalarset` that its count is the unknown number of replicas.
+        number._crowd = number._term
+    return number
 
 
 @dataclass(frozen=True)
 class Case:
-    """`arguments` has a variable for each parameter, or a constant where Python needed its value. `updates` has the
-    new value of each variable that changes, in terms of the state before."""
+    """An action's guard and effect for some of its arguments.
+
+    `arguments` has a variable for each parameter, or a constant where Python needed its value. `updates` has the new
+    value of each variable that changes, in terms of the state before. A false check is a model error.
+    """
 
     arguments: tuple[Term, ...]
     guard: tuple[Term, ...]
@@ -51,8 +64,11 @@ class Case:
 
 @dataclass(frozen=True)
 class Action:
-    """It has one case unless Python needed the value of a parameter. Cases that are never enabled are left out.
-    `largest` is the largest constant that it uses, and `most_members` the largest that meets a number of replicas."""
+    """A staged action. It has one case unless a parameter was unrolled, and omits cases that can neither run nor fail.
+
+    `largest` is the largest constant that it uses, and `most_members` the largest that it compares or combines with a
+    number of replicas.
+    """
 
     name: str
     summary: str
@@ -69,65 +85,71 @@ class Predicate:
     summary: str
     place: SourceLocation | None
     term: Term
-    is_defined: Term  # see `gaps`
+    is_defined: Term  # the condition that it reads no missing entry and raises no error
     largest: Constant
     most_members: int = 0
 
 
 @dataclass
 class Form:
-    """Each function is staged when it is asked for, and raises `ModelError` if it has no symbolic form."""
+    """A protocol's functions, each staged on request. That raises `ModelError` if the function has no symbolic form."""
 
     variables: Mapping[str, Domain]
     start: Function | None
     action_functions: Iterable[ActionFunction]
     functions: Iterable[PredicateFunction]  # invariants, witnesses and lemmas
     domains: Mapping[str, Scalar]
+    # The objects that functions ask for by name, through keyword-only parameters.
     mechanisms: Mapping[str, object]
     meanings: Mapping[str, str] = field(default_factory=dict)
     hint_functions: Iterable[Function] = ()
-    #: Gives further lemmas by name, each with its mechanisms, as `Protocol._readings` does.
+    #: Returns variants of the lemmas, to try if a lemma fails, by name and each with its mechanisms.
     readings: Callable[[], Mapping[str, tuple[PredicateFunction, Mapping[str, object]]]] = dict
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
         self._is_defined = Gaps(self._record).is_defined
-        for each in scalars_of(self._record):
-            want_plain_none(each)
+        for scalar in scalars_of(self._record):
+            want_plain_none(scalar)
 
     def initial(self) -> Action:
-        """Its `updates` have every variable, and read no state."""
+        """Stage the initial states, as an action whose `updates` set every variable and read no state."""
         return self._action(self.start or _lowest_state, t.lowest(self._record))
 
     def actions(self) -> list[Action]:
         actions = [*self.action_functions, *network_actions(self.variables)]
-        return [self._action(each.function, self._state(Op.STATE)) for each in actions]
+        return [self._action(action.function, self._state(Op.STATE)) for action in actions]
 
     def predicate(self, marked: PredicateFunction) -> Predicate:
         function = marked.function
-        after = []
+        extra_arguments = []
         if compares_states(function):
-            after.append(wrap(self._state(Op.NEXT)))
+            extra_arguments.append(wrap(self._state(Op.NEXT)))
         draft = Draft(self._state(Op.STATE), self.mechanisms, set())
-        while not (found := self._run(function, draft, after, marked.role is Role.LEMMA)):
+        while not (outcome := self._run(function, draft, extra_arguments, marked.role is Role.LEMMA)):
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
-        source = inspect.getdoc(function) or "", definition(function)
-        checks = [each.holds for each in draft.checks if is_rewritten(function)]
-        is_defined = t.both(self._is_defined(found[0]), *checks)
-        return Predicate(marked.name, *source, found[0], is_defined, draft.largest, draft.most_members)
+        summary_and_location = inspect.getdoc(function) or "", definition(function)
+        checks = [check.holds for check in draft.checks if is_rewritten(function)]
+        is_defined = t.both(self._is_defined(outcome[0]), *checks)
+        return Predicate(marked.name, *summary_and_location, outcome[0], is_defined, draft.largest, draft.most_members)
 
     def hints(self) -> list[tuple[list[Term], Term]]:
-        """Conditions on a step, written `(before, after, parameter, …)`, each with the variables of its parameters."""
-        found = []
+        """Stage the hints, small facts about a step that help a proof. Each comes with the variables of its
+        parameters.
+        """
+        staged_hints = []
         for function in self.hint_functions:
-            declared = list(inspect.signature(function).parameters.values())[2:]
-            variables = [variable_of(Parameter(each.name, self.domains[each.annotation])) for each in declared]
+            # A hint is written `(before, after, parameter, …)`.
+            parameters = list(inspect.signature(function).parameters.values())[2:]
+            variables = [
+                variable_of(Parameter(parameter.name, self.domains[parameter.annotation])) for parameter in parameters
+            ]
             draft = Draft(self._state(Op.STATE), self.mechanisms, set())
-            found += [
+            staged_hints += [
                 (variables, term)
                 for term in self._run(function, draft, [*map(wrap, [self._state(Op.NEXT), *variables])]) or ()
             ]
-        return found
+        return staged_hints
 
     def _state(self, op: Op) -> Term:
         parts = (t.node(op, domain, value=name) for name, domain in self.variables.items())
@@ -138,41 +160,45 @@ class Form:
         parameters = flat_parameters(function, declared)
         function = with_messages(function, declared)
         unrolled: set[object] = set()
-        while (found := self._cases(function, state, parameters, unrolled)) is None:
+        while (outcome := self._cases(function, state, parameters, unrolled)) is None:
             pass
-        return Action(function.__name__, inspect.getdoc(function) or "", definition(function), parameters, *found)
+        return Action(function.__name__, inspect.getdoc(function) or "", definition(function), parameters, *outcome)
 
     def _cases(
         self, function: Function, state: Term, parameters: tuple[Parameter, ...], unrolled: set[object]
     ) -> tuple[tuple[Case, ...], Constant, int] | None:
-        """None if more has to be unrolled."""
+        """Stage each case of an action. Return None if `unrolled` has grown, so that the caller must try again."""
         cases: list[Case] = []
         largest: Constant = (0, None)
         most_members = 0
         choices = [
-            [member(each.domain, code) for code in each.domain.codes()]
-            if each.name in unrolled
-            else [variable_of(each)]
-            for each in parameters
+            [member(parameter.domain, code) for code in parameter.domain.codes()]
+            if parameter.name in unrolled
+            else [variable_of(parameter)]
+            for parameter in parameters
         ]
         for arguments in itertools.product(*choices):
             draft = Draft(state, self.mechanisms, unrolled)
-            for each, argument in zip(parameters, arguments, strict=True):
-                if not isinstance(each.domain, Subsets):
-                    draft.ranges[argument] = every(each.domain)
-                if isinstance(each.domain, Subsets) or listed(draft.ranges[argument]) is not None:
-                    draft.sites[argument] = each.name
+            for parameter, argument in zip(parameters, arguments, strict=True):
+                if not isinstance(parameter.domain, Subsets):
+                    draft.ranges[argument] = every(parameter.domain)
+                if isinstance(parameter.domain, Subsets) or listed(draft.ranges[argument]) is not None:
+                    draft.sites[argument] = parameter.name
             if not self._run(function, draft, [*map(_argument, parameters, arguments)]):
                 return None
             values = {name: t.field(draft.state, name) for name in self.variables}
-            updates = {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
-            largest = max(largest, draft.largest, key=lambda each: each[0])
+            updates = {
+                name: new_value
+                for name, new_value in values.items()
+                if (new_value.op, new_value.value) != (Op.STATE, name)
+            }
+            largest = max(largest, draft.largest, key=lambda constant: constant[0])
             most_members = max(most_members, draft.most_members)
             if not draft.is_ruled_out:
                 guard = t.both(*draft.guard)
                 for holds in (
                     self._is_defined(guard),
-                    *(t.implies(guard, self._is_defined(x)) for x in updates.values()),
+                    *(t.implies(guard, self._is_defined(new_value)) for new_value in updates.values()),
                 ):
                     if holds is not t.TRUE:
                         draft.checks.append(Check(holds, "reads what is not there", None))
@@ -182,18 +208,25 @@ class Form:
         return tuple(cases), largest, most_members
 
     def _run(self, function: Function, draft: Any, arguments: list[Any], is_lemma: bool = False) -> tuple[Term] | None:
-        """The result, or none after adding to what is unrolled. A lemma serves a proof even where it is undefined, so
-        a check in it is just taken to fail if it depends on a quantifier that cannot be unrolled."""
+        """Run a function once. Return its result in a tuple, or None after adding to `draft.unrolled`.
+
+        A lemma serves a proof even where it is undefined. So a check in a lemma is simply taken to fail if it depends
+        on a quantifier that cannot be unrolled.
+        """
         result = t.TRUE
         try:
             with located(function), being_staged(draft), suppress(Impossible):
-                rules = mechanisms_for(function, self.mechanisms)
-                given = function(RecordValue(Place(draft, self._record)), *arguments, **rules)
-                result = result if given is None else term_of(given, t.BOOLEAN)
-            if is_lemma and not any(each in draft.sites for check in draft.checks for each in _escaped(check.holds)):
-                draft.checks = [e._replace(holds=t.FALSE) if _escaped(e.holds) else e for e in draft.checks]
-            left = [result, draft.state, *draft.guard, *(each.holds for each in draft.checks)]
-            if escaped := [each for term in left for each in _escaped(term)]:
+                mechanisms = mechanisms_for(function, self.mechanisms)
+                returned = function(RecordValue(Place(draft, self._record)), *arguments, **mechanisms)
+                result = result if returned is None else term_of(returned, t.BOOLEAN)
+            if is_lemma and not any(
+                variable in draft.sites for check in draft.checks for variable in _escaped(check.holds)
+            ):
+                draft.checks = [
+                    check._replace(holds=t.FALSE) if _escaped(check.holds) else check for check in draft.checks
+                ]
+            final_terms = [result, draft.state, *draft.guard, *(check.holds for check in draft.checks)]
+            if escaped := [variable for term in final_terms for variable in _escaped(term)]:
                 draft.refusal = Refused("a loop's variable is used after the loop", "Use a quantifier", *escaped)
                 draft.refusal.where = definition(function)
         except ModelError:
@@ -201,16 +234,18 @@ class Form:
                 raise
         if draft.refusal is None:
             return (result,)
-        more = {draft.sites[each] for each in draft.refusal.variables if each in draft.sites} - draft.unrolled
-        if not more:
+        new_sites = {
+            draft.sites[variable] for variable in draft.refusal.variables if variable in draft.sites
+        } - draft.unrolled
+        if not new_sites:
             raise draft.refusal
-        draft.unrolled |= more
+        draft.unrolled |= new_sites
         return None
 
 
 def _escaped(term: Term) -> list[Term]:
-    """The variables of loops in it that no quantifier binds."""
-    return [each for each in term.free if each.value.level]
+    """List the loop variables in a term that no quantifier binds. Parameters have level 0, and do not count."""
+    return [variable for variable in term.free if variable.value.level]
 
 
 def _argument(parameter: Parameter, term: Term) -> Any:

@@ -1,4 +1,13 @@
-"""The terms of the symbolic form: typed, hash-consed, and simplified only where that keeps them readable."""
+"""The expression trees (terms) that describe a protocol whose bounds are unknown.
+
+Running a model's functions on the values of this package builds these terms, and the proof for all sizes and the export
+to TLA+ read them. Unlike `expr.Expr`, a term can be a whole record, map, set or sequence, and can bind a variable. For
+example, "every member of the ISR is up" is `ALL(isr, ENTRY(up, r))`, with the bound variable r.
+
+Terms are hash-consed, so equal terms are the same object. The constructors simplify only where the result stays
+readable, as in folding `(x + 1) + 1` to `x + 2`. A term's domain is its type. A domain's lowest value is its default:
+false, none, empty or the start of a range.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +20,7 @@ from tidegauge.model.language.domains import INT, Bool, Domain, Map, Range, Reco
 
 
 class Op(enum.Enum):
-    """Each comment gives the `args`, then the `value`."""
+    """The operations. Each comment lists the term's `args` and, after a semicolon, its `value`."""
 
     __hash__ = object.__hash__  # an enum's own is written in Python
 
@@ -79,9 +88,9 @@ class Bound(NamedTuple):
     least: int
 
 
-#: The bound that may count individuals. They are then the numbers below it, in the order of their names.
+#: The name of the bound on the number of replicas. If it is unknown, replicas are the integers below it, in name order.
 CROWD: Final = "replicas"
-#: With it, this bound makes a cluster.
+#: The name of the bound for min ISR.
 QUORUM: Final = "min_insync"
 
 
@@ -113,11 +122,14 @@ _nodes: WeakValueDictionary[object, Term] = WeakValueDictionary()
 
 
 def node(op: Op, domain: Domain, *args: Term, value: Any = None) -> Term:
-    """Domains with unknown limits cannot be compared, so those of containers count by identity."""
+    """Return the unique term with these parts, without simplifying.
+
+    Domains with unknown limits cannot be compared, so the domains of most containers count by identity.
+    """
     if isinstance(domain, Scalar):
         domain = INTEGER if domain.sort == INT else domain.without_none
-    is_plain = isinstance(domain, Set) and domain.element.sort != INT
-    key = (op, args, value, domain if isinstance(domain, Scalar) or is_plain else id(domain))
+    is_set_of_names = isinstance(domain, Set) and domain.element.sort != INT
+    key = (op, args, value, domain if isinstance(domain, Scalar) or is_set_of_names else id(domain))
     if (term := _nodes.get(key)) is None:
         term = _nodes[key] = Term()
         term.op = op
@@ -156,6 +168,7 @@ def negate(term: Term) -> Term:
 
 
 def junction(op: Op, terms: Iterable[Term]) -> Term:
+    """Return the flattened conjunction (`Op.AND`) or disjunction (`Op.OR`) of the terms."""
     neutral = TRUE if op is Op.AND else FALSE
     parts = dict.fromkeys(part for term in terms for part in (term.args if term.op is op else (term,)))
     parts.pop(neutral, None)
@@ -183,7 +196,7 @@ def choose(test: Term, then: Term, otherwise: Term) -> Term:
 
 
 def split(term: Term) -> tuple[Term, int]:
-    """A term and a constant whose sum is this number."""
+    """Split a number into a term and a constant offset: `x + 2` gives (x, 2)."""
     if term.op is Op.ADD and term.args[1].op is Op.CONSTANT:
         return term.args[0], term.args[1].value
     return (ZERO, term.value) if term.op is Op.CONSTANT else (term, 0)
@@ -199,22 +212,22 @@ def arithmetic(op: Op, left: Term, right: Term) -> Term:
     if op is Op.ADD and left.op is Op.CONSTANT:
         left, right = right, left
     if op in (Op.ADD, Op.SUBTRACT) and right.op is Op.CONSTANT:
-        rest, offset = split(left)
+        base, offset = split(left)
         offset += right.value if op is Op.ADD else -right.value
-        return node(Op.ADD, INTEGER, rest, constant(offset)) if offset else rest
+        return node(Op.ADD, INTEGER, base, constant(offset)) if offset else base
     return node(op, INTEGER, left, right)
 
 
 def compare(op: Op, left: Term, right: Term) -> Term:
-    """`LESS` or `AT_MOST`."""
-    a, i = split(left)
-    b, j = split(right)
-    j += op is Op.AT_MOST  # x <= y is x < y + 1
-    if a is b:
-        return TRUE if i < j else FALSE
-    if a is ZERO and b.op is Op.BOUND and i < b.value.least + j:
+    """Build `LESS` or `AT_MOST`, and decide it if the offsets or a bound's least value suffice."""
+    lhs_base, lhs_offset = split(left)
+    rhs_base, rhs_offset = split(right)
+    rhs_offset += op is Op.AT_MOST  # x <= y is x < y + 1
+    if lhs_base is rhs_base:
+        return TRUE if lhs_offset < rhs_offset else FALSE
+    if lhs_base is ZERO and rhs_base.op is Op.BOUND and lhs_offset < rhs_base.value.least + rhs_offset:
         return TRUE
-    if b is ZERO and a.op is Op.BOUND and a.value.least + i >= j:
+    if rhs_base is ZERO and lhs_base.op is Op.BOUND and lhs_base.value.least + lhs_offset >= rhs_offset:
         return FALSE
     return node(op, BOOLEAN, left, right)
 
@@ -229,7 +242,7 @@ def equal(left: Term, right: Term) -> Term:
 
 def has(members: Term, item: Term) -> Term:
     if members.op is Op.SET:
-        return junction(Op.OR, (equal(item, each) for each in members.args))
+        return junction(Op.OR, (equal(item, member) for member in members.args))
     if members.op is Op.RANGE:
         return both(compare(Op.AT_MOST, members.args[0], item), compare(Op.LESS, item, members.args[1]))
     if members.op is Op.EVERY and item.op is Op.CONSTANT:
@@ -238,6 +251,7 @@ def has(members: Term, item: Term) -> Term:
 
 
 def combine(op: Op, left: Term, right: Term) -> Term:
+    """Build the union, intersection or difference of two sets."""
     if left is right and op is not Op.MINUS:
         return left
     if op is Op.UNION and left.op is right.op is Op.SET:
@@ -274,19 +288,20 @@ def part_domain(read: Term, whole: Domain | None = None) -> Any:
 
 
 def declared(term: Term, variables: Record) -> Any:
-    """The domain of the variable or the part that a term reads. None if it is computed."""
+    """Return the domain of the state variable or the part that a term reads, or None for a computed term."""
     if term.op in (Op.STATE, Op.NEXT):
         return variables.fields[term.value]
     return part_domain(term) if term.op in READS else None
 
 
-def same(one: Term, other: Term, known: Collection[Term]) -> Term:
-    """Whether two keys are equal, where the `known` conditions hold."""
-    is_same = equal(one, other)
-    return FALSE if negate(is_same) in known or negate(equal(other, one)) in known else is_same
+def same(key: Term, other: Term, known: Collection[Term]) -> Term:
+    """Return the condition that two keys are equal, which is false if the assumptions say that they differ."""
+    is_same = equal(key, other)
+    return FALSE if negate(is_same) in known or negate(equal(other, key)) in known else is_same
 
 
 def entry(table: Term, key: Term, known: Collection[Term] = ()) -> Term:
+    """Read a map at a key, looking through the updates that built the map."""
     domain: Map = table.domain
     if table.op is Op.PUT:
         return choose(same(key, table.args[1], known), table.args[2], entry(table.args[0], key, known))
@@ -298,30 +313,34 @@ def entry(table: Term, key: Term, known: Collection[Term] = ()) -> Term:
     return node(Op.ENTRY, domain.value, table, key)
 
 
-def updated(whole: Term, step: str | Term, part: Term) -> Term:
-    """A record with another field, or a map with another entry."""
-    if isinstance(step, str):
-        rest = whole.args[0] if whole.op is Op.WITH and whole.value == step else whole
-        return rest if field(rest, step) is part else node(Op.WITH, whole.domain, rest, part, value=step)
-    rest = whole.args[0] if whole.op is Op.PUT and whole.args[1] is step else whole
-    return rest if entry(rest, step) is part else node(Op.PUT, whole.domain, rest, step, part)
+def updated(whole: Term, selector: str | Term, part: Term) -> Term:
+    """Return a record with one field replaced, or a map with one entry replaced."""
+    if isinstance(selector, str):
+        base = whole.args[0] if whole.op is Op.WITH and whole.value == selector else whole
+        return base if field(base, selector) is part else node(Op.WITH, whole.domain, base, part, value=selector)
+    base = whole.args[0] if whole.op is Op.PUT and whole.args[1] is selector else whole
+    return base if entry(base, selector) is part else node(Op.PUT, whole.domain, base, selector, part)
 
 
 def bind(op: Op, domain: Domain, variable: Term, name: str, *args: Term) -> Term:
-    """Close a variable. Its level is above every binder inside, so it is never captured and equal terms are one."""
-    closed = node(Op.VARIABLE, variable.domain, value=Name(name, max(arg.level for arg in args) + 1))
-    return node(op, domain, *(substitute(arg, {variable: closed}) for arg in args), value=closed)
+    """Build a binder, such as a quantifier, over a free variable of `args`.
+
+    The variable gets a level above that of every binder inside. So it is never captured, and the result does not depend
+    on which fresh variable the caller used.
+    """
+    bound_variable = node(Op.VARIABLE, variable.domain, value=Name(name, max(arg.level for arg in args) + 1))
+    return node(op, domain, *(substitute(arg, {variable: bound_variable}) for arg in args), value=bound_variable)
 
 
 def substitute(root: Term, values: Mapping[Term, Term]) -> Term:
     """Replace subterms, each of which has a free variable."""
-    made = dict(values)
-    variables = frozenset().union(*(each.free for each in values))
+    rewritten = dict(values)
+    variables = frozenset().union(*(subterm.free for subterm in values))
 
     def visit(term: Term) -> Term:
-        if term not in made and term.free & variables:
-            made[term] = node(term.op, term.domain, *map(visit, term.args), value=term.value)
-        return made.get(term, term)
+        if term not in rewritten and term.free & variables:
+            rewritten[term] = node(term.op, term.domain, *map(visit, term.args), value=term.value)
+        return rewritten.get(term, term)
 
     return visit(root)
 

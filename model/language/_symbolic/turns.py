@@ -1,4 +1,15 @@
-"""A loop over a range of unknown size, without recursion: each value is that of the last turn that assigns it."""
+"""Summarises a loop of unknown length as terms without recursion, so that a solver can reason about it.
+
+After a loop, each value is that of the last turn (iteration) that assigned it. Take this loop:
+
+    for i in range(n):
+        if log[i].epoch == e:
+            state.end = i + 1
+
+It sets `end` to k + 1 for the largest k that passes the test, and leaves `end` alone if there is none. That works only
+if no turn reads what an earlier turn assigned. `_plain/flow` calls `run_turns` for a user's `for` statement in a proof
+for all sizes. The `Draft` holds the state as a term, with the guard and the error checks so far.
+"""
 
 from __future__ import annotations
 
@@ -34,123 +45,158 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     """
     loop = draft.opened(over, None)
     restore = draft._saved()
-    start = draft.state
+    before_loop = draft.state
     key = loop.variable
-    time = len(draft.writes)
-    guards = len(draft.guard)
-    checks = len(draft.checks)
+    write_count = len(draft.writes)
+    guard_count = len(draft.guard)
+    check_count = len(draft.checks)
     body(wrap(key))
-    assigned = [each.path for each in draft.writes[time:]]
-    replacing = [each for each in draft.writes[time:] if each.replaces is not t.FALSE]
+    assigned_paths = [write.path for write in draft.writes[write_count:]]
+    replacing_writes = [write for write in draft.writes[write_count:] if write.replaces is not t.FALSE]
     restore()
-    paths = _outermost(assigned, lambda step: key not in step.free)
+    paths = _outermost(assigned_paths, lambda selector: key not in selector.free)
     if any(draft.overlap(*pair) is not t.FALSE for pair in combinations(paths, 2)):  # one unknown must hold both
-        paths = _outermost(assigned, lambda step: step.op is Op.CONSTANT)
-    so_far = {path: t.node(Op.SO_FAR, draft.at(start, path).domain, key, value=path) for path in paths}
-    draft.writes += replacing  # as an earlier turn has
-    for path, old in so_far.items():
-        draft.state = draft._with(draft.state, path, old)
+        paths = _outermost(assigned_paths, lambda selector: selector.op is Op.CONSTANT)
+    unknowns = {path: t.node(Op.SO_FAR, draft.at(before_loop, path).domain, key, value=path) for path in paths}
+    draft.writes += replacing_writes  # an earlier turn may have replaced these containers
+    for path, unknown in unknowns.items():
+        draft.state = draft._with(draft.state, path, unknown)
     body(wrap(key))
-    if not all(any(each.path[: len(path)] == path for path in paths) for each in draft.writes[time:]):
+    if not all(any(write.path[: len(path)] == path for path in paths) for write in draft.writes[write_count:]):
         restore()
         return False
-    own = {}  # the entries and members that only this turn assigns
-    for path, old in so_far.items():
-        if isinstance(old.domain, Map | Set) and _changes_only(key, draft.at(draft.state, path), old):
-            read = t.entry if isinstance(old.domain, Map) else t.has
-            own[read(old, key)] = read(draft.at(start, path), key)
-    steps = {path: t.substitute(draft.at(draft.state, path), own) for path in paths}
-    checked = draft.checks[checks:]
-    conditions = [t.both(*draft.guard[guards:])]
-    conditions = [t.substitute(each, own) for each in (*conditions, *(each.holds for each in checked))]
+    private_reads = {}  # the entries and members that only this turn assigns
+    for path, unknown in unknowns.items():
+        if isinstance(unknown.domain, Map | Set) and _changes_only(key, draft.at(draft.state, path), unknown):
+            read = t.entry if isinstance(unknown.domain, Map) else t.has
+            private_reads[read(unknown, key)] = read(draft.at(before_loop, path), key)
+    values_after_turn = {path: t.substitute(draft.at(draft.state, path), private_reads) for path in paths}
+    new_checks = draft.checks[check_count:]
+    conditions = [t.both(*draft.guard[guard_count:])]
+    conditions = [
+        t.substitute(condition, private_reads) for condition in (*conditions, *(check.holds for check in new_checks))
+    ]
     restore()
-    ends = {path: _end(draft, loop, steps[path], old, draft.at(start, path)) for path, old in so_far.items()}
-    if any(each.op is Op.SO_FAR and each.value in so_far for each in t.walk([*conditions, *ends.values()])):
+    final_values = {
+        path: _end(draft, loop, values_after_turn[path], unknown, draft.at(before_loop, path))
+        for path, unknown in unknowns.items()
+    }
+    if any(term.op is Op.SO_FAR and term.value in unknowns for term in t.walk([*conditions, *final_values.values()])):
         return False
-    required, *holding = (quantified(Op.ALL, [loop], each) for each in conditions)
-    draft.checks += [each._replace(holds=holds) for each, holds in zip(checked, holding, strict=True)]
-    draft.require(wrap(required))
-    draft.writes += replacing  # so that an earlier reference to what they replace is refused
-    for path, end in ends.items():
-        draft.write(path, end)
+    loop_guard, *check_conditions = (quantified(Op.ALL, [loop], condition) for condition in conditions)
+    draft.checks += [check._replace(holds=holds) for check, holds in zip(new_checks, check_conditions, strict=True)]
+    draft.require(wrap(loop_guard))
+    draft.writes += replacing_writes  # so that an earlier reference to what they replace is refused
+    for path, final_value in final_values.items():
+        draft.write(path, final_value)
     return True
 
 
 def _outermost(paths: list[Path], is_kept: Callable[[Term], bool]) -> list[Path]:
-    """Cuts each path before its first key that is not kept, and drops those that are then inside another."""
-    cut = dict.fromkeys(tuple(takewhile(lambda step: isinstance(step, str) or is_kept(step), each)) for each in paths)
-    return [path for path in cut if not any(path[:at] in cut for at in range(len(path)))]
+    """Cut each path before its first key that fails `is_kept`, and drop the paths that then lie inside another."""
+    prefixes = dict.fromkeys(
+        tuple(takewhile(lambda selector: isinstance(selector, str) or is_kept(selector), path)) for path in paths
+    )
+    return [path for path in prefixes if not any(path[:length] in prefixes for length in range(len(path)))]
 
 
-def _changes_only(key: Term, new: Term, old: Term) -> bool:
+def _changes_only(key: Term, new_value: Term, old_value: Term) -> bool:
     """Whether a new map or set can differ from the old one only at this key."""
-    match new.op, new.args:
+    match new_value.op, new_value.args:
         case Op.IF, (_, then, otherwise):
-            return _changes_only(key, then, old) and _changes_only(key, otherwise, old)
-        case Op.PUT, (rest, at, _):
-            return at is key and _changes_only(key, rest, old)
-        case Op.UNION | Op.MINUS, (rest, members):
-            return members.op is Op.SET and members.args == (key,) and _changes_only(key, rest, old)
-    return new is old
+            return _changes_only(key, then, old_value) and _changes_only(key, otherwise, old_value)
+        case Op.PUT, (base, changed_key, _):
+            return changed_key is key and _changes_only(key, base, old_value)
+        case Op.UNION | Op.MINUS, (base, members):
+            return members.op is Op.SET and members.args == (key,) and _changes_only(key, base, old_value)
+    return new_value is old_value
 
 
-def _end(draft: Draft, loop: Loop, step: Term, old: Term, start: Term) -> Term:
-    """The value after the loop, if each turn makes `step` of `old`. It mentions `old` if turns depend on each other."""
+def _end(draft: Draft, loop: Loop, after_turn: Term, unknown: Term, start: Term) -> Term:
+    """Return a part's value after the loop, given that one turn changes it from `unknown` to `after_turn`.
+
+    Containers are handled field by field or entry by entry. The result mentions `unknown` if turns depend on each
+    other.
+    """
     domain = start.domain
     key = loop.variable
     if isinstance(domain, Record):
-        fields = (_end(draft, loop, *(t.field(each, name) for each in (step, old, start))) for name in domain.fields)
+        fields = (
+            _end(draft, loop, *(t.field(term, name) for term in (after_turn, unknown, start))) for name in domain.fields
+        )
         return t.node(Op.RECORD, domain, *fields)
     if isinstance(domain, Map | Set):
-        parts = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
-        at = parts.variable
-        if step.op is Op.PUT and step.args[:2] == (old, key):  # simpler for the solver: one turn for each entry
-            end = t.choose(t.has(loop.over, at), t.substitute(step.args[2], {key: at}), t.entry(start, at))
+        entry_loop = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
+        entry_key = entry_loop.variable
+        if after_turn.op is Op.PUT and after_turn.args[:2] == (
+            unknown,
+            key,
+        ):  # simpler for the solver: one turn for each entry
+            final_entry = t.choose(
+                t.has(loop.over, entry_key),
+                t.substitute(after_turn.args[2], {key: entry_key}),
+                t.entry(start, entry_key),
+            )
         else:
-            end = _end(draft, loop, *(_part(each, at, old) for each in (step, old, start)))
-        return parts.closed(Op.MAPPED if isinstance(domain, Map) else Op.FILTER, domain, end)
-    assigns, value = _assignment(step, old, start)
-    last = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
-    if step.op is Op.IF and step.args[2] is old and _is_interval(step.args[0], key) and _counts(step.args[1], old, key):
-        further = t.arithmetic(Op.SUBTRACT, last, key)
-        return loop.first(step.args[0], t.substitute(step.args[1], {old: t.arithmetic(Op.ADD, start, further)}), start)
-    return loop.first(t.equal(key, last), value, start)
+            final_entry = _end(draft, loop, *(_part(term, entry_key, unknown) for term in (after_turn, unknown, start)))
+        return entry_loop.closed(Op.MAPPED if isinstance(domain, Map) else Op.FILTER, domain, final_entry)
+    assigns, value = _assignment(after_turn, unknown, start)
+    last_turn = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
+    # A counter does read earlier turns. If it grows by 1 in consecutive turns, their number gives its final value.
+    if (
+        after_turn.op is Op.IF
+        and after_turn.args[2] is unknown
+        and _is_interval(after_turn.args[0], key)
+        and _counts(after_turn.args[1], unknown, key)
+    ):
+        later_turns = t.arithmetic(Op.SUBTRACT, last_turn, key)
+        return loop.first(
+            after_turn.args[0],
+            t.substitute(after_turn.args[1], {unknown: t.arithmetic(Op.ADD, start, later_turns)}),
+            start,
+        )
+    return loop.first(t.equal(key, last_turn), value, start)
 
 
 def _is_interval(condition: Term, key: Term) -> bool:
+    """Return whether the condition's form shows that it holds for consecutive values of the key, as `a <= key` does."""
     if condition.op in (Op.LESS, Op.AT_MOST):
-        return all(each is key or key not in each.free for each in condition.args)
+        return all(operand is key or key not in operand.free for operand in condition.args)
     return (
-        all(_is_interval(each, key) for each in condition.args) if condition.op is Op.AND else key not in condition.free
+        all(_is_interval(operand, key) for operand in condition.args)
+        if condition.op is Op.AND
+        else key not in condition.free
     )
 
 
-def _counts(value: Term, old: Term, key: Term) -> bool:
-    """Whether this is `old + 1`, or the minimum of that and a limit."""
+def _counts(value: Term, unknown: Term, key: Term) -> bool:
+    """Return whether the value is `unknown + 1`, or the minimum of that and a limit."""
     parts = value.args if value.op is Op.MINIMUM else (value,)
-    return [t.split(each) for each in parts if key in each.free] == [(old, 1)]
+    return [t.split(operand) for operand in parts if key in operand.free] == [(unknown, 1)]
 
 
-def _part(whole: Term, key: Term, old: Term) -> Term:
-    """An entry of a map, or whether a set has a member."""
+def _part(whole: Term, key: Term, unknown: Term) -> Term:
+    """Return a map's entry, or a set's membership, at a key, with the turn's updates turned into conditions."""
     match whole.op, whole.args:
         case Op.IF, (test, then, otherwise):
-            return t.choose(test, _part(then, key, old), _part(otherwise, key, old))
-        case Op.PUT, (rest, at, value):
+            return t.choose(test, _part(then, key, unknown), _part(otherwise, key, unknown))
+        case Op.PUT, (base, changed_key, value):
             return t.choose(
-                t.equal(key, at), t.substitute(value, {t.entry(old, at): t.entry(old, key)}), _part(rest, key, old)
+                t.equal(key, changed_key),
+                t.substitute(value, {t.entry(unknown, changed_key): t.entry(unknown, key)}),
+                _part(base, key, unknown),
             )
-        case Op.UNION | Op.MINUS, (rest, members):
-            return t.choose(t.has(members, key), t.TRUE if whole.op is Op.UNION else t.FALSE, _part(rest, key, old))
+        case Op.UNION | Op.MINUS, (base, members):
+            return t.choose(t.has(members, key), t.TRUE if whole.op is Op.UNION else t.FALSE, _part(base, key, unknown))
     return t.entry(whole, key) if isinstance(whole.domain, Map) else t.has(whole, key)
 
 
-def _assignment(step: Term, old: Term, start: Term) -> tuple[Term, Term]:
-    """Whether a turn assigns, and if so, what."""
-    if step.op in (Op.AND, Op.OR) and old in step.args:
-        rest = t.junction(step.op, (each for each in step.args if each is not old))
-        return (rest, t.TRUE) if step.op is Op.OR else (t.negate(rest), t.FALSE)
-    if step.op is Op.IF:
-        then, otherwise = (_assignment(each, old, start) for each in step.args[1:])
-        return t.choose(step.args[0], then[0], otherwise[0]), t.choose(step.args[0], then[1], otherwise[1])
-    return (t.FALSE, start) if step is old else (t.TRUE, step)
+def _assignment(after_turn: Term, unknown: Term, start: Term) -> tuple[Term, Term]:
+    """Return the condition under which a turn assigns a scalar, and the value that it then assigns."""
+    if after_turn.op in (Op.AND, Op.OR) and unknown in after_turn.args:
+        other_operands = t.junction(after_turn.op, (operand for operand in after_turn.args if operand is not unknown))
+        return (other_operands, t.TRUE) if after_turn.op is Op.OR else (t.negate(other_operands), t.FALSE)
+    if after_turn.op is Op.IF:
+        then, otherwise = (_assignment(operand, unknown, start) for operand in after_turn.args[1:])
+        return t.choose(after_turn.args[0], then[0], otherwise[0]), t.choose(after_turn.args[0], then[1], otherwise[1])
+    return (t.FALSE, start) if after_turn is unknown else (t.TRUE, after_turn)

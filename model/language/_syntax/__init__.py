@@ -1,1 +1,5 @@
-"""What the Python code that calls the language is doing, read from its syntax tree."""
+"""Inspects the Python code that calls the language, to refuse code that would be wrong on symbolic values.
+
+For example, a `with when(...)` block runs whether or not its condition holds, so it must not assign a local that is
+read later. `sites` finds the caller in its syntax tree, `blocks` analyses such a block, and `bytecode` is the fallback.
+"""

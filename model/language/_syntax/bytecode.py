@@ -1,4 +1,10 @@
-"""The fallback for code without source, as from `exec` or a prompt, and for what source positions do not tell."""
+"""Answers questions about the code that calls the language by reading its CPython bytecode.
+
+A model's function runs once on symbolic values, so some uses of Python must be refused. For example, the body of `with
+when(condition):` always runs, and so must neither `return` nor assign a local that is read later. `blocks` and `sites`
+normally find such things in the syntax tree. They fall back on this module for code without source, as from `exec` or a
+prompt, and for what source positions do not tell.
+"""
 
 from __future__ import annotations
 
@@ -19,72 +25,93 @@ class Block:
     def __init__(self, code: CodeType, entered_at: int) -> None:
         self._start = entered_at
         bytecode: Any = dis.Bytecode(code)
-        listed = list(bytecode)
+        instructions = list(bytecode)
         self._handlers = bytecode.exception_entries
-        self._at: dict[int, dis.Instruction] = {each.offset: each for each in listed}
+        self._at: dict[int, dis.Instruction] = {instruction.offset: instruction for instruction in instructions}
         self._offsets = list(self._at)
         self.end: int | None = None
         # Whatever the body does, the handler that swallows its exceptions leads to the next statement.
         for handler in self._handlers_of(self._next(entered_at)):
             if self._at[self._next(handler)].opname == "WITH_EXCEPT_START":
-                self.end = next(each.argval for each in listed if each.offset > handler and "JUMP" in each.opname)
+                self.end = next(
+                    instruction.argval
+                    for instruction in instructions
+                    if instruction.offset > handler and "JUMP" in instruction.opname
+                )
         self.is_left_early = lru_cache(self._is_left_early)
         self.reads_later = lru_cache(self._reads_later)
 
     def reads(self, _name: str) -> bool:
+        """Assume that the block may read any name, which is the safe answer."""
         return True
 
     def _next(self, offset: int) -> int:
-        return next(each for each in self._offsets if each > offset)
+        return next(candidate for candidate in self._offsets if candidate > offset)
 
     def _handlers_of(self, offset: int) -> list[int]:
-        return [each.target for each in self._handlers if each.start <= offset < each.end]
+        return [handler.target for handler in self._handlers if handler.start <= offset < handler.end]
 
     def _settled(self, offset: int) -> dis.Instruction:
-        while (found := self._at[offset]).opname in _TIDYING | _JUMPS:
-            offset = found.argval if found.opname in _JUMPS else self._next(offset)
-        return found
+        """Return the next instruction that does real work, following jumps and skipping stack cleanup."""
+        while (instruction := self._at[offset]).opname in _TIDYING | _JUMPS:
+            offset = instruction.argval if instruction.opname in _JUMPS else self._next(offset)
+        return instruction
 
     def _is_left_early(self, left_at: int) -> bool:
-        """Whether the call of `__exit__` here leads elsewhere than to the end. The compiler may copy what follows."""
+        """Return whether the call of `__exit__` at this offset leads elsewhere than to the statement after the block.
+
+        The compiler may duplicate the code that follows, so the two paths are compared instruction by instruction.
+        """
         assert self.end is not None
-        ours = self._settled(self._next(left_at))
-        theirs = self._settled(self.end)
-        while ours is not theirs:
-            if _effect(ours) != _effect(theirs):
+        actual = self._settled(self._next(left_at))
+        expected = self._settled(self.end)
+        while actual is not expected:
+            if _effect(actual) != _effect(expected):
                 return True
-            if ours.opname in _ENDS:
+            if actual.opname in _ENDS:
                 break
-            ours, theirs = (self._settled(self._next(each.offset)) for each in (ours, theirs))
+            actual, expected = (self._settled(self._next(instruction.offset)) for instruction in (actual, expected))
         return False
 
     def _reads_later(self, name: str, is_in_template: bool) -> bool:
         """Whether some path from the end reads the local variable before it assigns it."""
         assert self.end is not None
-        listed: Any = self._at.values()
-        around = (each for each in listed if each.opname == "FOR_ITER" and each.offset < self._start < each.argval)
-        heads = {each.positions.lineno for each in around}
-        running = (each.argval for each in listed if _is_generator(each.argval) and each.positions.lineno in heads)
-        named = [each.argval for each in listed]
-        formats = 0 if is_in_template else named.count("format") + named.count("format_map")
-        if named.count("locals") > formats or any(name in each.co_freevars for each in running):
+        instructions: Any = self._at.values()
+        # Two reads do not show on any path: by a generator that an enclosing loop is running, and through `locals()`.
+        # The latter is harmless if it only feeds format strings, none of which has the name (`is_in_template`).
+        enclosing_loops = (
+            instruction
+            for instruction in instructions
+            if instruction.opname == "FOR_ITER" and instruction.offset < self._start < instruction.argval
+        )
+        loop_lines = {loop.positions.lineno for loop in enclosing_loops}
+        running_generators = (
+            instruction.argval
+            for instruction in instructions
+            if _is_generator(instruction.argval) and instruction.positions.lineno in loop_lines
+        )
+        operands = [instruction.argval for instruction in instructions]
+        harmless_uses = 0 if is_in_template else operands.count("format") + operands.count("format_map")
+        if operands.count("locals") > harmless_uses or any(
+            name in generator.co_freevars for generator in running_generators
+        ):
             return True
-        waiting = [self.end]
+        pending = [self.end]
         seen = set()
-        while waiting:
-            if (offset := waiting.pop()) in seen:
+        while pending:
+            if (offset := pending.pop()) in seen:
                 continue
             seen.add(offset)
-            each = self._at[offset]
-            use = _first_use(each, name)
+            instruction = self._at[offset]
+            use = _first_use(instruction, name)
             if use == "LOAD":
                 return True
             if not use:
-                waiting += self._handlers_of(offset)
-                if each.opcode in dis.hasjrel:
-                    waiting.append(each.argval)
-                if each.opname not in _ENDS | _JUMPS:
-                    waiting.append(self._next(offset))
+                pending += self._handlers_of(offset)
+                if instruction.opcode in dis.hasjrel:
+                    pending.append(instruction.argval)
+                if instruction.opname not in _ENDS | _JUMPS:
+                    pending.append(self._next(offset))
         return False
 
 
@@ -97,24 +124,32 @@ def _is_generator(code: object) -> bool:
 
 
 def _first_use(instruction: dis.Instruction, name: str) -> str:
-    """LOAD, STORE or nothing. From Python 3.13 on, one instruction may name two variables."""
+    """Return "LOAD", "STORE" or "" for how an instruction first uses a name. From Python 3.13 on, it may name two."""
     if instruction.opcode not in (*dis.haslocal, *dis.hasfree):
         return ""
     names = instruction.argval if isinstance(instruction.argval, tuple) else (instruction.argval,)
     uses = (word for word in instruction.opname.split("_") if word in ("LOAD", "STORE"))
-    return next((use for use, each in zip(uses, names, strict=False) if each == name), "")
+    return next((use for use, variable in zip(uses, names, strict=False) if variable == name), "")
 
 
 def drops_result(frame: FrameType) -> bool:
     """Whether the call that the frame is making is a statement of its own."""
-    return next(each for each in dis.get_instructions(frame.f_code) if each.offset > frame.f_lasti).opname == "POP_TOP"
+    return (
+        next(
+            instruction for instruction in dis.get_instructions(frame.f_code) if instruction.offset > frame.f_lasti
+        ).opname
+        == "POP_TOP"
+    )
 
 
 @lru_cache(maxsize=256)
 def starts_loop(code: CodeType, at: int) -> bool:
-    """Python 3.15 starts the first clause of a generator expression in the call that makes the generator."""
-    *earlier, last = (each for each in dis.get_instructions(code) if each.offset <= at)
-    generators = (each.positions for each in earlier if _is_generator(each.argval))
+    """Return whether the instruction at this offset asks for the iterator of a loop.
+
+    Python 3.15 starts the first clause of a generator expression in the call that makes the generator.
+    """
+    *earlier, last = (instruction for instruction in dis.get_instructions(code) if instruction.offset <= at)
+    generators = (instruction.positions for instruction in earlier if _is_generator(instruction.argval))
     return last.opname == "GET_ITER" or (last.opname == "CALL" and not last.arg and last.positions in generators)
 
 
@@ -122,7 +157,16 @@ def starts_loop(code: CodeType, at: int) -> bool:
 def runs_clause(code: CodeType, at: int) -> bool:
     """Whether this is a loop of a generator expression without `:=`. An inlined comprehension never yields."""
     instructions = list(dis.get_instructions(code))
-    loop = [each for each in instructions if each.offset <= at][-1]
-    body = (each.opname for each in instructions if loop.offset < each.offset < loop.argval)
-    stored = {each.argval for each in instructions if each.opname in ("STORE_DEREF", "STORE_GLOBAL")}
-    return _is_generator(code) and loop.opname == "FOR_ITER" and "YIELD_VALUE" in body and stored <= {*code.co_cellvars}
+    loop = [instruction for instruction in instructions if instruction.offset <= at][-1]
+    body_opnames = (
+        instruction.opname for instruction in instructions if loop.offset < instruction.offset < loop.argval
+    )
+    stored_names = {
+        instruction.argval for instruction in instructions if instruction.opname in ("STORE_DEREF", "STORE_GLOBAL")
+    }
+    return (
+        _is_generator(code)
+        and loop.opname == "FOR_ITER"
+        and "YIELD_VALUE" in body_opnames
+        and stored_names <= {*code.co_cellvars}
+    )

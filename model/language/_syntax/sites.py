@@ -1,4 +1,9 @@
-"""The node of the syntax tree that a frame is running, found by its source position."""
+"""Finds the node of the syntax tree that a frame is running, from the source position of its current instruction.
+
+The language uses this to see how it is being called. For example, `Net.lossy()` returns a new object, so `drops_result`
+catches a call whose result is thrown away. A range of unknown size can be iterated only by a generator expression,
+which `starts_clause` recognises. A site is one instruction of one code object.
+"""
 
 from __future__ import annotations
 
@@ -20,31 +25,33 @@ _PLAIN: Final = ast.Name | ast.Attribute | ast.Subscript | ast.IfExp | ast.BoolO
 
 
 def once_per_site(ask: Callable[[FrameType], _Answer]) -> Callable[[FrameType], _Answer]:
-    known: dict[tuple[int, int], tuple[_Answer, CodeType]] = {}  # with the code, so that no other gets its id
+    # An entry keeps its code object alive, so that the id is not reused.
+    answers: dict[tuple[int, int], tuple[_Answer, CodeType]] = {}
 
     def cached(frame: FrameType) -> _Answer:
-        if (key := (id(frame.f_code), frame.f_lasti)) not in known:
-            if len(known) > _MOST_SITES:
-                known.clear()
-            known[key] = ask(frame), frame.f_code
-        return known[key][0]
+        if (key := (id(frame.f_code), frame.f_lasti)) not in answers:
+            if len(answers) > _MOST_SITES:
+                answers.clear()
+            answers[key] = ask(frame), frame.f_code
+        return answers[key][0]
 
     return cached
 
 
 def path_to(frame: FrameType) -> list[Any]:
-    """The nodes from the module down to the one being run; empty if the code has no source."""
+    """Return the nodes from the module down to the one being run, or an empty list if the code has no source."""
     code = frame.f_code
-    names = frame.f_globals
-    line, last, column, end = next(islice(code.co_positions(), frame.f_lasti // 2, None))
-    tree = names.get("__syntax__") if names.get("__file__") == code.co_filename else None
+    file_globals = frame.f_globals
+    line, end_line, column, end_column = next(islice(code.co_positions(), frame.f_lasti // 2, None))
+    # tidegauge's loader keeps the tree of a user's file in `__syntax__`.
+    tree = file_globals.get("__syntax__") if file_globals.get("__file__") == code.co_filename else None
     if tree is None:
-        tree, codes = _parsed("".join(linecache.getlines(code.co_filename, names)))
-        if code not in codes:  # the file was edited, or a tool has rewritten the code
+        tree, code_objects = _parsed("".join(linecache.getlines(code.co_filename, file_globals)))
+        if code not in code_objects:  # the file was edited, or a tool has rewritten the code
             return []
     if column is None:
         return []
-    return _descent(tree, (line, column), (last, end))
+    return _descent(tree, (line, column), (end_line, end_column))
 
 
 @lru_cache(maxsize=64)
@@ -59,19 +66,19 @@ def _parsed(text: str) -> tuple[ast.Module | None, set[CodeType]]:
 
 def _nested(code: CodeType) -> Iterator[CodeType]:
     yield code
-    for each in code.co_consts:
-        if isinstance(each, CodeType):
-            yield from _nested(each)
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from _nested(constant)
 
 
 def _descent(node: Any, start: tuple[Any, Any], end: tuple[Any, Any]) -> list[Any]:
-    if has_place := hasattr(node, "lineno"):
-        first = next(iter(getattr(node, "decorator_list", ())), node)
-        if start < (first.lineno, first.col_offset) or end > (node.end_lineno, node.end_col_offset):
+    if has_position := hasattr(node, "lineno"):
+        first_node = next(iter(getattr(node, "decorator_list", ())), node)
+        if start < (first_node.lineno, first_node.col_offset) or end > (node.end_lineno, node.end_col_offset):
             return []
-    below = next(filter(None, (_descent(each, start, end) for each in ast.iter_child_nodes(node))), [])
-    if has_place or below:
-        return [node, *below]
+    inner_nodes = next(filter(None, (_descent(child, start, end) for child in ast.iter_child_nodes(node))), [])
+    if has_position or inner_nodes:
+        return [node, *inner_nodes]
     return []
 
 
@@ -83,8 +90,10 @@ def drops_result(frame: FrameType) -> bool:
 
 @once_per_site
 def starts_clause(frame: FrameType) -> bool | None:
-    """Whether the frame wants an iterator for a `for` clause of a generator expression that has no `:=`, and so keeps
-    nothing from one turn to the next. None if the source does not tell."""
+    """Return whether the frame is starting a `for` clause of a generator expression, or None if the source cannot tell.
+
+    A generator with `:=` does not count, since it could carry a value from one iteration to the next.
+    """
     match path_to(frame):
         case []:
             return None
