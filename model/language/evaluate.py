@@ -95,13 +95,15 @@ def apply(protocol: Protocol, step: Step, state: State, memo: Memo | None = None
 
 def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: Memo) -> ModelFault:
     """Why an update leaves its domain. An error that the step signals comes first: it may be the cause."""
-    number, place = update.cell, update.place
+    number = update.cell
+    place = update.place
     value = evaluate(update.value, state, memo)
     what = f"assigns {shown_outside(protocol.cells[number].domain, value)} to"
     for each in (update, *step.updates):
         if found := [at for at, (occurs, _) in enumerate(each.errors) if evaluate(occurs, state, memo)]:
             number, place = each._sites[found[0]] if each._sites else (each.cell, each.place)
-            what, value = each.errors[found[0]][1], evaluate(each.value, state, memo)
+            _, what = each.errors[found[0]]
+            value = evaluate(each.value, state, memo)
             break
     assignment = f"{step_text(protocol, step)} {error_text(what, number, protocol.cells)}"
     cell = protocol.cells[update.cell if number == NO_CELL else number]
@@ -109,9 +111,12 @@ def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: M
     instead = "Widen the domain, or make the change only where the value fits, under `if` or `with when(...):`"
     if what == REPLACED:
         instead = "Look it up again after the assignment that replaces it"
-    if isinstance(what, Misuse):
-        message, instead = assignment, what.instead
-    names = () if isinstance(what, Raised) else cell.path.names
+    if isinstance(what, Misuse):  # a text that brings its own advice
+        message = assignment
+        instead = what.instead
+    names = cell.path.names
+    if isinstance(what, Raised):  # a Python exception, which is about no cell
+        names = ()
     return ModelFault(message, assignment=assignment, cell=names, value=value, where=place, instead=instead)
 
 

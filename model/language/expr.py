@@ -48,7 +48,11 @@ class Op(enum.Enum):
     __hash__ = object.__hash__  # an enum's own is written in Python
 
 
-_CONSTANT, _NOT, _AND, _OR = Op.CONSTANT, Op.NOT, Op.AND, Op.OR  # looking a member up takes longer than using it
+# Looking up a member of an enum takes longer than using it.
+_CONSTANT = Op.CONSTANT
+_NOT = Op.NOT
+_AND = Op.AND
+_OR = Op.OR
 
 
 class Expr:
@@ -78,9 +82,11 @@ class Expr:
         """Parts are shared, so that all of an expression written out may be longer than any memory."""
         if self.op in (Op.CONSTANT, Op.READ):
             return f"{self.op.value}({self.value})"
-        inner = [arg._shown(depth - 1) for arg in self.args[:SHOWN_ARGS]] if depth else []
-        left_out = ["…"] if len(inner) < len(self.args) else []
-        return f"{self.op.value}({', '.join([*inner, *left_out])})"
+        shown_count = SHOWN_ARGS if depth else 0
+        inner = [arg._shown(depth - 1) for arg in self.args[:shown_count]]
+        if len(inner) < len(self.args):
+            inner.append("…")
+        return f"{self.op.value}({', '.join(inner)})"
 
 
 _NodeKey: TypeAlias = "tuple[Op, tuple[Expr, ...], int, str, int, int]"
@@ -92,7 +98,8 @@ _nodes: WeakValueDictionary[_NodeKey, Expr] = WeakValueDictionary()
 @_remembered
 def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high: int) -> Expr:
     node = Expr()
-    node.op, node.args, node.value, node.sort, node.low, node.high = key = op, args, value, sort, low, high
+    key = op, args, value, sort, low, high
+    node.op, node.args, node.value, node.sort, node.low, node.high = key
     return _nodes.setdefault(key, node)
 
 
@@ -236,12 +243,14 @@ def choose(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
         return then if condition.value else otherwise
     if condition.op is Op.NOT:
         return choose(condition.args[0], otherwise, then)
-    then, otherwise = _under(condition, then, 1), _under(condition, otherwise, 2)
+    then = _under(condition, then, 1)
+    otherwise = _under(condition, otherwise, 2)
     if then is otherwise:
         return then
     if then.sort == BOOL and (then.is_constant or otherwise.is_constant):
         return _choose_truth(condition, then, otherwise)
-    low, high = min(then.low, otherwise.low), max(then.high, otherwise.high)
+    low = min(then.low, otherwise.low)
+    high = max(then.high, otherwise.high)
     return _node(Op.IF, (condition, then, otherwise), 0, then.sort, low, high)
 
 

@@ -232,8 +232,9 @@ class Protocol:
     @property
     def properties(self) -> tuple[Predicate, ...]:
         """The properties that may be selected: the invariants, freedom from deadlock, and the progress properties."""
-        further = () if NO_DEADLOCK in self.invariant_names else (self._no_deadlock(),)
-        return (*self.invariants, *further, *self.progress)
+        if NO_DEADLOCK in self.invariant_names:
+            return (*self.invariants, *self.progress)
+        return (*self.invariants, self._no_deadlock(), *self.progress)
 
     def _no_deadlock(self) -> Predicate:
         possible = disjunction((*(step.enabled for step in self.steps), *(each.expr for each in self.terminal)))

@@ -54,7 +54,8 @@ def any_of(*conditions: Any) -> Truth:
 @or_symbolic
 def implies(condition: Any, consequence: Any) -> Truth:
     """Whether `consequence` holds wherever `condition` does."""
-    left, right = as_truth(condition), as_truth(consequence)
+    left = as_truth(condition)
+    right = as_truth(consequence)
     expr = ex.disjunction((ex.negate(left.expr), right.expr))
     return Truth(Formula(Shape.IMPLIES, expr, (left.formula, right.formula), place=here()), left.fixed and right.fixed)
 
@@ -105,7 +106,8 @@ def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex
 @or_symbolic
 def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     """The value of the first case whose condition holds, else `otherwise`."""
-    listed, none_before = list(cases), ex.TRUE
+    listed = list(cases)
+    none_before = ex.TRUE
     for case, (condition, _) in enumerate(listed):
         test = as_truth(condition).expr
         note_choice(ex.conjunction((none_before, test)), case)
@@ -194,7 +196,9 @@ def _domain_of(*values: object) -> Scalar:
     if found:
         options = [domain for domain in found if isinstance(domain, Option)]
         maybe_none = none in [value for value in values if not isinstance(value, Scalarlike)]
-        return options[0] if options else Option(found[0]) if maybe_none else found[0]
+        if options:
+            return options[0]
+        return Option(found[0]) if maybe_none else found[0]
     if all(isinstance(value, bool) for value in values):
         return Bool()
     numbers = [value for value in values if value is not none]

@@ -63,7 +63,9 @@ def _either(one: Interval, other: Interval) -> Interval:
 def _branch(expr: Expr, taken: bool, known: Known, depth: int) -> Interval:
     condition, then, otherwise = expr.args
     local = assuming(known, [(condition, taken)])
-    return _EMPTY if local is None else span(then if taken else otherwise, local, depth)
+    if local is None:
+        return _EMPTY
+    return span(then if taken else otherwise, local, depth)
 
 
 def assuming(known: Known, conditions: Iterable[tuple[Expr, bool]]) -> Known | None:

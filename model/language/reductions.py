@@ -216,7 +216,8 @@ class Stager:
 
     def _positions(self, mark: Late, action: str) -> list[int]:
         """Where the function's parameters are among the action's."""
-        function, place = mark.function, mark._place or definition(mark.function)
+        function = mark.function
+        place = mark._place or definition(mark.function)
         if action not in self.actions:
             what = f"@late names {action!r}, which is not an action"
             raise ModelError(what, where=place, instead=nearest(action, self.actions))

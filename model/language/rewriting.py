@@ -34,7 +34,8 @@ class Numbers:
     one of the shell patterns `values`, and as the key of the maps and sets whose names match one of `keys`."""
 
     def __init__(self, values: Iterable[str], keys: Iterable[str]) -> None:
-        self._values, self._keys = tuple(values), tuple(keys)
+        self._values = tuple(values)
+        self._keys = tuple(keys)
         self._paths: set[tuple[Part, ...]] = set()  # further fields, maps and sets
 
     def _also_of(self, domain: Scalar, declared: Iterable[Leaf]) -> Numbers:

@@ -50,7 +50,10 @@ class Scalarlike:
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
         same = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
-        for option, value in ((self, other), (other, self)) if self.expr.sort == INT else ():
+        if self.expr.sort != INT:
+            return _atom(same, self._fixed_with(other))
+        # Equal codes are not enough if one side means none and the other means a number.
+        for option, value in ((self, other), (other, self)):
             if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
                 if option.domain.low < 0:  # then no number looks like none
                     break
@@ -218,7 +221,9 @@ class Number(Scalarlike):
         return number(lift(other, self.domain)) ** self
 
     def _tabulated(self, operator: str, other: object, compute: Callable[[int, int], int]) -> Number:
-        right, low, high = lift(other, self.domain), self.expr.low, self.expr.high
+        right = lift(other, self.domain)
+        low = self.expr.low
+        high = self.expr.high
         if not right.is_constant or right.value < 1:
             what = f"the right side of {operator} must be a positive constant"
             raise ModelError(what, where=here(), instead=_EACH_VALUE)

@@ -23,7 +23,9 @@ from tidegauge.model.language.domains import (
 
 def width(domain: Domain) -> int:
     """How many leaves a value of the domain has."""
-    return 1 if isinstance(domain, Scalar) else domain._width if isinstance(domain, Record) else leaf_count(domain)
+    if isinstance(domain, Scalar):
+        return 1
+    return domain._width if isinstance(domain, Record) else leaf_count(domain)
 
 
 @cache

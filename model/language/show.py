@@ -151,7 +151,8 @@ def _units(protocol: Protocol, state: State, only_declared: bool) -> Iterator[tu
     codes = iter(state)
     for name, domain in protocol.variables.items():
         units = [*_units_of(domain, codes, name, form)]  # which uses up the variable's codes
-        yield from () if only_declared and name in protocol._hidden else units
+        if not (only_declared and name in protocol._hidden):
+            yield from units
 
 
 def _units_of(domain: Domain, codes: Iterator[int], path: str, form: ScalarForm) -> Iterator[tuple[str, str]]:
@@ -204,7 +205,11 @@ def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str
     parts = {"receives": found.received, "reads": found.read, "discards": dropped, "sends": found.sent}
     parts["the network loses"] = evicted
     text = "; ".join(f"{verb} {_letters(letters)}" for verb, letters in parts.items() if letters)
-    return said if not text else f"{said} {text.capitalize()[0]}{text[1:]}." if said.endswith(".") else f"{said} {text}"
+    if not text:
+        return said
+    if said.endswith("."):
+        return f"{said} {text.capitalize()[0]}{text[1:]}."
+    return f"{said} {text}"
 
 
 def _letters(letters: list[Letter]) -> str:
@@ -212,13 +217,18 @@ def _letters(letters: list[Letter]) -> str:
 
 
 def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    action, edited = protocol.action_named[step.action], protocol._edited_step
-    actor, usual, further = (edit := edited and edited(step, before, after)) or ("", after, "")
+    action = protocol.action_named[step.action]
+    edited = protocol._edited_step
+    edit = edited and edited(step, before, after)
+    actor, usual, further = edit or ("", after, "")
     if action.describe is None or usual is None:
         shown = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
-        who, name = "The controller" if actor == "Controller" else actor, call.removesuffix("()")
-        return (f"{who} runs {name}." if who else f"{name} happens.") + further if edit else call
+        if not edit:
+            return call
+        who = "The controller" if actor == "Controller" else actor
+        name = call.removesuffix("()")
+        return (f"{who} runs {name}." if who else f"{name} happens.") + further
     try:
         return _said(protocol, step, before, usual, "describe", telling.text) + further
     except ModelError as slip:
@@ -245,9 +255,11 @@ def _said(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
-    action, edited = protocol.action_named[step.action], protocol._edited_step
+    action = protocol.action_named[step.action]
+    edited = protocol._edited_step
     actor, usual, _ = (edited and edited(step, before, after)) or ("", after, "")
-    remark, named = "", (actor,) if actor else actors(protocol, step, before, after)
+    remark = ""
+    named = (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
             drawn = _said(protocol, step, before, after, "draws", telling.steps_drawn)
@@ -274,7 +286,8 @@ def want_tellable(protocol: Protocol) -> None:
                 names = [*without_keys(action, {each.name: each for each in action.parameters}), *action._messages]
                 telling.want_callable(f"{role} of {action.name}", function, ("before", "after"), names)
                 if step := first_steps.get(action.name):
-                    name, given = f"{role} of {action.name}", _given(protocol, step, state)
+                    name = f"{role} of {action.name}"
+                    given = _given(protocol, step, state)
                     telling.rehearse(partial(telling.answer, name, function, telling.anything, snapshots, given))
 
 

@@ -151,9 +151,14 @@ def protocol(
     if form := UNSTAGED.get():
         claims = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
         return cast("Protocol", form(variables, initial, actions, claims, domains, mechanisms))
-    stage = _new_stage(variables := listable(variables, MOST_LEAVES), domains or {}, mechanisms or {}, _only)
-    actions, invariants, witnesses = [*actions, *network_actions(variables)], list(invariants), list(witnesses)
-    progress, terminal, (terms, lemmas) = list(progress), list(terminal), terms_and_lemmas(list(lemmas))
+    variables = listable(variables, MOST_LEAVES)
+    stage = _new_stage(variables, domains or {}, mechanisms or {}, _only)
+    actions = [*actions, *network_actions(variables)]
+    invariants = list(invariants)
+    witnesses = list(witnesses)
+    progress = list(progress)
+    terminal = list(terminal)
+    terms, lemmas = terms_and_lemmas(list(lemmas))
     _stage_actions(stage, actions)
     result = Protocol(
         name=name,
@@ -339,7 +344,8 @@ def _runs(
 
 
 def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> Any:
-    draft.mechanisms, draft._variables = stage.mechanisms, stage.record
+    draft.mechanisms = stage.mechanisms
+    draft._variables = stage.record
     state = view(stage.record, draft, 0)
     if stage.has_after:
         chosen = [view(stage.record, draft, len(stage.cells))]
@@ -431,7 +437,8 @@ def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessPropert
 
 
 def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim:
-    claim = _said(stage, draft := stage.draft(shows_gaps), function, ())
+    draft = stage.draft(shows_gaps)
+    claim = _said(stage, draft, function, ())
     if not isinstance(claim, Claim):
         raise ModelError(
             f"{function.__name__} returns {_kind(claim)}, not a temporal formula",
@@ -502,7 +509,8 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
         raise ModelError(what, where=definition(function), instead="Use smaller domains, or reach them by an action")
     states: dict[State, None] = {}
     for arguments in every_choice(parameters):
-        is_possible = _runs(stage, draft := stage.blank(), function, parameters, arguments)
+        draft = stage.blank()
+        is_possible = _runs(stage, draft, function, parameters, arguments)
         if draft.reads:
             _check_reads(stage, stage.blank(shows_gaps=True), function, parameters, arguments)
         if is_possible:
