@@ -1,11 +1,12 @@
-"""Conditions on actions: whether one is enabled, and whether the system would take any step by itself.
+"""Lets a model's conditions ask whether an action is enabled, as `ENABLED` does in TLA+, or the system is quiescent.
 
     enabled(acquire)                    some client can acquire the lock
-    enabled(acquire, client=state.next) that one can
+    enabled(acquire, client=state.next) that client can
     quiet()                             nothing that the system does by itself would change anything
 
-An action that the system takes by itself is marked as *fair*, `@action(fair="weak")`: sooner or later it happens, if it
-can. A request may be sent again for ever and change nothing, so such a step keeps no state from being quiet.
+Both are built from actions that have already been staged, which means turned into steps: one guard and list of updates
+for each choice of arguments. An action that the system takes by itself is marked as fair, `@action(fair="weak")`. A
+request may be sent again for ever and change nothing, so such a step does not keep a state from being quiet.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ from tidegauge.model.language.scalars import Truth
 
 @dataclass(slots=True)
 class Staged:
-    """The actions of a protocol that have been staged so far; once they are `complete`, one may ask about all."""
+    """The actions that have been staged so far, and whether they are `complete`. `cells` are the state's scalars."""
 
     cells: tuple[Cell, ...]
     actions: list[Action] = field(default_factory=list)
@@ -43,16 +44,16 @@ class Staged:
 
     @property
     def quiet(self) -> Expr:
-        """That no fair step would change anything."""
+        """The condition that no fair step would change anything."""
         if self._quiet is None:
-            fair = {action.name for action in self.actions if action.fairness is not None}
-            moving = (moves(step, self.cells) for step in self.steps if step.action in fair)
-            self._quiet = ex.negate(ex.disjunction(moving))
+            fair_actions = {action.name for action in self.actions if action.fairness is not None}
+            progress_conditions = (moves(step, self.cells) for step in self.steps if step.action in fair_actions)
+            self._quiet = ex.negate(ex.disjunction(progress_conditions))
         return self._quiet
 
 
 def moves(step: Step, cells: tuple[Cell, ...]) -> Expr:
-    """That a step can be taken, counts as fair there, and leads to another state."""
+    """Return the condition that a step is enabled, that fairness applies to it, and that it changes the state."""
     changes = (ex.negate(ex.equal(cells[update.cell].read(), update.value)) for update in step.updates)
     return ex.conjunction((step.enabled, step.fair_where, ex.disjunction(changes)))
 
@@ -60,50 +61,57 @@ def moves(step: Step, cells: tuple[Cell, ...]) -> Expr:
 @strict
 @or_symbolic
 def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any) -> Truth:
-    """Whether an action, which may be given by its name, can be taken: with these parameters, and any others."""
-    asked = _asked("enabled()")
+    """Return whether an action, or the action of this name, is enabled. Parameters that are left out may have any
+    value.
+    """
+    staged = _asked("enabled()")
     name = action.function.__name__ if isinstance(action, ActionFunction) else action
     if not isinstance(name, str):
         raise ModelError(f"enabled() takes an action, not {name!r}", where=here())
-    found = next((each for each in asked.actions if each.name == name), None)
-    if found is None:
-        _refuse_unknown(name, asked)
-    known = {parameter.name: parameter for parameter in found.parameters}
+    staged_action = next((candidate for candidate in staged.actions if candidate.name == name), None)
+    if staged_action is None:
+        _refuse_unknown(name, staged)
+    declared = {parameter.name: parameter for parameter in staged_action.parameters}
     if unnamed:
-        names = ", ".join((name, *(f"{parameter}=…" for parameter in known)))
+        names = ", ".join((name, *(f"{parameter}=…" for parameter in declared)))
         raise ModelError(
             "enabled() takes the action's parameters by name", where=here(), instead=f"Write enabled({names})"
         )
-    for given in parameters:
-        if given not in known:
-            what = f"{name} has no parameter {given!r}"
-            raise ModelError(what, where=here(), instead=nearest(given, known) if known else "It has no parameters")
-    steps = [step for step in asked.steps if step.action == name]
-    return _about_steps(ex.disjunction(_enabled_with(step, found.parameters, parameters) for step in steps))
+    for keyword in parameters:
+        if keyword not in declared:
+            problem = f"{name} has no parameter {keyword!r}"
+            raise ModelError(
+                problem, where=here(), instead=nearest(keyword, declared) if declared else "It has no parameters"
+            )
+    steps = [step for step in staged.steps if step.action == name]
+    return _about_steps(ex.disjunction(_enabled_with(step, staged_action.parameters, parameters) for step in steps))
 
 
 def _enabled_with(step: Step, declared: tuple[Parameter, ...], given: Mapping[str, Any]) -> Expr:
-    """That a step can be taken, and has the parameters that are given."""
     arguments = zip(declared, step.arguments, strict=True)
-    same = (is_argument(given[each.name], each.domain, code) for each, code in arguments if each.name in given)
-    return ex.conjunction((*same, step.enabled))
+    matches = (
+        is_argument(given[parameter.name], parameter.domain, code)
+        for parameter, code in arguments
+        if parameter.name in given
+    )
+    return ex.conjunction((*matches, step.enabled))
 
 
 @strict
 @or_symbolic
 def quiet() -> Truth:
-    """Whether nothing that the system does by itself would change anything: no action marked as fair."""
-    asked = _asked("quiet()")
-    if not asked.complete:
-        what = "quiet() depends on all actions, so an action cannot call it"
-        raise ModelError(what, where=here(), instead="Test a single action with enabled(other)")
-    if all(action.fairness is None for action in asked.actions):
+    """Return whether no action that is marked as fair could change the state."""
+    staged = _asked("quiet()")
+    if not staged.complete:
+        problem = "quiet() depends on all actions, so an action cannot call it"
+        raise ModelError(problem, where=here(), instead="Test a single action with enabled(other)")
+    if all(action.fairness is None for action in staged.actions):
         raise ModelError(
             "quiet() needs at least one fair action",
             where=here(),
             instead='Write @action(fair="weak") above each action that must eventually be taken if it stays enabled',
         )
-    return _about_steps(asked.quiet)
+    return _about_steps(staged.quiet)
 
 
 def _about_steps(expr: Expr) -> Truth:
@@ -111,6 +119,7 @@ def _about_steps(expr: Expr) -> Truth:
 
 
 def _asked(what: str) -> Staged:
+    """Return the actions that the running function may ask about. `what` names the caller for error messages."""
     draft = draft_of(what)
     staged = draft.staged
     if not isinstance(staged, Staged):
@@ -126,10 +135,12 @@ def _asked(what: str) -> Staged:
     return staged
 
 
-def _refuse_unknown(name: str, asked: Staged) -> NoReturn:
-    if asked.complete:
+def _refuse_unknown(name: str, staged: Staged) -> NoReturn:
+    if staged.complete:
         raise ModelError(
-            f"there is no action {name!r}", where=here(), instead=nearest(name, [each.name for each in asked.actions])
+            f"there is no action {name!r}",
+            where=here(),
+            instead=nearest(name, [action.name for action in staged.actions]),
         )
     raise ModelError(
         f"{name} is not staged yet, so enabled() cannot refer to it",

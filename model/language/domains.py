@@ -1,9 +1,9 @@
-"""Domains: the finite sets that variables, parameters and their parts range over.
+"""Domains: the finite types with which a model declares its variables and the parameters of its actions.
 
-A *scalar* domain is a run of integers `low..high`; its members are written as their codes everywhere below the surface
-(`False, True` = 0, 1; members of an enumeration or a scalarset = 0, 1, …; `none` of an option = one below the lowest
-value). A *composite* domain is a tree of scalars: `leaves` lists them, and a variable of that domain is stored as one
-cell for each leaf.
+A scalar domain encodes its values as the integers `low..high`, called codes, which are all that the checker sees. False
+and true are 0 and 1, named members are 0, 1, …, and the `none` of an option is one below the lowest value. A composite
+domain (a record, map, set or sequence) is a tree whose leaves are scalars. `leaves` lists them, and a state stores one
+integer, called a cell, for each leaf.
 
     >>> Option(Scalarset("Replica", 3)).size
     4
@@ -29,12 +29,13 @@ INT = "int"
 
 
 class Scalar:
-    """A finite run of integers. Subclasses say what the integers mean."""
+    """A finite range of integer codes. Subclasses say what the codes mean."""
 
     __slots__ = ()
 
     low: int
     high: int
+    # These make symbolic constants. The modules that define those import this one, and so set the hooks later.
     _member: ClassVar[Callable[..., Any]]
     _members: ClassVar[Callable[..., Iterator[Any]]]
 
@@ -61,12 +62,12 @@ class Scalar:
 
     @property
     def without_none(self) -> Scalar:
-        """The domain itself; of an option, what it is an option of."""
+        """The inner domain of an option, and otherwise the domain itself."""
         return self
 
     @property
     def _is_crowd(self) -> bool:
-        """Whether its members are individuals of unknown number. Only the symbolic form has such a domain."""
+        """Whether this is a scalarset of unknown size, as the replicas are in a proof for every cluster."""
         return False
 
     @property
@@ -82,11 +83,11 @@ class Scalar:
         return range(self.low, self.high + 1)
 
     def covers(self, low: int, high: int) -> bool:
-        """Whether every integer of `low..high` is a code of this domain (of an empty run, every one is)."""
+        """Return whether every integer of `low..high` is a code of this domain. That is true of an empty range."""
         return low > high or (self.low <= low and high <= self.high)
 
     def show(self, code: int) -> str:
-        """How a reader sees the value."""
+        """Return the value's text in traces and reports."""
         return str(code)
 
     def to_json(self, code: int) -> Json:
@@ -103,7 +104,7 @@ class Scalar:
 
 
 def shown_outside(domain: Scalar, code: int) -> str:
-    """How a reader sees a code that is not in the domain: where members have names, it can only be none."""
+    """Return the text of a code outside the domain. Where members have names, such a code can only be none."""
     return str(code) if domain.sort == INT else "none"
 
 
@@ -163,7 +164,7 @@ class Range(Scalar):
 
 
 class _Named(Scalar):
-    """What enumerations and scalarsets share: members with names, coded 0, 1, …"""
+    """The base of enumerations and scalarsets, whose members have names and the codes 0, 1, …"""
 
     __slots__ = ()
 
@@ -319,15 +320,17 @@ class Set:
 
 @dataclass(frozen=True)
 class Sequence:
-    """At most `capacity` elements. Places beyond the length hold the element's lowest value, so equal sequences are
-    equal states."""
+    """A list of at most `capacity` elements.
+
+    The slots beyond its length hold their lowest value, so that equal sequences are equal states.
+    """
 
     element: Domain
     capacity: int
 
     @cached_property
     def slot(self) -> Domain:
-        """The domain of one place."""
+        """The domain of one slot, which may be unused."""
         return slot_domain(self.element)
 
     def __post_init__(self) -> None:
@@ -352,7 +355,7 @@ class Record:
         object.__setattr__(self, "form", "")
 
     def written(self, form: str) -> Record:
-        """The same domain, its values written as `form` says: `"{id}(e{epoch})"`."""
+        """Return the same domain with a format for its values in traces, such as `"{id}(e{epoch})"`."""
         record = Record(**self.fields)
         object.__setattr__(record, "form", form)
         return record
@@ -366,7 +369,7 @@ class Record:
 
     @cached_property
     def _hash(self) -> int:
-        """Made once: whatever is known of a domain is looked up by it."""
+        """The hash, which is computed once because domains are the keys of many caches."""
         return hash(tuple(self.fields.items()))
 
     def __getstate__(self) -> dict[str, object]:
@@ -375,9 +378,9 @@ class Record:
 
     @cached_property
     def places(self) -> Mapping[str, tuple[Domain, int]]:
-        """The fields by name, each with the number of leaves before it."""
-        before = accumulate(map(leaf_count, self.fields.values()), initial=0)
-        return {name: (domain, start) for (name, domain), start in zip(self.fields.items(), before, strict=False)}
+        """The layout of the record: each field's domain, and the number of leaves before the field."""
+        offsets = accumulate(map(leaf_count, self.fields.values()), initial=0)
+        return {name: (domain, start) for (name, domain), start in zip(self.fields.items(), offsets, strict=False)}
 
 
 Domain: TypeAlias = "Scalar | Map | Set | Sequence | Record"
@@ -387,20 +390,22 @@ _KINDS = "Use Bool(), Range, Enum, Scalarset, Option, Map, Set, Sequence or Reco
 
 def _require_scalar(domain: object, role: str, hint: str) -> None:
     if not isinstance(domain, Scalar):
-        shown = f"a {type(domain).__name__}" if isinstance(domain, Map | Set | Sequence | Record) else repr(domain)
-        raise ModelError(f"{role} cannot be {shown}", instead=f"Use Bool(), Range, Enum or Scalarset. {hint}")
+        description = (
+            f"a {type(domain).__name__}" if isinstance(domain, Map | Set | Sequence | Record) else repr(domain)
+        )
+        raise ModelError(f"{role} cannot be {description}", instead=f"Use Bool(), Range, Enum or Scalarset. {hint}")
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A step into a record."""
+    """The part of a path that selects a field of a record."""
 
     name: str
 
 
 @dataclass(frozen=True, slots=True)
 class Key:
-    """A step into a map, or the membership of one element in a set."""
+    """The part of a path that selects an entry of a map, or the membership of one element in a set."""
 
     domain: Scalar
     code: int
@@ -408,14 +413,14 @@ class Key:
 
 @dataclass(frozen=True, slots=True)
 class Slot:
-    """A step to one place of a sequence."""
+    """The part of a path that selects one slot of a sequence."""
 
     index: int
 
 
 @dataclass(frozen=True, slots=True)
 class Length:
-    """The length of a sequence."""
+    """The part of a path that selects the length of a sequence."""
 
 
 Part: TypeAlias = "Field | Key | Slot | Length"
@@ -440,7 +445,7 @@ class Path:
 
     @property
     def _variable(self) -> str:
-        """`replicas.log.epoch`, for any replica and offset."""
+        """The path without its keys and offsets, such as `replicas.log.epoch`."""
         return ".".join(part.name for part in self.parts if isinstance(part, Field))
 
 
@@ -506,8 +511,10 @@ def leaf_count(domain: Domain) -> int:
 
 
 def slot_domain(element: Domain) -> Domain:
-    """The domain of one place of a sequence: an unused place must not name an individual, or permuting the individuals
-    would change it; so a scalarset becomes an option there."""
+    """Return the domain of one slot of a sequence, in which every scalarset becomes an option.
+
+    An unused slot must hold none and not an individual, or permuting the individuals would change the slot.
+    """
     match element:
         case Scalarset():
             return Option(element)

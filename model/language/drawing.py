@@ -1,7 +1,10 @@
-"""The picture of a state: lanes of cells with lines and badges, independent of colours and pixels.
+"""Describes the picture of one state, independently of colours and pixels.
 
-A protocol says what its states look like with `protocol(..., draws_state=function)`; the function gets a snapshot of
-the state (`tidegauge.model.language.show.snapshot`) and returns lanes, always the same ones in the same order.
+A picture has one row, or lane, for each participant. A broker's lane might show its log as a track of blocks, a line at
+its high watermark, and the badge "leader". The checker's pictures of traces are rendered from these objects.
+
+A protocol supplies them with `protocol(..., draws_state=function)`. The function gets the state as plain Python values
+(`tidegauge.model.language.show.snapshot`), and must always return the same lanes in the same order.
 """
 
 from __future__ import annotations
@@ -16,7 +19,7 @@ class Role(enum.Enum):
     """What a badge says of its lane; pictures give each role a look of its own."""
 
     LEADER = "leader"
-    STALE = "stale"  # claims a part that it no longer has
+    STALE = "stale"  # claims a role that it no longer has
     MEMBER = "member"
     DOWN = "down"
     NOTE = "note"
@@ -32,10 +35,10 @@ class Badge:
 
 @dataclass(frozen=True, slots=True)
 class CellText:
-    """One block of a lane: a name, a note below it that says in words what the colour says, and a mark, if there is
-    something special about the block (`mark` is a sign, `meaning` says it in words).
+    """One block of a lane, such as a record in a log.
 
-    Blocks with the same `colour` (0, 1, …) look the same.
+    Blocks with the same `colour` (0, 1, …) look alike, and the `note` below a block says in words what its colour
+    means. A special block has a symbol as its `mark`, which `meaning` explains.
     """
 
     text: str
@@ -47,7 +50,7 @@ class CellText:
 
 @dataclass(frozen=True, slots=True)
 class Mark:
-    """A line before the block at `offset`: what is to its left is flushed, committed, … `label` is its short name."""
+    """A line before the block at `offset`, such as the high watermark. `label` is the short form of its name."""
 
     offset: int
     name: str
@@ -56,7 +59,7 @@ class Mark:
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """Something to read beside the blocks."""
+    """A named value that is printed beside the blocks."""
 
     name: str
     text: str
@@ -64,7 +67,9 @@ class Fact:
 
 @dataclass(frozen=True, slots=True)
 class Lane:
-    """One participant. Without `cells` (none, not an empty tuple) it has no track and is a line of text."""
+    """The row of one participant. If `cells` is None, and not just empty, the lane has no track and is a line of
+    text.
+    """
 
     name: str
     cells: tuple[CellText, ...] | None = None

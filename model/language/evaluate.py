@@ -1,7 +1,8 @@
-"""The meaning of a protocol: expressions, guards and updates evaluated in plain Python.
+"""The reference interpreter, which defines what a protocol's expressions, guards and updates mean.
 
-Everything else that computes with a protocol (machine code, z3) is compared with this file, and every counterexample
-is replayed by it before anyone sees it.
+A state is a tuple of integers, called cells. A step is an action with fixed arguments: a guard, and a new value for
+some cells. The other back ends (machine code and solvers) are tested against this file, and it replays every
+counterexample before anyone sees it. Here, cell 0 ranges over 0..3 and holds 2:
 
     >>> from tidegauge.model.language.expr import add, constant, read
     >>> evaluate(add(read(0, "int", 0, 3), constant(1)), (2,))
@@ -26,10 +27,10 @@ Memo: TypeAlias = dict[Expr, int]
 def evaluate(expr: Expr, state: State, memo: Memo | None = None) -> int:
     """The value of `expr` in `state`; truth is 0 or 1. Branches that do not matter are not evaluated."""
     memo = {} if memo is None else memo
-    known = memo.get(expr)
-    if known is None:
-        known = memo[expr] = _compute(expr, state, memo)
-    return known
+    value = memo.get(expr)
+    if value is None:
+        value = memo[expr] = _compute(expr, state, memo)
+    return value
 
 
 def _compute(expr: Expr, state: State, memo: Memo) -> int:
@@ -62,15 +63,14 @@ def _compute(expr: Expr, state: State, memo: Memo) -> int:
 
 
 def _chosen(expr: Expr, state: State, memo: Memo) -> int:
-    """The value at the end of a cascade of conditions: a loop, as reading from a long sequence would exhaust Python's
-    stack."""
-    cascade = []
+    """Evaluate nested conditionals in a loop, since a read from a long sequence would exhaust Python's stack."""
+    chain = []
     while expr.op is Op.IF and expr not in memo:
-        cascade.append(expr)
+        chain.append(expr)
         condition, then, otherwise = expr.args
         expr = then if evaluate(condition, state, memo) else otherwise
     value = evaluate(expr, state, memo)
-    memo.update(dict.fromkeys(cascade, value))
+    memo.update(dict.fromkeys(chain, value))
     return value
 
 
@@ -94,30 +94,38 @@ def apply(protocol: Protocol, step: Step, state: State, memo: Memo | None = None
 
 
 def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: Memo) -> ModelFault:
-    """Why an update leaves its domain. An error that the step signals comes first: it may be the cause."""
-    number = update.cell
-    place = update.place
+    """Explain why an update leaves its domain.
+
+    A step also signals other errors, such as a bad index, by a value out of range. `Update.errors` lists their
+    conditions and texts, and `_sites` their cells and lines. Such an error is reported first, since it may be the
+    cause.
+    """
+    cell_number = update.cell
+    location = update.place
     value = evaluate(update.value, state, memo)
-    what = f"assigns {shown_outside(protocol.cells[number].domain, value)} to"
-    for each in (update, *step.updates):
-        if found := [at for at, (occurs, _) in enumerate(each.errors) if evaluate(occurs, state, memo)]:
-            number, place = each._sites[found[0]] if each._sites else (each.cell, each.place)
-            _, what = each.errors[found[0]]
-            value = evaluate(each.value, state, memo)
+    problem = f"assigns {shown_outside(protocol.cells[cell_number].domain, value)} to"
+    for candidate in (update, *step.updates):
+        if occurring := [index for index, (occurs, _) in enumerate(candidate.errors) if evaluate(occurs, state, memo)]:
+            cell_number, location = (
+                candidate._sites[occurring[0]] if candidate._sites else (candidate.cell, candidate.place)
+            )
+            _, problem = candidate.errors[occurring[0]]
+            value = evaluate(candidate.value, state, memo)
             break
-    assignment = f"{step_text(protocol, step)} {error_text(what, number, protocol.cells)}"
-    cell = protocol.cells[update.cell if number == NO_CELL else number]
-    message = assignment if what in (REPLACED, STRAY) else f"{assignment}, which ranges over {cell.domain}"
+    assignment = f"{step_text(protocol, step)} {error_text(problem, cell_number, protocol.cells)}"
+    cell = protocol.cells[update.cell if cell_number == NO_CELL else cell_number]
+    # The cell's range is irrelevant to a write through a stale reference, and to a set with a foreign member.
+    message = assignment if problem in (REPLACED, STRAY) else f"{assignment}, which ranges over {cell.domain}"
     instead = "Widen the domain, or make the change only where the value fits, under `if` or `with when(...):`"
-    if what == REPLACED:
+    if problem == REPLACED:
         instead = "Look it up again after the assignment that replaces it"
-    if isinstance(what, Misuse):  # a text that brings its own advice
+    if isinstance(problem, Misuse):  # a text that brings its own advice
         message = assignment
-        instead = what.instead
-    names = cell.path.names
-    if isinstance(what, Raised):  # a Python exception, which is about no cell
-        names = ()
-    return ModelFault(message, assignment=assignment, cell=names, value=value, where=place, instead=instead)
+        instead = problem.instead
+    path_names = cell.path.names
+    if isinstance(problem, Raised):  # a Python exception, which is about no cell
+        path_names = ()
+    return ModelFault(message, assignment=assignment, cell=path_names, value=value, where=location, instead=instead)
 
 
 def changes(protocol: Protocol, step: Step, state: State) -> bool:
@@ -126,7 +134,9 @@ def changes(protocol: Protocol, step: Step, state: State) -> bool:
 
 
 def awaited(protocol: Protocol, step: Step, state: State) -> bool:
-    """Whether the system would take the step by itself, and change something by it: its action is fair, here too."""
+    """Return whether the step is fairly enabled: fairness applies to it in this state, and it would change the
+    state.
+    """
     is_fair = protocol.action_named[step.action].fairness is not None and evaluate(step.fair_where, state)
     return bool(is_fair) and changes(protocol, step, state)
 
@@ -140,6 +150,6 @@ def successors(protocol: Protocol, state: State) -> Iterator[tuple[Step, State]]
 
 
 def step_text(protocol: Protocol, step: Step) -> str:
-    """`replicate(follower=B, leader=A)`."""
-    arguments = ", ".join(f"{name}={shown}" for name, shown in protocol.arguments(step).items())
+    """Format a step as a call, such as `replicate(follower=B, leader=A)`."""
+    arguments = ", ".join(f"{name}={text}" for name, text in protocol.arguments(step).items())
     return f"{step.action}({arguments})"

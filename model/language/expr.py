@@ -1,9 +1,12 @@
-"""Expressions: a closed set of operations on small integers, typed, hash-consed, and folded by ranges.
+"""The expressions in which a protocol's guards, updates and properties are represented.
 
-An expression is immutable and knows its sort (`bool`, `int`, or the name of an enumeration or scalarset) and the range
-`low..high` of the values it can take. Equal expressions are the same object, so a lowering can cache by identity. The
-constructors below are the only way to make one; each applies the typing rule of its operation and folds what its
-ranges decide:
+Running a model's functions on symbolic values (staging) builds them, and the evaluator, the compiler and the solvers
+read them. They use a closed set of operations on the cells of a state, each of which holds one small integer.
+
+An expression is immutable. It knows its sort (`bool`, `int`, or the name of a domain with named members) and the range
+`low..high` of its values. Equal expressions are the same object (hash-consing), so a back end can cache by identity.
+The constructors below are the only way to make one. Each checks its operands' sorts, and folds what their ranges
+decide:
 
     >>> log_end = read(0, INT, 0, 2)
     >>> add(log_end, constant(1)).high
@@ -31,7 +34,7 @@ _remembered = lru_cache(maxsize=8_192)
 
 
 class Op(enum.Enum):
-    """The operations. A lowering has one case for each and ends in `assert_never`."""
+    """The operations. Every back end has one case for each, and ends in `assert_never`."""
 
     CONSTANT = "constant"  # value
     READ = "read"  # value = the cell's number
@@ -72,21 +75,21 @@ class Expr:
         return self.op is _CONSTANT
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """Equal expressions must stay one object."""
+        """Unpickle through the table of nodes, so that equal expressions stay one object."""
         return _restored, (self.op, self.args, self.value, self.sort, self.low, self.high)
 
     def __repr__(self) -> str:
         return self._shown(SHOWN_DEPTH)
 
     def _shown(self, depth: int) -> str:
-        """Parts are shared, so that all of an expression written out may be longer than any memory."""
+        """Format the top of the expression only. Nodes are shared, so the full text may be exponentially long."""
         if self.op in (Op.CONSTANT, Op.READ):
             return f"{self.op.value}({self.value})"
         shown_count = SHOWN_ARGS if depth else 0
-        inner = [arg._shown(depth - 1) for arg in self.args[:shown_count]]
-        if len(inner) < len(self.args):
-            inner.append("…")
-        return f"{self.op.value}({', '.join(inner)})"
+        operands = [arg._shown(depth - 1) for arg in self.args[:shown_count]]
+        if len(operands) < len(self.args):
+            operands.append("…")
+        return f"{self.op.value}({', '.join(operands)})"
 
 
 _NodeKey: TypeAlias = "tuple[Op, tuple[Expr, ...], int, str, int, int]"
@@ -144,21 +147,24 @@ def disjunction(args: Iterable[Expr]) -> Expr:
 
 
 def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> Expr:
+    """Build a flat AND or OR without duplicates. An operand together with its negation gives the `absorbing`
+    constant.
+    """
     parts: dict[Expr, None] = {}
-    negated = set()
-    for given in args:
-        if given is neutral:
+    negated_parts = set()
+    for operand in args:
+        if operand is neutral:
             continue
-        if given is absorbing:
+        if operand is absorbing:
             return absorbing
-        if given.sort != BOOL:
-            _want(BOOL, given)
-        for arg in given.args if given.op is op else (given,):
+        if operand.sort != BOOL:
+            _want(BOOL, operand)
+        for arg in operand.args if operand.op is op else (operand,):
             if arg.op is _NOT:
                 if arg.args[0] in parts:
                     return absorbing
-                negated.add(arg.args[0])
-            elif arg in negated:
+                negated_parts.add(arg.args[0])
+            elif arg in negated_parts:
                 return absorbing
             parts[arg] = None
     if not parts:
@@ -168,6 +174,7 @@ def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> E
     return _node(op, tuple(parts), 0, BOOL, 0, 1)
 
 
+# Only a tuple of operands can be a cache key. Other iterables are consumed lazily.
 _junction_of_tuple: Any = _remembered(_junction)
 
 
@@ -255,14 +262,15 @@ def choose(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
 
 
 def _under(condition: Expr, branch: Expr, side: int) -> Expr:
-    """A branch that asks for the same condition again already knows the answer."""
+    """If a branch tests the same condition again, return its own branch on that side (1 for then, 2 for else)."""
     return branch.args[side] if branch.op is Op.IF and branch.args[0] is condition else branch
 
 
 def _choose_truth(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
+    """Express a choice between conditions, of which one is constant, with AND or OR."""
     if then.is_constant:
-        rest = (condition, otherwise) if then.value else (negate(condition), otherwise)
-        return disjunction(rest) if then.value else conjunction(rest)
+        operands = (condition, otherwise) if then.value else (negate(condition), otherwise)
+        return disjunction(operands) if then.value else conjunction(operands)
     return disjunction((negate(condition), then)) if otherwise.value else conjunction((condition, then))
 
 
@@ -284,15 +292,20 @@ def _clipped(expr: Expr, low: int, high: int) -> Expr:
 
 
 def forget() -> None:
-    """Free what only the constructors remember. 1, `True` and a member of an `int` enum are one key but are written
-    differently, so a constant that an earlier protocol left behind could change a content hash."""
+    """Clear the constructors' caches, before another protocol is staged.
+
+    1, `True` and a member of an `int` enum are the same key but print differently. So a constant that an earlier
+    protocol left behind could change the next protocol's content hash.
+    """
     for constructor in (_node, constant, negate, equal, less, add, choose, minimum_of, maximum_of, _junction_of_tuple):
         constructor.cache_clear()
 
 
 def walk(roots: Iterable[Expr], *, _known: dict[Expr, Any] | None = None) -> Iterator[Expr]:
-    """Every node below the roots once, arguments before the nodes that use them. It passes over those that are
-    `_known`, a table in which the caller enters each node that it gets."""
+    """Yield every node below the roots once, operands first.
+
+    Nodes in `_known` are skipped. That is a table in which the caller enters each node that it gets.
+    """
     seen = {} if _known is None else _known
     stack: list[tuple[Expr | None, Iterator[Expr]]] = [(None, iter(list(roots)))]
     while stack:
@@ -307,13 +320,13 @@ def walk(roots: Iterable[Expr], *, _known: dict[Expr, Any] | None = None) -> Ite
 
 
 def shifted(roots: Iterable[Expr], by: int) -> dict[Expr, Expr]:
-    """The roots, and what is below them, over cells whose numbers are higher by the given amount."""
-    moved: dict[Expr, Expr] = {}
+    """Map every node below the roots to a copy that reads cell `n + by` in place of cell `n`."""
+    copies: dict[Expr, Expr] = {}
     for node in walk(roots):
-        args = tuple(moved[arg] for arg in node.args)
+        args = tuple(copies[arg] for arg in node.args)
         value = node.value + by if node.op is Op.READ else node.value
-        moved[node] = _node(node.op, args, value, node.sort, node.low, node.high)
-    return moved
+        copies[node] = _node(node.op, args, value, node.sort, node.low, node.high)
+    return copies
 
 
 def cells_read(expr: Expr) -> tuple[int, ...]:

@@ -1,8 +1,9 @@
-"""The structure of a condition, kept so that a false one can be explained.
+"""Keeps the structure of a condition as the user wrote it, so that a report can explain why it is false.
 
-Expressions are folded and shared, so they no longer know that they were written as "for every member of the ISR and
-every offset". A formula keeps that shape beside the expression: quantifiers with the values of their variables, the
-parts of a conjunction, the line each part stands on. It means nothing; only `expr` does.
+Expressions are simplified and shared, so they no longer show that they were written as "for every member of the ISR and
+every offset". The language's operators and quantifiers therefore build a `Formula` beside each expression, with its
+parts, their source lines and the values of quantified variables. A report can then say that an invariant fails for
+replica B at offset 1. Only `expr` decides whether the condition holds.
 """
 
 from __future__ import annotations
@@ -51,7 +52,8 @@ class Formula:
         bindings: tuple[Binding, ...] = (),
         place: SourceLocation | None = None,
     ) -> None:
-        # Every condition makes one, and the generated method takes twice as long.
+        # Every condition makes a formula, and the `__init__` of a frozen dataclass takes twice as long as these
+        # setters.
         _set_shape(self, shape)
         _set_expr(self, expr)
         _set_parts(self, parts)
@@ -62,4 +64,6 @@ class Formula:
         return hash(self.expr)  # the generated method visits every part, and a lemma has thousands
 
 
-_set_shape, _set_expr, _set_parts, _set_bindings, _set_place = (vars(Formula)[f.name].__set__ for f in fields(Formula))
+_set_shape, _set_expr, _set_parts, _set_bindings, _set_place = (
+    vars(Formula)[field.name].__set__ for field in fields(Formula)
+)

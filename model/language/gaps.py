@@ -1,8 +1,11 @@
-"""Reads of a missing value, such as a map at a key that it does not have.
+"""Finds out whether a model depends on a read of a missing value, such as `nodes[leader]` when there is no leader.
 
-There is no value to return, and the author of the read may not have thought of it. So a function with such reads is
-staged a second time, in which each gives a *gap*, an unknown of its own. If what comes out can depend on a gap, the
-protocol is refused; if a condition rules the read out, wherever it stands, nothing was wrong with it.
+A model's function runs once for all states, to build expressions, so such a read cannot simply raise. Instead,
+`staging` runs a function that has such reads a second time, in which each read gives a fresh unknown, called a gap. If
+the result can depend on a gap, the protocol is refused. `(leader != none) & nodes[leader].up` is accepted, in either
+order, because the read matters only where the other operand is true.
+
+The test is by interval analysis. A `Known` maps expressions to the ranges that the surrounding conditions imply.
 """
 
 from __future__ import annotations
@@ -15,55 +18,66 @@ from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.ranges import Known, assuming
 
+# Whether the read with this gap's number is sure to find its value, given these ranges.
 RuledOut: TypeAlias = Callable[[int, Known], bool]
 
 
 def lowest(domain: Scalar) -> Expr:
+    """Return a domain's lowest value, which a missing read gives in the first run."""
     return ex.constant(domain.low, domain.sort)
 
 
 def gap(number: int, domain: Scalar) -> Expr:
-    """Gap number 1, 2, …: a cell that no state has."""
+    """Return gap number 1, 2, …, represented as a read at a negative position, which no state has."""
     return ex.read(-number, domain.sort, domain.low, domain.high)
 
 
 def gap_below(roots: Iterable[Expr], known: Known, is_ruled_out: RuledOut) -> tuple[int, Known] | None:
-    """The number of a gap on which one of the values may depend where the facts hold, and what is known where it does;
-    none if they depend on no gap. `is_ruled_out` says whether facts rule out that a gap is read.
+    """Return the number of a gap on which some root may depend, with the ranges that hold there, or else None.
 
-    Nodes are examined bottom-up, and one that depends on no gap is not visited again: expressions share so much that
+    Nodes are examined bottom-up, and a node that depends on no gap is not visited again. Expressions share so much that
     following every path would take too long.
     """
     roots = list(roots)
-    gaps: dict[Expr, frozenset[int]] = {}
+    gaps_by_node: dict[Expr, frozenset[int]] = {}
     for node in ex.walk(roots):
         is_gap = node.op is Op.READ and node.value < 0
-        below = frozenset((-node.value,)) if is_gap else frozenset().union(*(gaps.get(arg, ()) for arg in node.args))
-        if below:
-            gaps[node] = below
-            gaps[node] = frozenset(one for one in below if _reached(one, node, known, gaps, is_ruled_out) is not None)
+        candidates = (
+            frozenset((-node.value,))
+            if is_gap
+            else frozenset().union(*(gaps_by_node.get(arg, ()) for arg in node.args))
+        )
+        if candidates:
+            gaps_by_node[node] = candidates
+            gaps_by_node[node] = frozenset(
+                candidate
+                for candidate in candidates
+                if _reached(candidate, node, known, gaps_by_node, is_ruled_out) is not None
+            )
     for root in roots:
-        for number in sorted(gaps.get(root, ())):
-            return number, _reached(number, root, known, gaps, is_ruled_out) or known
+        for number in sorted(gaps_by_node.get(root, ())):
+            return number, _reached(number, root, known, gaps_by_node, is_ruled_out) or known
     return None
 
 
 def _reached(
     number: int, root: Expr, known: Known, gaps: Mapping[Expr, frozenset[int]], is_ruled_out: RuledOut
 ) -> Known | None:
-    """What is known where a value depends on this gap; none if it never does."""
-    waiting = [(root, known)]
-    while waiting:
-        node, known = waiting.pop()
+    """Return the ranges under which the root depends on this gap, or None if it never does."""
+    pending = [(root, known)]
+    while pending:
+        node, known = pending.pop()
         if number in gaps.get(node, ()) and not is_ruled_out(number, known):
             if node.op is Op.READ:
                 return known
-            waiting.extend((part, facts) for part, facts in _deciding(node, known, gaps) if facts is not None)
+            pending.extend(
+                (part, part_ranges) for part, part_ranges in _deciding(node, known, gaps) if part_ranges is not None
+            )
     return None
 
 
 def _deciding(node: Expr, known: Known, gaps: Container[Expr]) -> Iterator[tuple[Expr, Known | None]]:
-    """The arguments with gaps, each with what is known where it decides; none where it never does."""
+    """Yield each operand that has gaps, with the ranges under which it affects the node, or None if it never does."""
     for position, part in enumerate(node.args):
         if part not in gaps:
             continue

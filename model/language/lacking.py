@@ -1,4 +1,8 @@
-"""Operations that the language lacks, mainly Python's operators: each raises an error that says what to write."""
+"""Builds helpful errors for operations that the modelling language does not have.
+
+The classes of symbolic values define unsupported operators through `lacks`. For example, `votes / 2` then tells the
+user, at their own line, to write `//`, where Python would only raise a `TypeError` about an internal class.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from tidegauge.model.language._internal.source_location import here
 
 
 def lacks(operator: str, instead: str) -> Callable[..., Any]:
-    """The method of an operator that does not exist."""
+    """Return a method that refuses an operator, and says what to write `instead`."""
 
     def refuse(*_values: object) -> NoReturn:
         raise ModelError(f"the language has no {operator}", where=here(), instead=instead)
@@ -20,30 +24,29 @@ def lacks(operator: str, instead: str) -> Callable[..., Any]:
 
 
 class NoCondition:
-    """A value that is made of conditions but is not one itself. `instead` says what to write where a condition is
-    needed."""
+    """The base of objects that are easily mistaken for a condition, such as an action. `instead` says what to write."""
 
     __slots__ = ()
     instead: ClassVar[str]
 
 
 def no_condition(value: object) -> ModelError:
-    """The error for a value that stands where a condition should."""
+    """Return the error for a value that is used where a condition is needed."""
     if isinstance(value, NoCondition):
         return ModelError(f"{value!r} is not a condition", where=here(), instead=value.instead)
     if callable(value):
-        what = f"{_name_of(value)} is a function, not a condition"
-        return ModelError(what, where=here(), instead=f"Call it: {call_text(value)}")
+        problem = f"{_name_of(value)} is a function, not a condition"
+        return ModelError(problem, where=here(), instead=f"Call it: {call_text(value)}")
     return ModelError(f"{value!r} is not a condition", where=here(), instead="Write a comparison such as x == y")
 
 
 def call_text(function: Callable[..., Any]) -> str:
-    """How a function is called: `is_true_leader(state, replica)`."""
+    """Return an example call of a function, such as `is_true_leader(state, replica)`."""
     try:
-        declared = inspect.signature(_unmarked(function)).parameters.values()
-    except (TypeError, ValueError):  # some of Python's own do not say
+        parameters = inspect.signature(_unmarked(function)).parameters.values()
+    except (TypeError, ValueError):  # some built-in functions have no signature
         return f"{_name_of(function)}(…)"
-    return f"{_name_of(function)}({', '.join(each.name for each in declared)})"
+    return f"{_name_of(function)}({', '.join(parameter.name for parameter in parameters)})"
 
 
 def _name_of(function: Callable[..., Any]) -> str:
@@ -51,9 +54,9 @@ def _name_of(function: Callable[..., Any]) -> str:
 
 
 def _unmarked(function: Callable[..., Any]) -> Callable[..., Any]:
-    """The function itself, under a mark such as `@invariant`."""
-    found: Callable[..., Any] = getattr(function, "function", function)
-    return found
+    """Return the function underneath a decorator such as `@invariant`."""
+    undecorated: Callable[..., Any] = getattr(function, "function", function)
+    return undecorated
 
 
 IN_PARENTHESES = "Put each comparison in parentheses: (x == 1) & (y != 2)"

@@ -1,4 +1,9 @@
-"""The lanes of a state's picture: as the protocol draws them, else one for each individual and shared variable."""
+"""Lays out the picture of a state as rows, called lanes, for the pictures of traces and state graphs.
+
+A protocol may supply its own `draws_state` function. Otherwise the layout follows from the types of its variables. With
+`logs: Map(Node, Sequence(...))`, `leader: Option(Node)` and `epoch: Range(...)`, each node gets a lane with its log as
+a row of blocks, one node's lane has the badge "leader", and `epoch` gets a lane of its own.
+"""
 
 from __future__ import annotations
 
@@ -17,38 +22,40 @@ from tidegauge.model.language.show import drawn_as_declared, show_value, shown_v
 
 
 def drawn(protocol: Protocol, state: State) -> tuple[Lane, ...]:
-    """The lanes of a state's picture, as the protocol declares them; `default_lanes` by default, and together with the
-    error if the protocol's function fails."""
+    """Return the lanes of a state. If the protocol's own function fails, return the default lanes and the error."""
     if protocol.draws_state is None:
         return default_lanes(protocol, state)
     try:
         return drawn_as_declared(protocol, state)
-    except ModelError as slip:
-        failed = Lane("draws_state", facts=(Fact("failed", telling.remark(slip)),))
-        return (*default_lanes(protocol, state), failed)
+    except ModelError as error:
+        error_lane = Lane("draws_state", facts=(Fact("failed", telling.remark(error)),))
+        return (*default_lanes(protocol, state), error_lane)
 
 
 def default_lanes(protocol: Protocol, state: State) -> tuple[Lane, ...]:
-    """A lane for each variable that all share, then one for each individual: with what maps say of it, its first
-    sequence as blocks, and a badge for each variable that names it."""
+    """Return a lane for each variable that belongs to no participant, followed by a lane for each participant."""
     values = shown_values(protocol, state)
-    shared = [name for name, domain in protocol.variables.items() if _whose(protocol, domain) is None]
-    nodes = dict.fromkeys((*protocol.scalarsets, *numbered_nodes(protocol)))
+    shared_names = [name for name, domain in protocol.variables.items() if _whose(protocol, domain) is None]
+    participant_domains = dict.fromkeys((*protocol.scalarsets, *numbered_nodes(protocol)))
     return (
-        *(_shared(name, protocol.variables[name], values[name]) for name in shared),
-        *(_individual(protocol, values, whose, code) for whose in nodes for code in whose.codes()),
+        *(_shared(name, protocol.variables[name], values[name]) for name in shared_names),
+        *(
+            _individual(protocol, values, participants, code)
+            for participants in participant_domains
+            for code in participants.codes()
+        ),
     )
 
 
 def _shared(name: str, domain: Domain, value: Any) -> Lane:
     if not isinstance(domain, Messages):
         return _lane(name, [(name, domain, value)])
-    texts = ((kind, each) for kind in value for each in listing(domain._kinds[kind], value[kind]).parts)
-    return Lane(name, facts=tuple(Fact(*each) for each in texts))
+    texts = ((kind, message) for kind in value for message in listing(domain._kinds[kind], value[kind]).parts)
+    return Lane(name, facts=tuple(Fact(*kind_and_text) for kind_and_text in texts))
 
 
 def _whose(protocol: Protocol, domain: Domain) -> Scalar | None:
-    """The individuals that a variable is about: it says something of each, or names some."""
+    """Return the domain of the participants that a variable is keyed by or names, or None for a shared variable."""
     match domain:
         case Map(key) | Set(key):
             return _whose(protocol, key)
@@ -58,18 +65,19 @@ def _whose(protocol: Protocol, domain: Domain) -> Scalar | None:
             return None
 
 
-def _individual(protocol: Protocol, values: dict[str, Any], whose: Scalar, code: int) -> Lane:
-    member = whose.show(code)
+def _individual(protocol: Protocol, values: dict[str, Any], participants: Scalar, code: int) -> Lane:
+    """Draw one participant, with its entry of each map, and a badge for each variable that names or contains it."""
+    member = participants.show(code)
     parts: list[_Part] = []
     badges: list[Badge] = []
     for name, domain in protocol.variables.items():
-        if _whose(protocol, domain) != whose:
+        if _whose(protocol, domain) != participants:
             continue
         if isinstance(domain, Map):
             parts += _fields(name, domain.value, values[name][member])
         elif member == values[name] or (isinstance(domain, Set) and member in values[name]):
             badges.append(Badge(name))
-    return _lane(node_names(protocol, whose)[code], parts, tuple(badges))
+    return _lane(node_names(protocol, participants)[code], parts, tuple(badges))
 
 
 #: Something to read on a lane: its name, its domain, and its value with scalars as text.
@@ -84,15 +92,16 @@ def _fields(name: str, domain: Domain, value: Any) -> Iterator[_Part]:
 
 
 def _lane(name: str, parts: list[_Part], badges: tuple[Badge, ...] = ()) -> Lane:
-    """The first sequence of short things becomes blocks."""
-    blocks = next((part for part in parts if _is_track(part[1])), None)
+    """Draw the first sequence with short elements as blocks, and all other parts as text."""
+    track = next((part for part in parts if _is_track(part[1])), None)
     facts = (
-        Fact(what, show_value(value, domain)) for what, domain, value in parts if blocks is None or what != blocks[0]
+        Fact(label, show_value(value, domain)) for label, domain, value in parts if track is None or label != track[0]
     )
-    return Lane(name, None if blocks is None else _cells(blocks), badges=badges, facts=tuple(facts))
+    return Lane(name, None if track is None else _cells(track), badges=badges, facts=tuple(facts))
 
 
 def _is_track(domain: Domain) -> bool:
+    """Return whether this is a sequence of scalars, or of records that declare a short format."""
     if not isinstance(domain, Sequence):
         return False
     return isinstance(domain.element, Scalar) or (isinstance(domain.element, Record) and bool(domain.element.form))

@@ -1,4 +1,8 @@
-"""Decorators that mark a protocol's functions as actions, invariants or witnesses."""
+"""The decorators with which a model marks its functions as actions, invariants, lemmas and other properties.
+
+A decorator only validates its options and wraps the function with them, and the function stays callable. Nothing runs
+until the marked functions are passed to `protocol(...)`, which turns them into expressions for the checker.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +36,7 @@ class ActionFunction(NoCondition):
     fairness: Fairness | None = None
     fair_where: Function | None = None
     fair_each: tuple[str, ...] | None = None
+    # The options `fault=` and `by=`. The latter is kept as the record of the actor's variables.
     _is_fault: bool = field(default=False, kw_only=True)
     _by: Record | None = field(default=None, kw_only=True)
 
@@ -43,7 +48,7 @@ class ActionFunction(NoCondition):
 
 
 class Role(enum.Enum):
-    """What a function of the state is for; the values are the marks."""
+    """What a function of the state is for. Each value is the decorator's name, for error messages."""
 
     INVARIANT = "@invariant"
     WITNESS = "@reachable"
@@ -120,62 +125,81 @@ def action(
     fault: bool = False,
     by: type[Struct] | None = None,
 ) -> ActionFunction | Callable[[Function], ActionFunction]:
-    """Mark a function as an action. `describe(before, after, **parameters)` gives the sentence for a step in a trace,
-    `draws`, called with the same arguments, what the step is in a sequence diagram (see `sequence_diagram`).
+    """Mark a function as an action. Raise `ModelError` for invalid options.
 
-    `fair` marks an action that the system takes by itself: for each choice of the parameters, "weak" says that it
-    eventually happens if it stays enabled, "strong" if it is enabled infinitely often. With `fair_where`, a condition
-    that takes the same arguments as the action, fairness applies only where it holds: a broker that is down will be
-    missed, one that runs may be. `fair_each` names the parameters to whose choices fairness applies, if not all: for
-    the others any choice will do, and with [] any step of the action. Raises `ModelError` for any other fairness.
+    `describe(before, after, **parameters)` returns the sentence for a step in a trace. `draws` takes the same
+    arguments, and returns the step's arrows and notes in a sequence diagram (see `sequence_diagram`).
 
-    `fault` marks an action that `Recoverability` must not rely on. In a machine, `by` names the actor: `Broker`
-    for the broker that is its first parameter, or `Controller`."""
+    `fair` marks an action that the system takes by itself. For each choice of the parameters, "weak" says that it
+    eventually happens if it stays enabled, and "strong" if it is enabled infinitely often. `fair_where` is a condition
+    with the action's arguments, and limits fairness to where it holds: a broker that is down will be timed out, while a
+    running broker only may be. `fair_each` names the parameters to whose choices fairness applies, if not all. For the
+    others any choice will do, and with [] any step of the action.
+
+    `fault` marks an action, such as a crash, that the property `Recoverability` must not rely on for a recovery. In a
+    machine (Kafka's model in one editable file), `by` names the actor: `Broker` for the broker that is the first
+    parameter, or `Controller`.
+    """
     if by is not None and not is_struct(by):
         raise ModelError(f"by={by!r} is no Struct", where=here(), instead="Write by=Broker or by=Controller")
-    marks: dict[str, Any] = {"_is_fault": fault, "_by": as_domain(by)}
+    private_options: dict[str, Any] = {"_is_fault": fault, "_by": as_domain(by)}
     if fault not in (False, True) or (fault and fair):
-        what = "a fault cannot be fair" if fair else f"fault={fault!r} is neither True nor False"
-        raise ModelError(what, where=here(), instead='Write either fault=True or fair="weak"')
-    if tells is not None and describe is not None:  # a wrapper, as for other old keywords, would mislead `here`
+        problem = "a fault cannot be fair" if fair else f"fault={fault!r} is neither True nor False"
+        raise ModelError(problem, where=here(), instead='Write either fault=True or fair="weak"')
+    # Other old keywords are translated by a wrapper, but here its frame would hide the user's line from errors.
+    if tells is not None and describe is not None:
         raise ModelError("tells= is the old name of describe=", where=here(), instead="Give only describe=")
     if function is not None:
         if not callable(function):
             raise ModelError(
                 f"@action({function!r}) names no function", where=here(), instead='Write @action(fair="weak")'
             )
-        return ActionFunction(function, **marks)
+        return ActionFunction(function, **private_options)
     fairness = _fairness(fair, fair_where=fair_where, fair_each=fair_each)
 
     def mark(marked: Function) -> ActionFunction:
-        each = None if fair_each is None else _parameters_in(fair_each, marked)
-        return ActionFunction(marked, describe if tells is None else tells, draws, fairness, fair_where, each, **marks)
+        fair_parameters = None if fair_each is None else _parameters_in(fair_each, marked)
+        return ActionFunction(
+            marked,
+            describe if tells is None else tells,
+            draws,
+            fairness,
+            fair_where,
+            fair_parameters,
+            **private_options,
+        )
 
     return mark
 
 
 def _parameters_in(names: object, function: Function) -> tuple[str, ...]:
-    """The names in `fair_each`, which must be those of parameters."""
-    declared = inspect.signature(function).parameters.values()
-    known = [each.name for each in declared if each.kind is not inspect.Parameter.KEYWORD_ONLY][1:]  # bounds and rules
+    parameters = inspect.signature(function).parameters.values()
+    # Skip the state, and the keyword-only parameters, which are bounds and rules and are not chosen by a step.
+    valid_names = [parameter.name for parameter in parameters if parameter.kind is not inspect.Parameter.KEYWORD_ONLY][
+        1:
+    ]
     if isinstance(names, str) or not isinstance(names, Sequence):
         raise ModelError(f"fair_each={names!r} is not a list", where=here(), instead='Write fair_each=["…"]')
     for name in names:
-        if name not in known:
-            what = f"{function.__name__} has no parameter {name!r}"
-            raise ModelError(what, where=here(), instead=nearest(str(name), known) if known else "It has no parameters")
+        if name not in valid_names:
+            problem = f"{function.__name__} has no parameter {name!r}"
+            raise ModelError(
+                problem,
+                where=here(),
+                instead=nearest(str(name), valid_names) if valid_names else "It has no parameters",
+            )
     return tuple(names)
 
 
-def _fairness(fair: object, **further: object) -> Fairness | None:
-    known = [each.value for each in Fairness]
+def _fairness(fair: object, **dependent_options: object) -> Fairness | None:
+    valid_values = [fairness.value for fairness in Fairness]
     if fair is None:
-        for name in (name for name, value in further.items() if value is not None):
-            what = f"{name} applies only to a fair action"
-            raise ModelError(what, where=here(), instead='Write fair="weak" beside it')
+        for name in (name for name, value in dependent_options.items() if value is not None):
+            problem = f"{name} applies only to a fair action"
+            raise ModelError(problem, where=here(), instead='Write fair="weak" beside it')
         return None
-    if fair not in known:
-        instead = nearest(fair, known) if isinstance(fair, str) else 'Write fair="weak" or fair="strong"'
+    if fair not in valid_values:
+        instead = nearest(fair, valid_values) if isinstance(fair, str) else 'Write fair="weak" or fair="strong"'
         raise ModelError(f"unknown fairness: fair={fair!r}", where=here(), instead=instead)
     return Fairness(fair)
 
@@ -209,8 +233,8 @@ def _situation(given: object) -> SituationFunction:
         return given
     function = given.function if isinstance(given, PredicateFunction) else given
     if not inspect.isfunction(function):
-        what = f"exercised_by is given {given!r}"
-        raise ModelError(what, where=here(), instead="Give a function of the state, or a list of them")
+        problem = f"exercised_by is given {given!r}"
+        raise ModelError(problem, where=here(), instead="Give a function of the state, or a list of them")
     return SituationFunction(function)
 
 
@@ -238,7 +262,7 @@ def terminal(function: Function) -> PredicateFunction:
 
 
 def always_reachable(function: Function) -> PredicateFunction:
-    """Mark a function of the state as something that can be had from every reachable state on."""
+    """Mark a condition that must remain reachable from every reachable state (AG EF in CTL)."""
     return PredicateFunction(function, Role.ALWAYS_REACHABLE)
 
 

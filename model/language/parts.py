@@ -1,4 +1,10 @@
-"""The parts of a staged protocol: cells, steps, actions, predicates and permutations. `protocol` re-exports them."""
+"""The data classes that make up a `Protocol`, which is what the checker's searches and proofs read.
+
+`staging` builds them by running a model's functions on symbolic values. The variables are flattened into cells, each
+holding one integer code, so a state is a tuple of integers. An action becomes one step for each choice of its
+arguments. For example, `acquire(client=A)` has the guard `holder == none` and an update that sets the cell `holder` to
+A. A field named `place` is a line in the model's source. The module `protocol` re-exports most of these classes.
+"""
 
 from __future__ import annotations
 
@@ -24,14 +30,13 @@ from tidegauge.model.language.sequence_diagram import StepDrawer
 
 State: TypeAlias = tuple[int, ...]
 
-#: A callback on a step. It takes the state before, the state after, and the parameters by name, all as readers see
-#: them.
+#: Returns the sentence for a step. It takes the states before and after, and the arguments by name, as plain values.
 Describer: TypeAlias = "Callable[..., str]"
 
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """One scalar of the state; its number is its place in the tuple."""
+    """One scalar of the state, such as `replicas[A].epoch`. Its number is its index in the state's tuple."""
 
     number: int
     path: Path
@@ -52,8 +57,10 @@ class Condition:
 
 @dataclass(frozen=True, slots=True)
 class Choice:
-    """The condition of a `where` that an action has evaluated, the line of the call, and what distinguishes it from
-    others on that line: the position of its code, and which of several cases it is."""
+    """A condition on which an action branches, for coverage reports.
+
+    `site` tells it from other branches on the same line, by the bytecode offset and the number of the case.
+    """
 
     expr: Expr
     place: SourceLocation | None
@@ -62,8 +69,11 @@ class Choice:
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """The new value of one cell. `proved` says that ranges show it inside the cell's domain; otherwise every lowering
-    checks it whenever the step is taken."""
+    """The new value of one cell.
+
+    `proved` says that interval analysis shows the value to be in the cell's domain. Otherwise every back end checks
+    that whenever the step is taken.
+    """
 
     cell: int
     value: Expr
@@ -77,9 +87,10 @@ class Update:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """An action with its parameters fixed (`arguments` are codes, in the order of the action's parameters). Where its
-    action is fair only under a condition, `fair_where` is that condition. `choices` are the conditions that its values
-    depend on, for callers that need to know which of them are ever made."""
+    """An action with fixed `arguments`, which are codes in the order of the action's parameters.
+
+    If the action is fair only under a condition, `fair_where` is that condition. `choices` are the step's branches.
+    """
 
     number: int
     action: str
@@ -122,9 +133,13 @@ class Fairness(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """`possible` is false when no choice of the parameters makes sense at these bounds (one replica has no peer); such
-    an action has no steps, and there is no warning that it is never enabled. `fairness` is none for an action that need
-    never happen; otherwise it applies to each choice of the parameters in `fair_each` (none means all parameters)."""
+    """What the steps of one action have in common.
+
+    `possible` is false if no choice of arguments makes sense at these bounds, as when a single replica has no peer.
+    Such an action has no steps, and gets no warning that it is never enabled. `fairness` is None for an action that
+    need never happen. Otherwise it applies to each choice of the parameters in `fair_each`, where None means all of
+    them.
+    """
 
     name: str
     parameters: tuple[Parameter, ...]
@@ -139,17 +154,18 @@ class Action:
     _messages: Mapping[str, Kind] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     _is_fault: bool = field(default=False, repr=False, kw_only=True)
     _by: Record | None = field(default=None, compare=False, repr=False, kw_only=True)  # the variables of its actor
-    _is_copied: bool = field(default=False, compare=False, repr=False, kw_only=True)  # from the small state machine
+    # Whether it was copied from the shipped one-file model of Kafka.
+    _is_copied: bool = field(default=False, compare=False, repr=False, kw_only=True)
 
     @property
     def _is_new(self) -> bool:
-        """Whether the shipped lemmas were written without it in mind."""
+        """Whether a user wrote the action, so that the shipped lemmas were written without it in mind."""
         return not (self._is_copied or (self.place and self.place.is_ours))
 
     def waited_for(self, step: Step) -> tuple[int, ...]:
-        """The arguments that distinguish a step of this action, for fairness, from steps that cannot replace it."""
+        """Return the arguments to which fairness applies. Steps that agree on them share one fairness constraint."""
         pairs = zip(self.parameters, step.arguments, strict=True)
-        return tuple(code for each, code in pairs if self.fair_each is None or each.name in self.fair_each)
+        return tuple(code for parameter, code in pairs if self.fair_each is None or parameter.name in self.fair_each)
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,7 +198,7 @@ class Predicate:
 
 
 class Course(enum.Enum):
-    """How a goal is to be met by runs."""
+    """The temporal operator of a liveness property, which says how runs must meet the goal."""
 
     ALWAYS_REACHABLE = "always reachable"  # from every state some path leads to it, whether or not a run takes it
     LEADS_TO = "leads to"  # after the premise, sooner or later
@@ -192,10 +208,11 @@ class Course(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class LivenessProperty(Predicate):
-    """A progress property: `formula` is the goal. A counterexample ends in a state that does not satisfy it: one from
-    which the goal is unreachable, or one to which a fair run returns infinitely often.
+    """A liveness property, whose `formula` is the goal.
 
-    `undisturbed`: it applies only to runs that from some point on consist of steps that the system takes by itself."""
+    A counterexample ends in a state that misses the goal: either the goal is unreachable from there, or a fair run
+    returns there infinitely often. An `undisturbed` property applies only to runs that eventually take only fair steps.
+    """
 
     course: Course
     premise: Formula | None = None
@@ -215,7 +232,9 @@ class LivenessProperty(Predicate):
 
 @dataclass(frozen=True, slots=True)
 class Permutation:
-    """Members of one scalarset change names: member `i` becomes `image[i]`."""
+    """A renaming of interchangeable individuals (a scalarset), for symmetry reduction. Member `i` becomes
+    `image[i]`.
+    """
 
     scalarset: str
     image: tuple[int, ...]
@@ -223,10 +242,10 @@ class Permutation:
     def code(self, domain: Scalar, code: int) -> int:
         """What a value of `domain` becomes."""
         if isinstance(domain, Subsets):
-            return domain.code_with(self.code(domain.element, each) for each in domain.members_of(code))
-        named = domain.without_none
-        touched = isinstance(named, Scalarset) and named.name == self.scalarset and code >= 0
-        return self.image[code] if touched else code
+            return domain.code_with(self.code(domain.element, member) for member in domain.members_of(code))
+        base_domain = domain.without_none
+        is_renamed = isinstance(base_domain, Scalarset) and base_domain.name == self.scalarset and code >= 0
+        return self.image[code] if is_renamed else code
 
     def path(self, path: Path) -> Path:
         """Where the cell at `path` goes."""

@@ -1,8 +1,11 @@
-"""A protocol: variables, actions unrolled into steps, predicates and initial states. It is the output of staging and
-the input of every lowering.
+"""Defines `Protocol`, the transition system that every search, proof and report reads.
 
-A state is a tuple of integers, one for each cell; `Protocol.cells` says what each one means. An action with its
-parameters fixed is a *step*: a guard and updates, all over the cells of the state before the step.
+`staging.protocol` builds it by running a model's functions on symbolic values, which is called staging them. A state is
+a tuple of integers, one for each cell (a scalar such as `replicas[A].epoch`). A step is an action with fixed arguments.
+It has a guard and updates, which are expressions over the cells of the state before the step. Invariants must hold in
+every reachable state, and each witness in at least one.
+
+The private fields carry extras for proofs and reports, mostly from Kafka's model. They are not in the content hash.
 """
 
 from __future__ import annotations
@@ -87,10 +90,11 @@ NO_DEADLOCK = "NoDeadlock"
 
 @dataclass(frozen=True)
 class Protocol:
-    """The whole definition. Make one with `staging.protocol`; `check()` may be called at any time.
+    """A staged protocol. Make one with `staging.protocol`. `check()` may be called at any time.
 
-    Nothing needs to be possible any more where one of the `terminal` conditions holds. One that `goes_on` stops nowhere
-    else than where no step changes anything."""
+    A state in which a `terminal` condition holds is not a deadlock. If `goes_on` is set, a run may stop only where no
+    step, fair or not, changes the state.
+    """
 
     name: str
     variables: Mapping[str, Domain]
@@ -99,26 +103,27 @@ class Protocol:
     invariants: tuple[Predicate, ...]
     witnesses: tuple[Predicate, ...]
     initial: tuple[State, ...]
-    draws_state: Drawer | None = field(default=None, compare=False)  # looks only: no part of the content hash
+    # Affects only pictures, so it is no part of the content hash.
+    draws_state: Drawer | None = field(default=None, compare=False)
     terminal: tuple[Predicate, ...] = ()
     progress: tuple[LivenessProperty, ...] = ()
     goes_on: bool = False
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
-    #: For an invariant, some of the `lemma_sources` that usually prove it, and sooner than all of them.
+    #: For an invariant, a subset of `lemma_sources` that usually proves it faster than all lemmas would.
     _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
         default_factory=dict, compare=False, repr=False, kw_only=True
     )
-    #: Stages other forms of the lemmas, which induction tries once it has lost one.
+    #: Stages variants of the lemmas, which induction tries once a lemma has failed.
     _readings: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
-    #: A machine's own forms of the terms in shipped lemmas.
+    #: The user's redefinitions of helper functions in the shipped lemmas.
     _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
-    #: The lemmas and the mechanisms as they were given, since a machine's lemmas are staged with further variables.
+    #: The `lemmas` and `mechanisms` arguments of `protocol(...)`, to stage the lemmas again with further variables.
     _as_given: tuple[Sequence[Any], Mapping[str, object]] = field(
         default=((), {}), compare=False, repr=False, kw_only=True
     )
-    #: Stages lemmas that few proofs need, and that would slow the others. The learner starts from them.
+    #: Stages lemmas that few proofs need, and that would slow the others. Lemma inference starts from them.
     _spare_lemmas: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
-    #: The mechanisms of properties that are added later without any.
+    #: The default mechanisms (objects passed to keyword-only parameters) of properties that are added later.
     _context: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Adds an invariant that is staged only if it is selected, and so is no part of the content hash until then.
     _on_request: Mapping[str, Callable[..., Protocol]] = field(
@@ -126,7 +131,7 @@ class Protocol:
     )
     #: Completes "assuming that …", if the steps leave out runs that an operator must rule out.
     _assumes: str = field(default="", compare=False, repr=False, kw_only=True)
-    #: The cells that `initial` assigns, if only their lowest value.
+    #: The cells that the function `initial` assigns, even if it assigns their default value.
     _initialised: frozenset[int] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     #: Stages the declared reductions on first use. Like lemmas, they are no part of the content hash.
     reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
@@ -135,11 +140,12 @@ class Protocol:
     #: For `tidegauge show`: what variables mean, and how to stage each action and property again, by name.
     _meanings: Mapping[str, str] = field(default_factory=dict, compare=False, repr=False)
     _stagers: Mapping[str, Callable[[], object]] = field(default_factory=dict, compare=False, repr=False)
-    #: Stages where each record is, by its name, if the protocol has records.
+    #: For each Kafka record, by name, stages the conditions that say where it is stored.
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
     #: For pictures: lists the messages that are in flight in a state.
     _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: For an edited step of a copy: its actor, a state for the original's sentence, and the differences in words.
+    #: For a step that a user has edited in a copy of a shipped model: its actor, the successor state with which to word
+    #: the shipped sentence, and the differences in words.
     _edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = field(
         default=None, compare=False, repr=False, kw_only=True
     )
@@ -149,11 +155,11 @@ class Protocol:
     _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: Those of them that switch messages on, each with the reason.
+    #: The features in `_replaced` that switch messages on, each with the reason.
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: Warnings about custom lines, for the gate, and for a cache to give again.
+    #: Warnings about the user's lines, kept for the gate (the CI check) and so that a cached result can repeat them.
     _cautions: tuple[Caution, ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: Of the comparisons in custom code.
+    #: The comparisons in the user's code, to report those that the bounds are too small to reach.
     _margins: Mapping[str, Margins] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
 
     @cached_property
@@ -161,13 +167,16 @@ class Protocol:
         """Untrusted helper invariants for proofs. They are staged on first use, so a plain search does not pay for
         them, and they are no part of the content hash. Raises `ModelError` if one is not well formed."""
         lemmas = tuple(stage() for stage in self.lemma_sources)
-        taken = {NO_DEADLOCK, *(each.name for each in (*self.invariants, *self.witnesses, *self.progress))}
-        for each in lemmas:
-            if each.name in taken:
-                what = f"{self.name} already has a lemma, invariant or witness named {each.name!r}"
-                raise ModelError(what, where=each.place, instead="Rename one of them")
-            taken.add(each.name)
-        self._check_reads(each.expr for each in lemmas)
+        used_names = {
+            NO_DEADLOCK,
+            *(predicate.name for predicate in (*self.invariants, *self.witnesses, *self.progress)),
+        }
+        for lemma in lemmas:
+            if lemma.name in used_names:
+                problem = f"{self.name} already has a lemma, invariant or witness named {lemma.name!r}"
+                raise ModelError(problem, where=lemma.place, instead="Rename one of them")
+            used_names.add(lemma.name)
+        self._check_reads(lemma.expr for lemma in lemmas)
         return lemmas
 
     @cached_property
@@ -176,9 +185,11 @@ class Protocol:
 
     @cached_property
     def scalarsets(self) -> tuple[Scalarset, ...]:
-        """Every scalarset that variables or parameters mention, by name."""
-        found = {domain.name: domain for domain in self._scalars() if isinstance(domain, Scalarset)}
-        return tuple(found[name] for name in sorted(found))
+        """Every scalarset (domain of interchangeable individuals) that variables or parameters mention, sorted by
+        name.
+        """
+        by_name = {domain.name: domain for domain in self._scalars() if isinstance(domain, Scalarset)}
+        return tuple(by_name[name] for name in sorted(by_name))
 
     @cached_property
     def named_domains(self) -> tuple[Scalar, ...]:
@@ -196,38 +207,41 @@ class Protocol:
 
     @cached_property
     def awaited(self) -> tuple[tuple[Step, ...], ...]:
-        """The steps that are expected to be taken, those together of which any will do."""
-        found: dict[tuple[object, ...], list[Step]] = {}
+        """The fair steps, grouped by fairness constraint. Taking any step of a group satisfies its constraint."""
+        groups: dict[tuple[object, ...], list[Step]] = {}
         for step in self.steps:
             action = self.action_named[step.action]
             if action.fairness is not None:
-                found.setdefault((step.action, *action.waited_for(step)), []).append(step)
-        return tuple(map(tuple, found.values()))
+                groups.setdefault((step.action, *action.waited_for(step)), []).append(step)
+        return tuple(map(tuple, groups.values()))
 
     def arguments(self, step: Step) -> dict[str, str]:
-        """A step's parameters as readers see them."""
+        """Return a step's arguments as text, by the names of their parameters."""
         action = self.action_named[step.action]
-        shown = {p.name: p.domain.show(code) for p, code in zip(action.parameters, step.arguments, strict=True)}
-        return without_defaults(shown, action._messages)
+        texts = {
+            parameter.name: parameter.domain.show(code)
+            for parameter, code in zip(action.parameters, step.arguments, strict=True)
+        }
+        return without_defaults(texts, action._messages)
 
     def expressions(self) -> Iterator[Expr]:
         """The expressions of the guards, updates and properties."""
         for step in (*self.steps, *self.rewrites):
             yield from step.expressions()
         yield from (predicate.expr for predicate in (*self.invariants, *self.witnesses, *self.progress_conjuncts))
-        yield from (each.premise.expr for each in self.progress_conjuncts if each.premise)
+        yield from (conjunct.premise.expr for conjunct in self.progress_conjuncts if conjunct.premise)
         if self.wants_fairness:
             yield from (step.fair_where for step in self.steps)
 
     @property
     def progress_conjuncts(self) -> tuple[LivenessProperty, ...]:
         """The conjuncts of all liveness properties."""
-        return tuple(each for liveness in self.progress for each in liveness.conjuncts)
+        return tuple(conjunct for liveness in self.progress for conjunct in liveness.conjuncts)
 
     @property
     def wants_fairness(self) -> bool:
         """Whether some property is about fair runs."""
-        return any(each.wants_fairness for each in self.progress)
+        return any(liveness.wants_fairness for liveness in self.progress)
 
     @property
     def properties(self) -> tuple[Predicate, ...]:
@@ -237,10 +251,15 @@ class Protocol:
         return (*self.invariants, self._no_deadlock(), *self.progress)
 
     def _no_deadlock(self) -> Predicate:
-        possible = disjunction((*(step.enabled for step in self.steps), *(each.expr for each in self.terminal)))
-        where = " that is not terminal" if self.terminal else ""
+        can_move_or_stop = disjunction(
+            (*(step.enabled for step in self.steps), *(predicate.expr for predicate in self.terminal))
+        )
+        qualifier = " that is not terminal" if self.terminal else ""
         return Predicate(
-            NO_DEADLOCK, Formula(Shape.STEPS, possible), None, f"In every state{where}, some action is enabled."
+            NO_DEADLOCK,
+            Formula(Shape.STEPS, can_move_or_stop),
+            None,
+            f"In every state{qualifier}, some action is enabled.",
         )
 
     @property
@@ -253,7 +272,7 @@ class Protocol:
 
     @property
     def _unrequested(self) -> tuple[str, ...]:
-        """The invariants that can still be added. Anything else of the same name hides one."""
+        """The names in `_on_request` that can still be added, since no action or property has that name yet."""
         return tuple(name for name in self._on_request if name not in self._stagers)
 
     @cached_property
@@ -261,19 +280,19 @@ class Protocol:
         return {}  # one command asks for the same property a dozen times
 
     def _including(self, names: Iterable[str]) -> Protocol:
-        """With those of the named invariants that are staged on request."""
-        result = self
+        """Return the protocol with those of the named invariants added that are staged only on request."""
+        extended = self
         for name in filter({*names}.__contains__, self._unrequested):
-            result._with[name] = result = result._with.get(name) or self._on_request[name](result)
-        return result
+            extended._with[name] = extended = extended._with.get(name) or self._on_request[name](extended)
+        return extended
 
     def selecting(self, invariants: Sequence[str], witnesses: Sequence[str] | None = None) -> Protocol:
         """The same protocol with only the named properties (and witnesses, unless all are to stay), in that order."""
-        chosen = _named("invariant", self._including(invariants).properties, invariants)
+        selected = _named("invariant", self._including(invariants).properties, invariants)
         return replace(
             self,
-            invariants=tuple(each for each in chosen if not isinstance(each, LivenessProperty)),
-            progress=tuple(each for each in chosen if isinstance(each, LivenessProperty)),
+            invariants=tuple(predicate for predicate in selected if not isinstance(predicate, LivenessProperty)),
+            progress=tuple(predicate for predicate in selected if isinstance(predicate, LivenessProperty)),
             witnesses=self.witnesses if witnesses is None else _named("witness", self.witnesses, witnesses),
         )
 
@@ -293,7 +312,9 @@ class Protocol:
     def permuted_step(self, step: Step, permutation: Permutation) -> Step | None:
         """The same action for the renamed members; none if staging showed that one impossible."""
         parameters = self.action_named[step.action].parameters
-        arguments = tuple(permutation.code(p.domain, a) for p, a in zip(parameters, step.arguments, strict=True))
+        arguments = tuple(
+            permutation.code(parameter.domain, code) for parameter, code in zip(parameters, step.arguments, strict=True)
+        )
         number = self.step_numbers.get((step.action, arguments))
         return None if number is None else self.steps[number]
 
@@ -313,7 +334,10 @@ class Protocol:
     def _check_names(self) -> None:
         for kind, names in (
             ("actions", [action.name for action in self.actions]),
-            ("invariants or witnesses", [p.name for p in (*self.invariants, *self.witnesses, *self.progress)]),
+            (
+                "invariants or witnesses",
+                [predicate.name for predicate in (*self.invariants, *self.witnesses, *self.progress)],
+            ),
         ):
             for name in names:
                 if names.count(name) > 1:
@@ -324,9 +348,9 @@ class Protocol:
             raise ModelError(f"{self.name} has more than {PREDICATE_LIMIT} invariants and witnesses")
 
     def _check_scalarsets(self) -> None:
-        known: dict[str, Scalar] = {}
+        domain_by_sort: dict[str, Scalar] = {}
         for domain in self._scalars():
-            if known.setdefault(domain.sort, domain) != domain and domain.sort not in ("bool", "int"):
+            if domain_by_sort.setdefault(domain.sort, domain) != domain and domain.sort not in ("bool", "int"):
                 raise ModelError(f"two different domains are named {domain.sort!r}", instead="Rename one of them")
 
     def _scalars(self) -> Iterator[Scalar]:
@@ -348,9 +372,9 @@ class Protocol:
             _check_expression(update.value, self.cells[update.cell].domain.sort, step.action, update.place)
 
     def _check_reads(self, roots: Iterator[Expr]) -> None:
-        known = {cell.read() for cell in self.cells}
+        valid_reads = {cell.read() for cell in self.cells}
         for node in walk(roots):
-            if node.op is Op.READ and node not in known:
+            if node.op is Op.READ and node not in valid_reads:
                 raise ModelError(
                     f"{self.name} reads cell {node.value}, of type {node.sort}, which it does not have",
                     instead="Do not reuse a symbolic value in another protocol",
@@ -379,32 +403,33 @@ class Protocol:
         return digest.hexdigest()[:32]
 
     def _description(self) -> Iterator[str]:
-        names = _node_names(self.expressions())
+        """Yield the lines that are hashed. Users have stored these hashes, so even the repeated lines must stay."""
+        node_texts = _node_names(self.expressions())
         yield from (f"domain {type(domain).__name__} {domain}" for domain in self.named_domains)
         yield from (f"action {a.name} {[(p.name, str(p.domain)) for p in a.parameters]}" for a in self.actions)
         yield from (f"cell {cell.path} {_key_sorts(cell)}: {cell.domain} {cell.domain.sort}" for cell in self.cells)
         yield from (f"initial {state}" for state in self.initial)
         for action in self.actions:
             yield f"action {action.name} {[(p.name, str(p.domain)) for p in action.parameters]}"
-        yield from names.values()
-        index = {node: position for position, node in enumerate(names)}
+        yield from node_texts.values()
+        index = {node: position for position, node in enumerate(node_texts)}
         if self.rewrites:
             yield f"rewrites {len(self.rewrites)}"
         for step in (*self.steps, *self.rewrites):
             guard = [index[condition.expr] for condition in step.guard]
             updates = [(update.cell, index[update.value]) for update in step.updates]
             yield f"step {step.action}{step.arguments} {guard} {updates}"
-        yield from (f"invariant {p.name} {index[p.expr]}" for p in self.invariants)
-        for each in self.invariants:
-            if isinstance(each, StepInvariant):  # the relation decides which step a trace ends with
-                yield f"of steps {each.name} {list(_node_names(iter([each.relation.expr])).values())}"
-        yield from (f"witness {p.name} {index[p.expr]}" for p in self.witnesses)
+        yield from (f"invariant {invariant.name} {index[invariant.expr]}" for invariant in self.invariants)
+        for invariant in self.invariants:
+            if isinstance(invariant, StepInvariant):  # the relation decides which step a trace ends with
+                yield f"of steps {invariant.name} {list(_node_names(iter([invariant.relation.expr])).values())}"
+        yield from (f"witness {witness.name} {index[witness.expr]}" for witness in self.witnesses)
         for liveness in self.progress_conjuncts:
             premise = index[liveness.premise.expr] if liveness.premise else None
             yield f"progress {liveness.name} {liveness.course} {premise} {index[liveness.expr]} {liveness.undisturbed}"
             if isinstance(liveness, Recovery):
                 yield from _node_names(liveness.expressions()).values()
-                yield f"benign {[[step.number for step, _ in each.benign] for each in liveness.clauses]}"
+                yield f"benign {[[step.number for step, _ in clause.benign] for clause in liveness.clauses]}"
         if self.wants_fairness:
             yield from (f"fair {action.name} {action.fairness}" for action in self.actions)
             yield from (f"fair each {a.name} {a.fair_each}" for a in self.actions if a.fair_each is not None)
@@ -427,17 +452,17 @@ def _named(kind: str, known: tuple[Predicate, ...], names: Sequence[str]) -> tup
 
 
 def _key_sorts(cell: Cell) -> list[str]:
-    """Whose members the keys of a path are: `[A]` alone does not say."""
+    """Return the type of each key in a cell's path, which the text `[A]` alone does not tell."""
     return [part.domain.sort for part in cell.path.parts if isinstance(part, Key)]
 
 
 def _node_names(roots: Iterator[Expr]) -> dict[Expr, str]:
-    names: dict[Expr, str] = {}
+    texts: dict[Expr, str] = {}
     index: dict[Expr, int] = {}
     for node in walk(roots):
         index[node] = len(index)
-        names[node] = f"{node.op._value_} {[index[arg] for arg in node.args]} {node.value} {node.sort}"
-    return names
+        texts[node] = f"{node.op._value_} {[index[arg] for arg in node.args]} {node.value} {node.sort}"
+    return texts
 
 
 def scalars_of(domain: Domain) -> Iterator[Scalar]:

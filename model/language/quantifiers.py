@@ -1,11 +1,13 @@
-"""Quantifiers and aggregates: conjunction, disjunction, counting, extremes and choice by condition.
+"""The quantifiers, aggregates and conditionals that a model uses in place of `all`, `any`, `min`, `max` and `if`.
 
-`all_of`, `any_of` and `count` take conditions or one iterable of them. Of a generator the first two also learn the
-names and values of its loop variables, so that a violated invariant can say for which replica and offset it fails:
+A model's functions run once, on symbolic values that stand for all states, so these functions build expressions.
+`all_of`, `any_of` and `count` take conditions or one iterable of them. From a generator, the first two also read the
+loop variables, so that a violated invariant can say for which replica and offset it fails:
 
     all_of(agree(leader, follower, offset) for follower in state.replicas for offset in log.offsets)
 
-A generator among several arguments stands for its items, as if written with `*`.
+A generator among several arguments stands for its items, as if written with `*`. `@strict` catches a function that is
+used without being called. `@or_symbolic` switches to another implementation when the bounds are unknown.
 """
 
 from __future__ import annotations
@@ -33,20 +35,23 @@ from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
 
+# Tells `lift`, which converts a value to an expression, to expect an integer. The limits do not matter.
 _NUMBER = Range(0, 0)
 
 
 @strict
 @or_symbolic
 def all_of(*conditions: Any) -> Truth:
-    """Whether every condition holds (true of none). Of temporal formulas, it gives their conjunction."""
+    """Return whether every condition holds, which is true if there are none. Temporal formulas give their
+    conjunction.
+    """
     return _junction(Shape.ALL, conditions)
 
 
 @strict
 @or_symbolic
 def any_of(*conditions: Any) -> Truth:
-    """Whether some condition holds (false of none)."""
+    """Return whether some condition holds, which is false if there are none."""
     return _junction(Shape.ANY, conditions)
 
 
@@ -54,10 +59,13 @@ def any_of(*conditions: Any) -> Truth:
 @or_symbolic
 def implies(condition: Any, consequence: Any) -> Truth:
     """Whether `consequence` holds wherever `condition` does."""
-    left = as_truth(condition)
-    right = as_truth(consequence)
-    expr = ex.disjunction((ex.negate(left.expr), right.expr))
-    return Truth(Formula(Shape.IMPLIES, expr, (left.formula, right.formula), place=here()), left.fixed and right.fixed)
+    premise = as_truth(condition)
+    conclusion = as_truth(consequence)
+    expr = ex.disjunction((ex.negate(premise.expr), conclusion.expr))
+    return Truth(
+        Formula(Shape.IMPLIES, expr, (premise.formula, conclusion.formula), place=here()),
+        premise.fixed and conclusion.fixed,
+    )
 
 
 @strict
@@ -79,23 +87,27 @@ def where(condition: Any, then: Value, otherwise: Value) -> Value:
 
 
 def _either(condition: Any, then: Value, otherwise: Value) -> Value:
+    """Build `where` without recording a branch for coverage. Containers are merged scalar by scalar."""
     test = as_truth(condition).expr
     for value, other in ((then, otherwise), (otherwise, then)):
         if isinstance(value, Composite):
             if isinstance(value._domain, Set) and (stray_members(then) or stray_members(otherwise)):
-                made = combined_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
+                container = combined_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
             else:
                 is_other = ex.negate(test) if value is then else test
                 pairs = zip(load(value), lift_composite(other, value._domain, is_other), strict=True)
-                made = view(value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0)
-            return view(value._domain, Either(made, test, then, otherwise), 0)
+                container = view(
+                    value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0
+                )
+            return view(value._domain, Either(container, test, then, otherwise), 0)
     if isinstance(then, dict) and isinstance(otherwise, dict) and then.keys() == otherwise.keys():
         return {name: _either(condition, then[name], otherwise[name]) for name in then}
     domain = _domain_of(then, otherwise)
-    chosen = ex.choose(test, lift(then, domain), lift(otherwise, domain))
+    choice = ex.choose(test, lift(then, domain), lift(otherwise, domain))
+    # The code for none depends on the variable that gets the result, so a `Choice` keeps both alternatives.
     if isinstance(domain, Option) and domain.sort == INT:
-        return Choice(chosen, domain, (test, then, otherwise))
-    return number(chosen) if isinstance(domain, Range) else wrap(chosen, domain)
+        return Choice(choice, domain, (test, then, otherwise))
+    return number(choice) if isinstance(domain, Range) else wrap(choice, domain)
 
 
 def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex.Expr:
@@ -106,14 +118,14 @@ def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex
 @or_symbolic
 def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     """The value of the first case whose condition holds, else `otherwise`."""
-    listed = list(cases)
-    none_before = ex.TRUE
-    for case, (condition, _) in enumerate(listed):
+    case_list = list(cases)
+    no_earlier_match = ex.TRUE
+    for case, (condition, _) in enumerate(case_list):
         test = as_truth(condition).expr
-        note_choice(ex.conjunction((none_before, test)), case)
-        none_before = ex.conjunction((none_before, ex.negate(test)))
-    result = otherwise if listed else copy_of(otherwise)
-    for condition, value in reversed(listed):
+        note_choice(ex.conjunction((no_earlier_match, test)), case)
+        no_earlier_match = ex.conjunction((no_earlier_match, ex.negate(test)))
+    result = otherwise if case_list else copy_of(otherwise)
+    for condition, value in reversed(case_list):
         result = _either(condition, value, result)
     return result
 
@@ -133,21 +145,25 @@ def maximum(*values: Any) -> Number:
 
 
 def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...]) -> Number:
-    only_one = len(values) == 1 and not isinstance(values[0], Scalarlike | int)
-    items = list(values[0] if only_one else _spread(values))
+    is_one_iterable = len(values) == 1 and not isinstance(values[0], Scalarlike | int)
+    items = list(values[0] if is_one_iterable else _spread(values))
     if not items:
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
-    result = lift(items[0], _NUMBER)
+    best = lift(items[0], _NUMBER)
     for operand, item in enumerate(items[1:]):
-        result = pick(*compared(result, "<>", lift(item, _NUMBER), 0 if only_one else operand))
-    return number(result)
+        best = pick(*compared(best, "<>", lift(item, _NUMBER), 0 if is_one_iterable else operand))
+    return number(best)
 
 
 def _junction(shape: Shape, conditions: tuple[Any, ...]) -> Truth:
     place = here()
     items = list(_items(conditions))
-    if shape is Shape.ALL and items and all(isinstance(each, Claim) for each, _ in items):
-        claims = (replace(each, goal=_bound(each.goal, names)) for claim, names in items for each in claim.conjuncts)
+    if shape is Shape.ALL and items and all(isinstance(part, Claim) for part, _ in items):
+        claims = (
+            replace(part, goal=_bound(part.goal, loop_values))
+            for claim, loop_values in items
+            for part in claim.conjuncts
+        )
         return cast(Truth, reduce(operator.and_, claims))  # a union would burden every caller that has conditions
     truths = [as_truth(condition) for condition, _ in items]
     parts = tuple(_bound(truth.formula, bindings) for truth, (_, bindings) in zip(truths, items, strict=True))
@@ -163,6 +179,7 @@ def _bound(formula: Formula, bindings: tuple[Binding, ...]) -> Formula:
 
 
 def _items(conditions: tuple[Any, ...]) -> Iterator[tuple[Any, tuple[Binding, ...]]]:
+    """Yield each condition with the values of the loop variables for which it was generated, if those are known."""
     if len(conditions) == 1 and isinstance(conditions[0], GeneratorType):
         generator = conditions[0]
         for condition in generator:
@@ -179,26 +196,26 @@ def _spread(values: tuple[Any, ...]) -> Iterator[Any]:
 
 
 def _bindings(generator: GeneratorType[Any, Any, Any]) -> tuple[Binding, ...]:
-    """The loop variables: what the generator sees of the functions around it is not one of them."""
-    found = []
+    """Return the current values of a generator's loop variables, without the variables of enclosing functions."""
+    bindings = []
     for name, value in inspect.getgeneratorlocals(generator).items():
         if name in generator.gi_code.co_freevars:
             continue
         if isinstance(value, int) and not isinstance(value, bool):
-            found.append(Binding(name, str(value)))
+            bindings.append(Binding(name, str(value)))
         elif isinstance(value, Scalarlike) and value.expr.is_constant:
-            found.append(Binding(name, value.domain.show(value.expr.value)))
-    return tuple(found)
+            bindings.append(Binding(name, value.domain.show(value.expr.value)))
+    return tuple(bindings)
 
 
 def _domain_of(*values: object) -> Scalar:
-    found = [value.domain for value in values if isinstance(value, Scalarlike)]
-    if found:
-        options = [domain for domain in found if isinstance(domain, Option)]
-        maybe_none = none in [value for value in values if not isinstance(value, Scalarlike)]
+    domains = [value.domain for value in values if isinstance(value, Scalarlike)]
+    if domains:
+        options = [domain for domain in domains if isinstance(domain, Option)]
+        has_none = none in [value for value in values if not isinstance(value, Scalarlike)]
         if options:
             return options[0]
-        return Option(found[0]) if maybe_none else found[0]
+        return Option(domains[0]) if has_none else domains[0]
     if all(isinstance(value, bool) for value in values):
         return Bool()
     numbers = [value for value in values if value is not none]

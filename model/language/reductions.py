@@ -1,6 +1,13 @@
-"""Reductions that a model declares: claims that part of its state space need not be searched.
+"""Lets a model declare state-space reductions, which spare a search part of the states.
 
-None is trusted. The checker proves each one for the protocol at hand and drops the rest (docs/reference.md#reductions).
+- `@late` is a partial-order reduction. A step is skipped where it could as well have been taken earlier.
+- `@normaliser` is a dead-variable reduction. It resets values that nothing will read again.
+- `@renaming` declares a relabelling that no action can notice, which the proof for `@late` may use.
+- A `Refund` gives back an unused unit of a bound, such as an epoch that the state no longer mentions.
+
+`Stager` stages these functions, which means that it runs them on symbolic values to get expressions, and returns them
+as `Declared`. None is trusted. The checker proves each reduction for the protocol at hand, and drops those that it
+cannot prove (docs/reference.md#reductions).
 """
 
 from __future__ import annotations
@@ -87,7 +94,7 @@ def normaliser(
 def late(*actions: object) -> Callable[[Body], Late]:
     """Mark a condition under which a step of these actions could have been taken earlier in the same run. It takes the
     state and, by name, any parameters that the actions share. Actions may be given by name."""
-    names = [getattr(getattr(each, "function", None), "__name__", each) for each in actions]
+    names = [getattr(getattr(action, "function", None), "__name__", action) for action in actions]
     if not names or not all(isinstance(name, str) for name in names):
         raise ModelError("@late needs the actions that it applies to", where=here(), instead="Write @late(some_action)")
     return lambda function: Late(function, tuple(map(str, names)), _place=here())
@@ -110,7 +117,7 @@ class Rewrite:
 
 @dataclass(frozen=True, slots=True)
 class Budget:
-    """A staged refund. `left` is how much of the bound is unused."""
+    """A staged refund. `passes` are its guarded updates, and `left` is how much of the bound is unused."""
 
     name: str
     bound: str
@@ -131,7 +138,7 @@ class Declared:
     normalisers: tuple[Rewrite, ...] = ()
     renamings: tuple[Rewrite, ...] = ()
     budgets: tuple[Budget, ...] = ()
-    #: The `@late` functions, and what stages further ones: the checker tries them on actions that have none.
+    #: The `@late` functions, and a function that stages more. The checker tries them on actions that have none.
     _late_marks: tuple[Late, ...] = field(default=(), compare=False, repr=False)
     _stage_late: Callable[[Iterable[Late]], Mapping[tuple[str, tuple[int, ...]], ex.Expr]] | None = field(
         default=None, compare=False, repr=False
@@ -145,7 +152,10 @@ class Declared:
 
 @dataclass(frozen=True, slots=True)
 class Stager:
-    """Stages reductions for a protocol's cells and steps, with the functions that staged the protocol."""
+    """Stages the reductions of one protocol, whose state consists of the scalars `cells`.
+
+    `passes` stages a function as an action, and `condition` stages it as a condition with the given arguments.
+    """
 
     cells: Sequence[Cell]
     actions: Mapping[str, Action]
@@ -154,77 +164,98 @@ class Stager:
     condition: Callable[[Body, Sequence[object]], ex.Expr]
 
     def staged(self, marked: Sequence[Reduction], lemmas: Iterable[Callable[[], Predicate]]) -> Declared:
-        """Raises `ModelError` for a declaration that is not well formed."""
-        marked = [self._fitted(each) if isinstance(each, Late) else each for each in marked]
-        if revision := next((each for each in marked if isinstance(each, Revision)), None):
-            return self._revised(revision, [each for each in marked if each is not revision], tuple(lemmas))
-        names = [each.function.__name__ for each in marked]
-        for each, name in zip(marked, names, strict=True):
-            if names.count(name) > 1 and not isinstance(each, Late):
-                what = f"two reductions are named {name!r}"
-                raise ModelError(what, where=definition(each.function), instead="Rename one of them")
+        """Stage the declarations and the lemmas for their proofs. Raise `ModelError` for one that is not well
+        formed.
+        """
+        marked = [self._fitted(reduction) if isinstance(reduction, Late) else reduction for reduction in marked]
+        if revision := next((reduction for reduction in marked if isinstance(reduction, Revision)), None):
+            return self._revised(
+                revision, [reduction for reduction in marked if reduction is not revision], tuple(lemmas)
+            )
+        names = [reduction.function.__name__ for reduction in marked]
+        for reduction, name in zip(marked, names, strict=True):
+            if names.count(name) > 1 and not isinstance(reduction, Late):
+                problem = f"two reductions are named {name!r}"
+                raise ModelError(problem, where=definition(reduction.function), instead="Rename one of them")
         return Declared(
             lemmas=tuple(stage() for stage in lemmas),
-            late=self._late(each for each in marked if isinstance(each, Late)),
-            normalisers=tuple(self._rewrite(m.function, m.late_steps) for m in marked if isinstance(m, Normaliser)),
-            renamings=tuple(self._rewrite(each.function) for each in marked if isinstance(each, Renaming)),
-            budgets=tuple(self._budget(each) for each in marked if isinstance(each, Refund)),
-            _late_marks=tuple(each for each in marked if isinstance(each, Late)),
+            late=self._late(reduction for reduction in marked if isinstance(reduction, Late)),
+            normalisers=tuple(
+                self._rewrite(reduction.function, reduction.late_steps)
+                for reduction in marked
+                if isinstance(reduction, Normaliser)
+            ),
+            renamings=tuple(
+                self._rewrite(reduction.function) for reduction in marked if isinstance(reduction, Renaming)
+            ),
+            budgets=tuple(self._budget(reduction) for reduction in marked if isinstance(reduction, Refund)),
+            _late_marks=tuple(reduction for reduction in marked if isinstance(reduction, Late)),
             _stage_late=self._late,
         )
 
     def _fitted(self, mark: Late) -> Late:
-        """A shipped mark does not apply to an action that custom code has removed, or given other parameters."""
-        kept = []
+        """Drop from a shipped `@late` the actions that a user has removed or given other parameters."""
+        fitting_actions = []
         for name in mark.actions:
             with suppress(ModelError) if mark._place and mark._place.is_ours else nullcontext():
                 self._positions(mark, name)
-                kept.append(name)
-        return replace(mark, actions=tuple(kept))
+                fitting_actions.append(name)
+        return replace(mark, actions=tuple(fitting_actions))
 
     def _revised(
         self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
     ) -> Declared:
-        kept = {each.function.__name__ for each in marked} - set(revision.replaced)
-        added = [each for each in revision.added if isinstance(each, Late) or each.function.__name__ not in kept]
-        revised = self.staged([*added, *(each for each in marked if each.function.__name__ in kept)], lemmas)
-        older = [stage for stage in lemmas if stage().name not in revision.lemmas]
-        offered = tuple(each for each in marked if isinstance(each, Late))  # only these can be pasted elsewhere
-        return replace(revised, _late_marks=offered, _unrevised=partial(self.staged, marked, older))
+        """Stage the reductions with a later change applied. Older checkpoints can still get them without the change."""
+        kept_names = {reduction.function.__name__ for reduction in marked} - set(revision.replaced)
+        added = [
+            reduction
+            for reduction in revision.added
+            if isinstance(reduction, Late) or reduction.function.__name__ not in kept_names
+        ]
+        revised = self.staged(
+            [*added, *(reduction for reduction in marked if reduction.function.__name__ in kept_names)], lemmas
+        )
+        older_lemmas = [stage for stage in lemmas if stage().name not in revision.lemmas]
+        reusable_marks = tuple(
+            reduction for reduction in marked if isinstance(reduction, Late)
+        )  # only these can be pasted elsewhere
+        return replace(revised, _late_marks=reusable_marks, _unrevised=partial(self.staged, marked, older_lemmas))
 
     def _rewrite(self, function: Body, late_steps: LateSteps | None = None) -> Rewrite:
-        return Rewrite(function.__name__, tuple(each for each in self.passes(function) if each.updates), late_steps)
+        return Rewrite(function.__name__, tuple(step for step in self.passes(function) if step.updates), late_steps)
 
     def _budget(self, refund: Refund) -> Budget:
         counter = next(cell.read() for cell in self.cells if str(cell.path) == refund.counter)
-        left = ex.subtract(ex.constant(counter.high), counter) if refund.counts_up else counter
+        units_left = ex.subtract(ex.constant(counter.high), counter) if refund.counts_up else counter
         # Highest value first, so that one sweep frees them all.
         return Budget(
-            refund.function.__name__, refund.bound, self.passes(refund.function)[::-1], left, refund.parameter
+            refund.function.__name__, refund.bound, self.passes(refund.function)[::-1], units_left, refund.parameter
         )
 
     def _late(self, marked: Iterable[Late]) -> dict[tuple[str, tuple[int, ...]], ex.Expr]:
-        found: dict[tuple[str, tuple[int, ...]], ex.Expr] = {}
-        for each in marked:
-            for name in each.actions:
-                positions = self._positions(each, name)
+        conditions: dict[tuple[str, tuple[int, ...]], ex.Expr] = {}
+        for mark in marked:
+            for name in mark.actions:
+                positions = self._positions(mark, name)
                 domains = [parameter.domain for parameter in self.actions[name].parameters]
                 for key in ((name, step.arguments) for step in self.steps if step.action == name):
-                    condition = self.condition(each.function, [domains[at]._member(key[1][at]) for at in positions])
-                    found[key] = ex.disjunction((found.get(key, ex.FALSE), condition))
-        return found
+                    condition = self.condition(
+                        mark.function, [domains[index]._member(key[1][index]) for index in positions]
+                    )
+                    conditions[key] = ex.disjunction((conditions.get(key, ex.FALSE), condition))
+        return conditions
 
     def _positions(self, mark: Late, action: str) -> list[int]:
-        """Where the function's parameters are among the action's."""
+        """Return the position of each of the function's parameters among the action's parameters."""
         function = mark.function
-        place = mark._place or definition(mark.function)
+        location = mark._place or definition(mark.function)
         if action not in self.actions:
-            what = f"@late names {action!r}, which is not an action"
-            raise ModelError(what, where=place, instead=nearest(action, self.actions))
-        known = [parameter.name for parameter in self.actions[action].parameters]
+            problem = f"@late names {action!r}, which is not an action"
+            raise ModelError(problem, where=location, instead=nearest(action, self.actions))
+        action_parameters = [parameter.name for parameter in self.actions[action].parameters]
         declared = inspect.signature(function).parameters.values()
-        wanted = [each.name for each in declared if each.kind is not each.KEYWORD_ONLY][1:]
-        for name in (name for name in wanted if name not in known):
-            instead = f"Write def {function.__name__}({', '.join(['state', *known])})"
-            raise ModelError(f"{action} has no parameter {name!r}", where=place, instead=instead)
-        return [known.index(name) for name in wanted]
+        requested = [parameter.name for parameter in declared if parameter.kind is not parameter.KEYWORD_ONLY][1:]
+        for name in (name for name in requested if name not in action_parameters):
+            instead = f"Write def {function.__name__}({', '.join(['state', *action_parameters])})"
+            raise ModelError(f"{action} has no parameter {name!r}", where=location, instead=instead)
+        return [action_parameters.index(name) for name in requested]

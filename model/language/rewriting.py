@@ -1,4 +1,12 @@
-"""Changes to many cells at once, for normalisers and renamings."""
+"""Changes many parts of a symbolic state at once, for a model's state-space reductions.
+
+`reset` clears values that nothing will read again. `Numbers` renumbers one kind of number throughout the state. For
+example, if no part of the state mentions epoch 1, Kafka's reductions move all higher epochs down by one, so that states
+which differ only in that gap become equal.
+
+Both work on the flattened state, which has an expression for each scalar (a leaf, or cell). A record's leaves are
+stored in its `_source`, from the position `_base` on.
+"""
 
 from __future__ import annotations
 
@@ -23,10 +31,11 @@ def reset(record: Any, *fields: str) -> None:
     for name in fields:
         domain, offset = record._field(name)
         if not isinstance(domain, Scalar):
+            # As with any assignment of a container, existing references to it keep the old value.
             source = record._source._part()
             source._release(source._addresses(record._base + offset), len(leaves_of(domain)))
-        for at, leaf in enumerate(leaves_of(domain), start=record._base + offset):
-            record._source.store(at, lowest(leaf.domain))
+        for index, leaf in enumerate(leaves_of(domain), start=record._base + offset):
+            record._source.store(index, lowest(leaf.domain))
 
 
 class Numbers:
@@ -38,50 +47,52 @@ class Numbers:
         self._keys = tuple(keys)
         self._paths: set[tuple[Part, ...]] = set()  # further fields, maps and sets
 
-    def _also_of(self, domain: Scalar, declared: Iterable[Leaf]) -> Numbers:
-        """These numbers, and also the values and keys that are declared with this very domain."""
-        more = Numbers(self._values, self._keys)
-        for leaf in declared:
+    def _also_of(self, domain: Scalar, leaves: Iterable[Leaf]) -> Numbers:
+        """Return a copy that also covers the values and keys that are declared with this very domain object."""
+        extended = Numbers(self._values, self._keys)
+        for leaf in leaves:
             parts = leaf.path.parts
-            more._paths |= {parts} if leaf.domain.without_none is domain else set()
-            more._paths |= {parts[:at] for at, key in enumerate(parts) if isinstance(key, Key) and key.domain is domain}
-        return more
+            extended._paths |= {parts} if leaf.domain.without_none is domain else set()
+            extended._paths |= {
+                parts[:index] for index, key in enumerate(parts) if isinstance(key, Key) and key.domain is domain
+            }
+        return extended
 
     def occurs(self, state: RecordValue, wanted: Number) -> Truth:
         """Whether a field holds the number, or a map has anything but the lowest values under it."""
         cells = _cells(state)
-        found = []
+        occurrences = []
         for leaf in leaves_of(state._domain):
             value = cells[leaf.path]
             if self._is_value(leaf.path, value):
-                found.append(ex.conjunction((_is_used(leaf.path, cells), ex.equal(value, wanted.expr))))
+                occurrences.append(ex.conjunction((_is_used(leaf.path, cells), ex.equal(value, wanted.expr))))
             for _, key in self._keys_in(leaf.path):
                 is_set = ex.negate(ex.equal(value, lowest(leaf.domain)))
-                found.append(ex.conjunction((ex.equal(ex.constant(key.code), wanted.expr), is_set)))
-        return Truth(Formula(Shape.ATOM, ex.disjunction(found)))
+                occurrences.append(ex.conjunction((ex.equal(ex.constant(key.code), wanted.expr), is_set)))
+        return Truth(Formula(Shape.ATOM, ex.disjunction(occurrences)))
 
     def renumber(self, state: RecordValue, new: Callable[[Number], Number]) -> None:
         """Replace each number by its `new` one. If two keys get the same number, the entry of the higher one stays."""
         cells = _cells(state)
-        moved = {}
+        new_cells = {}
         for path, value in cells.items():
             if self._is_value(path, value):
                 value = ex.choose(_is_used(path, cells), new(number(value)).expr, value)
             parts = list(path.parts)
-            for at, key in self._keys_in(path):
-                parts[at] = Key(key.domain, new(number(ex.constant(key.code))).expr.value)
-            moved[Path(tuple(parts))] = value
-        for at, leaf in enumerate(leaves_of(state._domain), start=state._base):
-            if (value := moved.get(leaf.path, lowest(leaf.domain))) is not cells[leaf.path]:
-                state._source.store(at, value)
+            for index, key in self._keys_in(path):
+                parts[index] = Key(key.domain, new(number(ex.constant(key.code))).expr.value)
+            new_cells[Path(tuple(parts))] = value
+        for index, leaf in enumerate(leaves_of(state._domain), start=state._base):
+            if (value := new_cells.get(leaf.path, lowest(leaf.domain))) is not cells[leaf.path]:
+                state._source.store(index, value)
 
     def _is_value(self, path: Path, value: ex.Expr) -> bool:
         return value.sort == INT and not isinstance(path.parts[-1], Length) and self._has(path.parts, self._values)
 
     def _keys_in(self, path: Path) -> Iterator[tuple[int, Key]]:
-        for at, part in enumerate(path.parts):
-            if isinstance(part, Key) and part.domain.sort == INT and self._has(path.parts[:at], self._keys):
-                yield at, part
+        for index, part in enumerate(path.parts):
+            if isinstance(part, Key) and part.domain.sort == INT and self._has(path.parts[:index], self._keys):
+                yield index, part
 
     def _has(self, parts: tuple[Part, ...], patterns: Sequence[str]) -> bool:
         name = next(part.name for part in reversed(parts) if isinstance(part, Field))
@@ -93,9 +104,9 @@ def _cells(state: RecordValue) -> dict[Path, ex.Expr]:
 
 
 def _is_used(path: Path, cells: Mapping[Path, ex.Expr]) -> ex.Expr:
-    """False for the unused slots of sequences."""
+    """Return the condition that a path does not lie beyond the length of any sequence that it passes through."""
     return ex.conjunction(
-        ex.less(ex.constant(part.index), cells[Path((*path.parts[:at], Length()))])
-        for at, part in enumerate(path.parts)
+        ex.less(ex.constant(part.index), cells[Path((*path.parts[:index], Length()))])
+        for index, part in enumerate(path.parts)
         if isinstance(part, Slot)
     )

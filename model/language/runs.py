@@ -1,16 +1,15 @@
-"""Properties of whole runs, as opposed to single states: liveness and reachability.
-
-    @always_reachable                                       from every state on, some path leads to where
-    def everybody_is_idle(state):                           everybody is idle
-        return state.holder == none
+"""The temporal operators with which a model states liveness properties, which are about whole runs.
 
     @progress
-    def whoever_asks_is_served(state):                      once A has asked, it is served some day
+    def whoever_asks_is_served(state):
         return leads_to(state.asked.has("A"), state.holder == "A")
 
-A run continues as long as the system does something by itself, and is fair to every action that is marked so. It may
-end where the system is quiescent. Properties that are `undisturbed` say what happens once failures stop: they apply to
-runs that after some point take only steps that the system takes by itself.
+In TLA+, `leads_to` is `~>`, `always_eventually` is `[]<>` and `eventually_always` is `<>[]`. Each returns a `Claim`,
+which `protocol(...)` turns into a property. `@always_reachable` needs no operator, since its function returns a
+condition to which some path must lead from every state.
+
+A run is fair to every action that is marked as fair, and may end where no such action changes anything. A property that
+is `undisturbed` says what happens once failures stop: it applies only to runs that eventually take only fair steps.
 """
 
 from __future__ import annotations
@@ -28,7 +27,7 @@ from tidegauge.model.language.scalars import as_truth
 
 @dataclass(frozen=True, slots=True)
 class Claim(NoCondition):
-    """What a function marked with `@progress` returns: that a `goal` is met, perhaps after a `premise`."""
+    """A temporal formula. `course` is its operator, and `further` has the formulas that were joined to it with `&`."""
 
     course: Course
     goal: Formula
@@ -48,8 +47,8 @@ class Claim(NoCondition):
 
     def __and__(self, other: object) -> Claim:
         if not isinstance(other, Claim):
-            what = "a temporal formula cannot be combined with a state condition"
-            raise ModelError(what, where=here(), instead="Make the condition an @invariant of its own")
+            problem = "a temporal formula cannot be combined with a state condition"
+            raise ModelError(problem, where=here(), instead="Make the condition an @invariant of its own")
         return replace(self, further=(*self.further, *other.conjuncts))
 
     __rand__ = __and__

@@ -1,8 +1,12 @@
-"""Symbolic scalars: what a protocol's functions compute with while they are staged.
+"""The symbolic conditions, numbers and named members that a model's functions compute with.
 
-`Truth`, `Number` and `Member` wrap an expression and give it Python's operators. They stand for *every* value at once,
-so Python cannot branch on them: `if`, `and`, `or`, `not` and `in` on a symbolic value are errors that say what to write
-instead (`where`, `&`, `|`, `~`, `has`).
+A function is staged: it runs once, on values that stand for every state. `Truth`, `Number` and `Member` wrap an
+expression and overload Python's operators, so `state.n + 1 < 3` builds a larger expression. Python cannot branch on
+such a value, so `if`, `and`, `or` and `not` raise errors that say what to write instead (`where`, `&`, `|`, `~`).
+
+`lift` converts a value to an expression, and `wrap` converts back. An option stores none as the number just below its
+range, so in `Option(Range(1, 3))` none looks like 0. A `Clash` describes the states in which a conversion would confuse
+the two. `compared` only records a comparison, for the report on bounds that are too small.
 """
 
 from __future__ import annotations
@@ -40,7 +44,7 @@ LARGEST_TABLE: Final = 1_024
 
 
 class Scalarlike:
-    """What the three kinds share. `domain` is what is known of the value's origin."""
+    """The base of `Truth`, `Number` and `Member`. `domain` is the type that the value was read from or computed in."""
 
     __slots__ = ("domain", "expr")
 
@@ -49,20 +53,26 @@ class Scalarlike:
         self.domain = domain
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
-        same = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
+        is_equal = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
         if self.expr.sort != INT:
-            return _atom(same, self._fixed_with(other))
+            return _atom(is_equal, self._fixed_with(other))
         # Equal codes are not enough if one side means none and the other means a number.
         for option, value in ((self, other), (other, self)):
             if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
                 if option.domain.low < 0:  # then no number looks like none
                     break
-                ours, theirs = (any_occurs(clashes_of(each, option.domain)) for each in (option, value))
-                if ours is ex.FALSE and looks_like_none(value, option.domain):
-                    theirs = ex.equal(option.expr, lift(none, option.domain))
-                same = same if ours is theirs else ex.conjunction((same, ex.equal(theirs, ours)))
+                option_clashes, value_clashes = (
+                    any_occurs(clashes_of(side, option.domain)) for side in (option, value)
+                )
+                if option_clashes is ex.FALSE and looks_like_none(value, option.domain):
+                    value_clashes = ex.equal(option.expr, lift(none, option.domain))
+                is_equal = (
+                    is_equal
+                    if option_clashes is value_clashes
+                    else ex.conjunction((is_equal, ex.equal(value_clashes, option_clashes)))
+                )
                 break
-        return _atom(same, self._fixed_with(other))
+        return _atom(is_equal, self._fixed_with(other))
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
         return ~(self == other)
@@ -106,14 +116,14 @@ _AS_NUMBER: Final = "Write where(condition, 1, 0)"
 
 
 def _if_concrete(compute: Callable[[Any, Any], Any], name: str, instead: str) -> Callable[..., Any]:
-    """An operator of Python's bool, for conditions whose value is known during staging."""
+    """Return an operator of Python's bool that works on constant conditions, and refuses any other."""
 
     def apply(*operands: object) -> Any:
         try:
-            plain = [int(each) if isinstance(each, Truth) else each for each in operands]
+            integers = [int(operand) if isinstance(operand, Truth) else operand for operand in operands]
         except ModelError:
             return lacks(name, instead)()
-        return compute(*plain)
+        return compute(*integers)
 
     return apply
 
@@ -132,10 +142,10 @@ class Truth(Scalarlike):
     __add__ = __radd__ = _if_concrete(operator.add, "+ of conditions", "Write count(a, b) for how many hold")
     __mul__ = __rmul__ = _if_concrete(operator.mul, "* of conditions", _AS_NUMBER)
     __sub__ = _if_concrete(operator.sub, "- of conditions", _AS_NUMBER)
-    __rsub__ = _if_concrete(lambda ours, theirs: theirs - ours, "- of conditions", _AS_NUMBER)
+    __rsub__ = _if_concrete(lambda condition, other: other - condition, "- of conditions", _AS_NUMBER)
     __lt__, __le__, __gt__, __ge__ = (
-        _if_concrete(each, "order of conditions", "Write implies(a, b)")
-        for each in (operator.lt, operator.le, operator.gt, operator.ge)
+        _if_concrete(comparison, "order of conditions", "Write implies(a, b)")
+        for comparison in (operator.lt, operator.le, operator.gt, operator.ge)
     )
 
     def __index__(self) -> int:
@@ -221,27 +231,32 @@ class Number(Scalarlike):
         return number(lift(other, self.domain)) ** self
 
     def _tabulated(self, operator: str, other: object, compute: Callable[[int, int], int]) -> Number:
+        """Build `//`, `%` or `**`, which expressions lack, as a binary search in a table of all results."""
         right = lift(other, self.domain)
         low = self.expr.low
         high = self.expr.high
         if not right.is_constant or right.value < 1:
-            what = f"the right side of {operator} must be a positive constant"
-            raise ModelError(what, where=here(), instead=_EACH_VALUE)
+            problem = f"the right side of {operator} must be a positive constant"
+            raise ModelError(problem, where=here(), instead=_EACH_VALUE)
         too_large = operator == "**" and max(-low, high).bit_length() * right.value > 60
         if high - low >= LARGEST_TABLE or too_large:
-            what = f"{operator} is limited to {LARGEST_TABLE:,} values and 60 bits, and this number is in {low}..{high}"
-            raise ModelError(what, where=here(), instead="Use a smaller range")
+            problem = (
+                f"{operator} is limited to {LARGEST_TABLE:,} values and 60 bits, and this number is in {low}..{high}"
+            )
+            raise ModelError(problem, where=here(), instead="Use a smaller range")
 
         if operator != "**":
             compared(self.expr, "//", right)
 
-        def table(first: int, last: int) -> Expr:
+        def build_table(first: int, last: int) -> Expr:
             if first == last:
                 return ex.constant(compute(first, right.value))
             middle = (first + last + 1) // 2
-            return ex.choose(ex.less(self.expr, ex.constant(middle)), table(first, middle - 1), table(middle, last))
+            return ex.choose(
+                ex.less(self.expr, ex.constant(middle)), build_table(first, middle - 1), build_table(middle, last)
+            )
 
-        return number(table(low, high))
+        return number(build_table(low, high))
 
     def __lt__(self, other: object) -> Truth:
         return _atom(ex.less(*compared(self.expr, "<", lift(other, self.domain))), self._fixed_with(other))
@@ -272,8 +287,10 @@ class Number(Scalarlike):
 
 
 class Choice(Number):
-    """One of two numbers, or none. What none is stored as depends on the range that the choice is compared with, or
-    assigned to."""
+    """The result of `where` on numbers that may be none. `cases` has the condition and the two alternatives.
+
+    They are kept because the code for none depends on the range that the choice is compared with or assigned to.
+    """
 
     __slots__ = ("cases",)
 
@@ -282,11 +299,9 @@ class Choice(Number):
         self.cases = cases
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]
-        """The other side knows its range."""
-        left, right = (
-            (other, self) if isinstance(other, Scalarlike) and not isinstance(other, Choice) else (self, other)
-        )
-        return Scalarlike.__eq__(left, right)
+        """Compare in the other side's domain, which determines the code for none."""
+        lhs, rhs = (other, self) if isinstance(other, Scalarlike) and not isinstance(other, Choice) else (self, other)
+        return Scalarlike.__eq__(lhs, rhs)
 
     __hash__ = Number.__hash__
 
@@ -306,8 +321,9 @@ class Member(Scalarlike):
 
     @property
     def position(self) -> int:
-        """Where a parameter stands among the members. A protocol that uses it treats members differently, and the
-        prover will find that out."""
+        """The index of a constant member. Using it treats members differently, which the proof of symmetry will
+        notice.
+        """
         if not self.expr.is_constant:
             raise ModelError("only a parameter or a quantified member has a position", where=here())
         return self.expr.value
@@ -361,7 +377,7 @@ def member(domain: Scalar, code: int) -> Truth | Number | Member:
     return wrap(ex.constant(code, domain.sort), domain)
 
 
-Scalar._member = member  # domains are defined before symbolic values, and list theirs through this
+Scalar._member = member  # `domains` cannot import this module, so it makes its members through this hook.
 
 
 def lift(value: object, domain: Scalar) -> Expr:
@@ -390,19 +406,21 @@ def lift(value: object, domain: Scalar) -> Expr:
 
 
 def looks_like_none(value: object, domain: Scalar) -> bool:
-    """Whether a value that is not none may be stored as none is: 0 in an option of 1..3. (Below 0, which no count
-    reaches, the two are the same on purpose.)"""
+    """Return whether a value that is not none may have the code of none, as 0 does in an option of 1..3.
+
+    Below 0, which no count reaches, the number and none are the same on purpose.
+    """
     if not isinstance(domain, Option) or domain.sort != INT or domain.none < 0 or isinstance(value, Nothing):
         return False
     return not (isinstance(value, Scalarlike) and isinstance(value.domain, Option))
 
 
 def clashes_of(value: object, domain: Scalar) -> list[Clash]:
-    """Where `lift(value, domain)` confuses none with a number."""
+    """List the cases in which `lift(value, domain)` confuses none with a number."""
     if isinstance(value, Choice) and isinstance(domain, Option) and domain.low >= 0:
         test, then, otherwise = value.cases
         branches = ((test, then), (ex.negate(test), otherwise))
-        return [clash.under(taken) for taken, branch in branches for clash in clashes_of(branch, domain)]
+        return [clash.under(is_taken) for is_taken, branch in branches for clash in clashes_of(branch, domain)]
     if looks_like_none(value, domain):
         return [Clash(lift(value, domain), domain.low, f"assigns {domain.low} to")]
     if isinstance(value, Number) and looks_like_none(0, value.domain) and not isinstance(domain, Option):
@@ -412,7 +430,9 @@ def clashes_of(value: object, domain: Scalar) -> list[Clash]:
 
 
 def lift_key(value: object, domain: Scalar) -> Expr:
-    """As `lift`, for a key or a member: what only looks like a value of the domain is moved outside it."""
+    """Convert a map's key or a set's member. A value whose code clashes is moved out of range, and so matches
+    nothing.
+    """
     key = lift(value, domain)
     if type(value) is Member:  # the usual key, which has no clashes
         return key
@@ -421,7 +441,7 @@ def lift_key(value: object, domain: Scalar) -> Expr:
 
 
 def want_same_none(one: Scalar, other: Scalar) -> None:
-    """None is stored as the number below the lowest, which another option may need for a value."""
+    """Refuse to mix two options that store none as different numbers."""
     if isinstance(one, Option) and isinstance(other, Option) and one.none != other.none:
         raise ModelError(
             f"{one} cannot be compared with, or assigned to, {other}",
@@ -440,11 +460,11 @@ def _none_of(domain: Scalar) -> Expr:
 
 
 def _code_named(name: str, domain: Scalar) -> int:
-    named = domain.without_none
-    assert isinstance(named, Enum | Scalarset)
+    base_domain = domain.without_none
+    assert isinstance(base_domain, Enum | Scalarset)
     as_json: Json = name
     try:
-        return named.code_of(as_json)
+        return base_domain.code_of(as_json)
     except ValueError:
-        why = f"{named.name} has no member {name!r}"
-        raise ModelError(why, where=here(), instead=nearest(name, named.members)) from None
+        problem = f"{base_domain.name} has no member {name!r}"
+        raise ModelError(problem, where=here(), instead=nearest(name, base_domain.members)) from None

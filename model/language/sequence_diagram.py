@@ -1,13 +1,13 @@
-"""What a step looks like in a sequence diagram: messages between participants, and notes over them.
+"""The arrows and notes with which a model describes a step in the sequence diagram of a trace.
 
-An action says so with `@action(draws=...)`: a function of the state before, the state after and the parameters, as
-`describe` is, which gives what to draw from top to bottom. By default a step is a note with its sentence.
+An action supplies them with `@action(draws=...)`. The function takes the states before and after the step and the
+action's arguments, and returns what to draw from top to bottom. By default a step is a note with its description.
 
     def draws(before, after, follower, leader):
         return Message(follower, leader, "fetch"), Message(leader, follower, "one record", is_answer=True)
 
-Participants are identified by name. An individual has its usual name, `A`; in a protocol with several scalarsets by the
-set's name too, `Client A`. Any other name is a singleton participant: the controller, a disk.
+Participants are identified by name. A member of a scalarset (interchangeable individuals, such as replicas) is `A`, or
+`Client A` if the protocol has several scalarsets. Any other name is a participant of its own, such as the controller.
 """
 
 from __future__ import annotations
@@ -39,5 +39,5 @@ class Note:
 
 Drawn: TypeAlias = Message | Note
 
-#: Given the state before, the state after, and the parameters by name, all as readers see them.
+#: The type of `draws`. It gets the states before and after, and the arguments by name, as plain Python values.
 StepDrawer: TypeAlias = Callable[..., Iterable[Drawn]]

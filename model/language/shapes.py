@@ -1,4 +1,8 @@
-"""The shape of a domain's values: how many leaves they have, which, and what to call them."""
+"""Answers questions about how a domain (the type of a variable) is flattened into scalars, called leaves.
+
+For example, `Sequence(Bool(), 2)` has three leaves: its length and two slots. Symbolic containers need this layout
+whenever they are read, assigned or compared, so most answers are cached.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,7 @@ def leaves_of(domain: Domain) -> tuple[Leaf, ...]:
 
 @cache
 def shape_of(domain: Domain) -> tuple[tuple[Path, str], ...]:
-    """Where the leaves are and of what sort: values of equal shapes can be compared and assigned."""
+    """Return the path and type of each leaf. Values of equal shapes can be compared and assigned."""
     return tuple((leaf.path, leaf.domain.sort) for leaf in leaves_of(domain))
 
 
@@ -60,18 +64,23 @@ def describe(domain: Domain) -> str:
 
 @cache
 def slots_of(domain: Domain) -> tuple[tuple[int, int, Scalar] | None, ...]:
-    """For each leaf inside a sequence: the leaf with the length of the innermost one, the index in it, and the domain
-    that the leaf has while that index is in use."""
-    numbers = {leaf.path: number for number, leaf in enumerate(leaves_of(domain))}
-    found = []
+    """Locate each leaf in the innermost sequence that contains it, or give None for a leaf outside any slot.
+
+    An entry has the number of the leaf with that sequence's length, the slot's index, and the leaf's declared domain.
+    """
+    leaf_numbers = {leaf.path: number for number, leaf in enumerate(leaves_of(domain))}
+    positions = []
     for leaf, declared in zip(leaves_of(domain), _declared(domain), strict=True):
         parts = leaf.path.parts
-        slots = [(Path(parts[:at]) + Length(), part.index) for at, part in enumerate(parts) if isinstance(part, Slot)]
-        found.append((numbers[slots[-1][0]], slots[-1][1], declared) if slots else None)
-    return tuple(found)
+        slots = [
+            (Path(parts[:depth]) + Length(), part.index) for depth, part in enumerate(parts) if isinstance(part, Slot)
+        ]
+        positions.append((leaf_numbers[slots[-1][0]], slots[-1][1], declared) if slots else None)
+    return tuple(positions)
 
 
 def _declared(domain: Domain) -> list[Scalar]:
+    """List each leaf's domain as the model declares it, without the none that is added for unused slots."""
     match domain:
         case Sequence(element, capacity):
             return [length_domain(domain), *_declared(element) * capacity]

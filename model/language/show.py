@@ -1,4 +1,11 @@
-"""Text and JSON forms: states, steps, differences, expressions."""
+"""Converts states, steps and expressions to text and JSON, for reports, trace files and diagrams.
+
+Inside the checker, a state is a flat tuple of integer codes. The functions here decode it by the types (domains) of the
+protocol's variables, so that the codes 1, 0, 1 of a set become `{A, C}` or `["A", "C"]`.
+
+A model may word and draw its own steps, with `describe` and `draws` callbacks. They are called through `telling`, which
+catches their errors, so that a faulty callback costs only the wording and never the trace.
+"""
 
 from __future__ import annotations
 
@@ -72,10 +79,13 @@ Snapshot: TypeAlias = SimpleNamespace
 
 
 def snapshot(protocol: Protocol, state: State) -> Snapshot:
-    """A state for the functions that describe steps: attributes for fields, dictionaries for maps, lists for sequences
-    and sets; integers, None, or the shown name for scalars."""
-    made: Snapshot = _as_namespace(tree_of(Record(**protocol.variables), iter(state), plain_value))
-    return made
+    """Return a state as plain Python values, for a model's callbacks.
+
+    Records have attributes, maps are dicts, and sequences and sets are lists. Scalars are numbers, bools, None or
+    names.
+    """
+    namespace: Snapshot = _as_namespace(tree_of(Record(**protocol.variables), iter(state), plain_value))
+    return namespace
 
 
 def _as_namespace(tree: Any) -> Any:
@@ -96,7 +106,7 @@ def _codes(domain: Domain, data: object, name: str) -> Iterator[int]:
             for kind in kinds.values():
                 path = f"{name}.{kind.name}"
                 items = _list(data[kind.name], path, leaf_count(kind.table) * kind.most)
-                yield from kind.packed([tuple(_codes(kind.record, each, path)) for each in items], path)
+                yield from kind.packed([tuple(_codes(kind.record, message, path)) for message in items], path)
         case Record(fields=fields):
             yield from _object_codes(dict(fields), data, name)
         case Map(key, value):
@@ -139,20 +149,25 @@ def _code(domain: Scalar, data: Any, name: str) -> int:
 
 
 def differences(protocol: Protocol, before: State, after: State) -> tuple[Change, ...]:
-    """What changed, in the order of declaration: whole sequences and sets, single scalars."""
-    units = zip(_units(protocol, before, True), _units(protocol, after, True), strict=True)
-    return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in units if old != new)
+    """List what changed, in the order of declaration. Sequences and sets are compared whole, and other values by
+    scalar.
+    """
+    row_pairs = zip(_units(protocol, before, True), _units(protocol, after, True), strict=True)
+    return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in row_pairs if old != new)
 
 
 def _units(protocol: Protocol, state: State, only_declared: bool) -> Iterator[tuple[str, str]]:
-    def form(scalar: Scalar, code: int) -> str:
+    """Yield a path and a text for each scalar, set, sequence and kind of message in a state."""
+
+    def format_scalar(scalar: Scalar, code: int) -> str:
         return protocol._shown_as.get((scalar, scalar.show(code)), scalar.show(code))
 
     codes = iter(state)
     for name, domain in protocol.variables.items():
-        units = [*_units_of(domain, codes, name, form)]  # which uses up the variable's codes
+        # Decode even a hidden variable, to consume its codes.
+        rows = [*_units_of(domain, codes, name, format_scalar)]
         if not (only_declared and name in protocol._hidden):
-            yield from units
+            yield from rows
 
 
 def _units_of(domain: Domain, codes: Iterator[int], path: str, form: ScalarForm) -> Iterator[tuple[str, str]]:
@@ -191,89 +206,106 @@ def drawn_as_declared(protocol: Protocol, state: State) -> tuple[Lane, ...]:
 
 
 def sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    """What a step does, in the protocol's own words; its name and parameters by default, and together with the error if
-    the protocol's function fails. The messages that it receives and sends follow."""
-    said = _own_sentence(protocol, step, before, after)
+    """Describe a step in the protocol's own words, followed by the messages that it receives and sends.
+
+    Without a `describe` callback, or if that fails, the description is the action's name and arguments.
+    """
+    description = _own_sentence(protocol, step, before, after)
     if not networks(protocol.variables):
-        return said
-    found = traffic(protocol, step, before, after)
-    if found.fault:
-        return f"The network {found.fault}s {_letters(found.received)}."
-    dropped = list((Counter(found.removed) - Counter([*found.received, *found.read])).elements())
-    evicted = [each for each in dropped if each.kind.per_pair and any(e.region == each.region for e in found.sent)]
-    dropped = [each for each in dropped if each not in evicted]
-    parts = {"receives": found.received, "reads": found.read, "discards": dropped, "sends": found.sent}
+        return description
+    messages = traffic(protocol, step, before, after)
+    if messages.fault:
+        return f"The network {messages.fault}s {_letters(messages.received)}."
+    dropped = list((Counter(messages.removed) - Counter([*messages.received, *messages.read])).elements())
+    # A send to a full list of one sender and receiver (`per_pair`) pushes the oldest message out.
+    evicted = [
+        message
+        for message in dropped
+        if message.kind.per_pair and any(sent.region == message.region for sent in messages.sent)
+    ]
+    dropped = [message for message in dropped if message not in evicted]
+    parts = {"receives": messages.received, "reads": messages.read, "discards": dropped, "sends": messages.sent}
     parts["the network loses"] = evicted
-    text = "; ".join(f"{verb} {_letters(letters)}" for verb, letters in parts.items() if letters)
+    text = "; ".join(f"{verb} {_letters(group)}" for verb, group in parts.items() if group)
     if not text:
-        return said
-    if said.endswith("."):
-        return f"{said} {text.capitalize()[0]}{text[1:]}."
-    return f"{said} {text}"
+        return description
+    if description.endswith("."):
+        return f"{description} {text.capitalize()[0]}{text[1:]}."
+    return f"{description} {text}"
 
 
-def _letters(letters: list[Letter]) -> str:
-    return ", ".join(message_text(each.kind, shown_message(each.kind, each.codes)) for each in letters)
+def _letters(messages: list[Letter]) -> str:
+    return ", ".join(message_text(message.kind, shown_message(message.kind, message.codes)) for message in messages)
 
 
 def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
+    """Describe a step without its messages.
+
+    If a user has edited a shipped action, the shipped sentence may no longer be true. It is then worded for the state
+    that `_edited_step` supplies, if any, and followed by what the edit does differently.
+    """
     action = protocol.action_named[step.action]
-    edited = protocol._edited_step
-    edit = edited and edited(step, before, after)
-    actor, usual, further = edit or ("", after, "")
-    if action.describe is None or usual is None:
-        shown = without_keys(action, protocol.arguments(step))
-        call = f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
+    explain_edit = protocol._edited_step
+    edit = explain_edit and explain_edit(step, before, after)
+    actor, original_after, edit_remarks = edit or ("", after, "")
+    if action.describe is None or original_after is None:
+        arguments = without_keys(action, protocol.arguments(step))
+        call = f"{step.action}({', '.join(f'{name}={text}' for name, text in arguments.items())})"
         if not edit:
             return call
-        who = "The controller" if actor == "Controller" else actor
+        subject = "The controller" if actor == "Controller" else actor
         name = call.removesuffix("()")
-        return (f"{who} runs {name}." if who else f"{name} happens.") + further
+        return (f"{subject} runs {name}." if subject else f"{name} happens.") + edit_remarks
     try:
-        return _said(protocol, step, before, usual, "describe", telling.text) + further
-    except ModelError as slip:
-        return f"{step_text(protocol, step)} ({telling.remark(slip)}){further}"
+        return _said(protocol, step, before, original_after, "describe", telling.text) + edit_remarks
+    except ModelError as error:
+        return f"{step_text(protocol, step)} ({telling.remark(error)}){edit_remarks}"
 
 
 def _given(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
-    """The arguments of `describe` and `draws`."""
-    given = without_keys(protocol.action_named[step.action], arguments_of(protocol, step))
-    for name, each in parameters(protocol, step, before).items():
-        given[name] = _as_namespace(tree_of(each.kind.record, iter(each.codes), plain_value))
-    return given
+    """Return a step's arguments as plain values, with each message whole in place of its key fields."""
+    arguments = without_keys(protocol.action_named[step.action], arguments_of(protocol, step))
+    for name, message in parameters(protocol, step, before).items():
+        arguments[name] = _as_namespace(tree_of(message.kind.record, iter(message.codes), plain_value))
+    return arguments
 
 
 def _said(
     protocol: Protocol, step: Step, before: State, after: State, role: str, form: Callable[[Any], Answer]
 ) -> Answer:
-    """What the action's function of that role, `describe` or `draws`, says of a step."""
+    """Call the action's `describe` or `draws`, as `role` says, and validate its result."""
     action = protocol.action_named[step.action]
-    given = _given(protocol, step, before)
+    arguments = _given(protocol, step, before)
     snapshots = (snapshot(protocol, before), snapshot(protocol, after))
-    return telling.answer(f"{role} of {action.name}", getattr(action, role), form, snapshots, given)
+    return telling.answer(f"{role} of {action.name}", getattr(action, role), form, snapshots, arguments)
 
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
-    """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
+    """Return a step's arrows and notes in a sequence diagram. The default is its sentence, over its participants."""
     action = protocol.action_named[step.action]
-    edited = protocol._edited_step
-    actor, usual, _ = (edited and edited(step, before, after)) or ("", after, "")
+    explain_edit = protocol._edited_step
+    actor, original_after, _ = (explain_edit and explain_edit(step, before, after)) or ("", after, "")
     remark = ""
-    named = (actor,) if actor else actors(protocol, step, before, after)
+    participants = (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
-            drawn = _said(protocol, step, before, after, "draws", telling.steps_drawn)
-            if usual == after or action.describe is None:
-                return drawn
-            named = next((each.over for each in drawn if isinstance(each, Note) and not actor), named)
-        except ModelError as slip:
-            remark = f" ({telling.remark(slip)})" if usual == after else ""
-    return (Note(named, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
+            elements = _said(protocol, step, before, after, "draws", telling.steps_drawn)
+            if original_after == after or action.describe is None:
+                return elements
+            # An edit has changed the step's effect, so the shipped drawing gives way to a note.
+            participants = next(
+                (element.over for element in elements if isinstance(element, Note) and not actor), participants
+            )
+        except ModelError as error:
+            remark = f" ({telling.remark(error)})" if original_after == after else ""
+    return (Note(participants, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
 
 
 def want_tellable(protocol: Protocol) -> None:
-    """Raise `ModelError`, with the line, for a function that would fail to describe or draw every state: parameters
-    that it does not take, fields and variables that do not exist."""
+    """Try the model's callbacks on an initial state, and raise `ModelError` for one that would fail in every state.
+
+    That is a callback with the wrong parameters, or one that names a variable or field that does not exist.
+    """
     state = protocol.initial[0]
     if protocol.draws_state is not None:
         telling.want_callable("draws_state", protocol.draws_state, ("state",))
@@ -283,12 +315,15 @@ def want_tellable(protocol: Protocol) -> None:
     for action in protocol.actions:
         for role, function in (("describe", action.describe), ("draws", action.draws)):
             if function is not None:
-                names = [*without_keys(action, {each.name: each for each in action.parameters}), *action._messages]
+                names = [
+                    *without_keys(action, {parameter.name: parameter for parameter in action.parameters}),
+                    *action._messages,
+                ]
                 telling.want_callable(f"{role} of {action.name}", function, ("before", "after"), names)
                 if step := first_steps.get(action.name):
                     name = f"{role} of {action.name}"
-                    given = _given(protocol, step, state)
-                    telling.rehearse(partial(telling.answer, name, function, telling.anything, snapshots, given))
+                    arguments = _given(protocol, step, state)
+                    telling.rehearse(partial(telling.answer, name, function, telling.anything, snapshots, arguments))
 
 
 _INFIX = {
@@ -303,8 +338,10 @@ _INFIX = {
 
 
 def show_expr(protocol: Protocol, expr: Expr, most: int | None = None) -> str:
-    """An expression over the protocol's cells, for messages and documentation; of a longer one `most` characters. What
-    stands in it several times is written several times, so the whole text can be far longer than the expression."""
+    """Format an expression, cut off after `most` characters.
+
+    A shared node is written out at each use, so the full text can be far larger than the expression.
+    """
     if most is None:
         return "".join(_pieces(protocol, expr))
     text = ""
@@ -332,9 +369,9 @@ def _pieces(protocol: Protocol, expr: Expr) -> Iterator[str]:
             assert_never(expr.op)
 
 
-def _joined(protocol: Protocol, head: str, parts: tuple[Expr, ...], between: str) -> Iterator[str]:
+def _joined(protocol: Protocol, opening: str, parts: tuple[Expr, ...], separator: str) -> Iterator[str]:
     for number, part in enumerate(parts):
-        yield between if number else head
+        yield separator if number else opening
         yield from _pieces(protocol, part)
     yield ")"
 
@@ -342,7 +379,7 @@ def _joined(protocol: Protocol, head: str, parts: tuple[Expr, ...], between: str
 def _show_constant(protocol: Protocol, expr: Expr) -> str:
     if expr.sort == "bool":
         return "true" if expr.value else "false"
-    named = [domain for domain in protocol.named_domains if domain.sort == expr.sort]
-    if not named:
+    domains = [domain for domain in protocol.named_domains if domain.sort == expr.sort]
+    if not domains:
         return str(expr.value)
-    return named[0].show(expr.value) if expr.value >= 0 else "none"
+    return domains[0].show(expr.value) if expr.value >= 0 else "none"

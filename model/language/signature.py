@@ -1,7 +1,10 @@
-"""The parameters that a protocol's function declares in its signature.
+"""Reads the signature of a model's function, so that `staging` knows which arguments to call it with.
 
-The first parameter is the state. Positional ones after it are chosen, each from the domain that its annotation names;
-keyword-only ones are mechanisms, asked for by name.
+    def elect(state, replica: Replica, *, min_insync): ...
+
+The first parameter is the state. Each further positional parameter takes every value of the finite domain that its
+annotation names, and these values are stored as integer codes. A keyword-only parameter asks for a mechanism: a Python
+object, such as a setting or a rule, that was given to `protocol(mechanisms={...})` under that name.
 """
 
 from __future__ import annotations
@@ -25,27 +28,29 @@ def every_choice(parameters: tuple[Parameter, ...]) -> Iterator[tuple[int, ...]]
 
 
 def as_given(parameters: tuple[Parameter, ...], arguments: tuple[int, ...]) -> list[object]:
-    """Parameters as a function is given them."""
-    return [p.domain._member(code) for p, code in zip(parameters, arguments, strict=True)]
+    """Convert the codes of arguments to the symbolic constants that the function is called with."""
+    return [parameter.domain._member(code) for parameter, code in zip(parameters, arguments, strict=True)]
 
 
 def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Parameter, ...]:
-    """The positional parameters after the state, with the domains that their annotations name: one of `domains`, or one
-    that the function can see. A message gives one for each key field. Raises `ModelError` for any other."""
+    """Return the positional parameters after the state. A message gives one parameter for each of its key fields.
+
+    Raise `ModelError` unless each annotation names one of `domains`, or a domain that the function can see.
+    """
     return flat_parameters(function, declared_by(function, domains, {}))
 
 
 def compares_states(function: Function) -> bool:
-    """Whether it is written `(before, after)`, as an invariant of a step is."""
+    """Return whether the function is written `(before, after)`, as an invariant of a step is."""
     return _further(function) == ["after"]
 
 
 def want_no_parameters(function: Function) -> None:
-    """A property takes the state, and keyword-only mechanisms."""
+    """Raise `ModelError` if a property needs any positional argument other than the state."""
     if compares_states(function):
-        what = f"{function.__name__} takes two states, which only an @invariant can"
-        raise ModelError(what, where=definition(function), instead=f"Write def {function.__name__}(state)")
-    if name := next((each for each in _further(function) if each != "after"), ""):
+        problem = f"{function.__name__} takes two states, which only an @invariant can"
+        raise ModelError(problem, where=definition(function), instead=f"Write def {function.__name__}(state)")
+    if name := next((parameter for parameter in _further(function) if parameter != "after"), ""):
         raise ModelError(
             f"{function.__name__} has the parameter {name!r}, but a property takes only the state",
             where=definition(function),
@@ -56,26 +61,32 @@ def want_no_parameters(function: Function) -> None:
 
 def _further(function: Function) -> list[str]:
     """The positional parameters after the state that have no default."""
-    declared = list(inspect.signature(function).parameters.values())[1:]
-    return [each.name for each in declared if each.kind is each.POSITIONAL_OR_KEYWORD and each.default is each.empty]
+    parameters = list(inspect.signature(function).parameters.values())[1:]
+    return [
+        parameter.name
+        for parameter in parameters
+        if parameter.kind is parameter.POSITIONAL_OR_KEYWORD and parameter.default is parameter.empty
+    ]
 
 
 def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict[str, object]:
-    """Those that its keyword-only parameters ask for. Raises `ModelError` if one without a default is missing."""
-    outer, inner = (getattr(each, "__kwdefaults__", None) or {} for each in (function, inspect.unwrap(function)))
-    defaults = inner | outer
-    wanted = [name for name in _asked_by_name(function) if name in mechanisms or name not in defaults]
-    for name in wanted:
+    """Return the mechanisms that the function asks for. Raise `ModelError` if one without a default is missing."""
+    wrapper_defaults, wrapped_defaults = (
+        getattr(layer, "__kwdefaults__", None) or {} for layer in (function, inspect.unwrap(function))
+    )
+    defaults = wrapped_defaults | wrapper_defaults
+    needed_names = [name for name in _asked_by_name(function) if name in mechanisms or name not in defaults]
+    for name in needed_names:
         if name not in mechanisms:
             raise ModelError(
                 f"{function.__name__} asks for the mechanism {name!r}, which the protocol does not have",
                 where=definition(function),
                 instead=nearest(name, filter(str.isidentifier, mechanisms)),
             )
-    return {name: mechanisms[name] for name in wanted}
+    return {name: mechanisms[name] for name in needed_names}
 
 
-@lru_cache(maxsize=1_000)  # functions may hold on to a lot, and a session may see many
+@lru_cache(maxsize=1_000)  # bounded, since a function may keep large objects alive
 def _asked_by_name(function: Function) -> tuple[str, ...]:
-    declared = inspect.signature(function).parameters.values()
-    return tuple(p.name for p in declared if p.kind is inspect.Parameter.KEYWORD_ONLY)
+    parameters = inspect.signature(function).parameters.values()
+    return tuple(parameter.name for parameter in parameters if parameter.kind is inspect.Parameter.KEYWORD_ONLY)

@@ -1,9 +1,12 @@
-"""From plain Python functions to a `Protocol`.
+"""Builds a `Protocol` from a model's Python functions, by running them on symbolic values. This is called staging.
 
-Each action is run once for every choice of its parameters, on a *draft* of the state whose cells hold expressions.
-`require` adds to the guard; assignments replace the draft's expressions, so a later read sees them (sequential updates,
-as in Murphi). Parameters are named after domains in their annotations; keyword-only parameters are *mechanisms*: plain
-objects given to `protocol(...)` by name, the same for every state.
+The state is flattened into scalars, called cells or leaves. Each action runs once for every choice of its parameters,
+on a `Draft` that holds an expression for each cell. `require` adds to the guard. An assignment replaces a cell's
+expression, so a later read sees it (sequential updates, as in Murphi). Thus `require(state.n < 3); state.n += 1` gives
+a step with the guard `n < 3` and the update `n := n + 1`. Properties run in the same way, but may only read.
+
+Keyword-only parameters receive mechanisms, which are Python objects given to `protocol(...)` by name. A function that
+may read a missing entry runs a second time, with an unknown (a gap) for each such read, on which nothing may depend.
 """
 
 from __future__ import annotations
@@ -77,7 +80,7 @@ from tidegauge.model.language.signature import (
 
 Marked = TypeVar("Marked")
 
-#: Parts of a state, far more than fit into the bits that it may take; and choices of `initial(...)`.
+#: Limits on the scalars of a variable (far more than a packed state can hold), and on the choices of `initial(...)`.
 MOST_LEAVES = 10_000
 MOST_INITIAL = 1_000_000
 
@@ -91,6 +94,7 @@ class _Stage:
     mechanisms: Mapping[str, object]
     staged: Staged
     has_after: bool = False  # the function is also given the state after a step, as further cells
+    # Collected on the way: warnings, the comparisons in the user's code, and the cells that `initial` assigns.
     cautions: dict[Caution, None] = field(default_factory=dict)
     margins: dict[str, Margins] = field(default_factory=dict)
     initialised: set[int] = field(default_factory=set)
@@ -148,9 +152,10 @@ def protocol(
     `reductions` shrink large searches once they are proved: with the lemmas listed among them, else with `lemmas`.
     `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
-    if form := UNSTAGED.get():
-        claims = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
-        return cast("Protocol", form(variables, initial, actions, claims, domains, mechanisms))
+    # A caller that wants the model with unknown bounds sets `UNSTAGED`, and gets the functions as they are.
+    if build_symbolic_form := UNSTAGED.get():
+        properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
+        return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))
     variables = listable(variables, MOST_LEAVES)
     stage = _new_stage(variables, domains or {}, mechanisms or {}, _only)
     actions = [*actions, *network_actions(variables)]
@@ -160,7 +165,7 @@ def protocol(
     terminal = list(terminal)
     terms, lemmas = terms_and_lemmas(list(lemmas))
     _stage_actions(stage, actions)
-    result = Protocol(
+    staged_protocol = Protocol(
         name=name,
         variables=dict(variables),
         actions=tuple(stage.staged.actions),
@@ -181,7 +186,7 @@ def protocol(
         _margins=stage.margins,
         _terms=terms,
     )
-    return _checked(replace(result, _as_given=(tuple(lemmas), stage.mechanisms)))
+    return _checked(replace(staged_protocol, _as_given=(tuple(lemmas), stage.mechanisms)))
 
 
 def _new_stage(
@@ -197,58 +202,60 @@ def _new_stage(
     return _Stage(record, domains, mechanisms, Staged(cells_of(record)), cautions=cautions, only=only)
 
 
-def _checked(made: Protocol) -> Protocol:
-    made.check()
-    want_tellable(made)
-    return made
+def _checked(staged_protocol: Protocol) -> Protocol:
+    staged_protocol.check()
+    want_tellable(staged_protocol)
+    return staged_protocol
 
 
 def adding(
     to: Protocol, marked: Sequence[PredicateFunction], mechanisms: Mapping[str, object] | None = None
 ) -> Protocol:
-    """A staged protocol with more properties, lemmas, witnesses and terminal states, which may ask for the given
-    `mechanisms`."""
+    """Return the protocol with more properties, lemmas or terminal conditions, which may ask for these `mechanisms`."""
 
-    def of(*roles: Role) -> Iterator[PredicateFunction]:
+    def with_role(*roles: Role) -> Iterator[PredicateFunction]:
         return (function for function in marked if function.role in roles)
 
     staged = Staged(to.cells, list(to.actions), list(to.steps), complete=True)
     stage = _Stage(Record(**to.variables), {}, {**to._context, **(mechanisms or {})}, staged)
-    result = replace(
+    extended = replace(
         to,
-        invariants=(*to.invariants, *_stage_predicates(stage, of(Role.INVARIANT), "@invariant")),
-        witnesses=(*to.witnesses, *_stage_predicates(stage, of(Role.WITNESS), "@reachable")),
-        terminal=(*to.terminal, *_stage_predicates(stage, of(Role.TERMINAL), "@terminal")),
-        progress=(*to.progress, *_stage_progress(stage, of(Role.ALWAYS_REACHABLE, Role.PROGRESS), to.goes_on)),
-        lemma_sources=(*to.lemma_sources, *_deferred(stage, of(Role.LEMMA))),
+        invariants=(*to.invariants, *_stage_predicates(stage, with_role(Role.INVARIANT), "@invariant")),
+        witnesses=(*to.witnesses, *_stage_predicates(stage, with_role(Role.WITNESS), "@reachable")),
+        terminal=(*to.terminal, *_stage_predicates(stage, with_role(Role.TERMINAL), "@terminal")),
+        progress=(*to.progress, *_stage_progress(stage, with_role(Role.ALWAYS_REACHABLE, Role.PROGRESS), to.goes_on)),
+        lemma_sources=(*to.lemma_sources, *_deferred(stage, with_role(Role.LEMMA))),
         _stagers={**to._stagers, **_stagers(stage, marked)},
         _cautions=(*to._cautions, *stage.cautions),
         _margins={**to._margins, **stage.margins},
     )
-    result.check()
-    return result
+    extended.check()
+    return extended
 
 
 def _stagers(
     stage: _Stage, parts: Iterable[ActionFunction | PredicateFunction], initial: Function | None = None
 ) -> dict[str, Callable[[], object]]:
-    found: dict[str, Callable[[], object]] = {INITIAL: partial(_stage_initial, stage, initial)} if initial else {}
-    for each in parts:
-        if isinstance(each, ActionFunction):
-            found[each.function.__name__] = partial(_stage_action, stage, each)
-        elif each.role.is_about_runs:
-            found[each.name] = partial(_stage_liveness, stage, each)
+    """Return, by name, a function that stages each part again, for tools that watch the model's code run."""
+    restagers: dict[str, Callable[[], object]] = {INITIAL: partial(_stage_initial, stage, initial)} if initial else {}
+    for part in parts:
+        if isinstance(part, ActionFunction):
+            restagers[part.function.__name__] = partial(_stage_action, stage, part)
+        elif part.role.is_about_runs:
+            restagers[part.name] = partial(_stage_liveness, stage, part)
         else:
-            found[each.name] = partial(_stage_predicate, stage, replace(each, situations=()))
-    return found
+            restagers[part.name] = partial(_stage_predicate, stage, replace(part, situations=()))
+    return restagers
 
 
 def _marked(function: object, kind: type[Marked], mark: str) -> Marked:
     if isinstance(function, kind):
         return function
-    plain = getattr(function, "function", function)
-    name = getattr(plain, "__name__", repr(plain))
-    raise ModelError(f"{name} is not marked with {mark}", where=definition(plain), instead=f"Write {mark} above it")
+    undecorated = getattr(function, "function", function)
+    name = getattr(undecorated, "__name__", repr(undecorated))
+    raise ModelError(
+        f"{name} is not marked with {mark}", where=definition(undecorated), instead=f"Write {mark} above it"
+    )
 
 
 def _stage_actions(stage: _Stage, actions: Iterable[ActionFunction]) -> None:
@@ -262,10 +269,10 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
     name = function.function.__name__
     declared = declared_by(function.function, stage.domains, stage.record.fields)
     parameters = flat_parameters(function.function, declared)
-    choices = math.prod(parameter.domain.size for parameter in parameters)
-    if choices > STEP_LIMIT:
+    choice_count = math.prod(parameter.domain.size for parameter in parameters)
+    if choice_count > STEP_LIMIT:
         raise ModelError(
-            f"{name} has {choices} choices of parameters; at most {STEP_LIMIT} steps can be numbered",
+            f"{name} has {choice_count} choices of parameters; at most {STEP_LIMIT} steps can be numbered",
             where=definition(function.function),
             instead="Use smaller domains",
         )
@@ -274,24 +281,26 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
     messages = messages_of(declared)
     possible = assigns = False
     for arguments in every_choice(parameters):
-        given = {each.name: each.domain.show(code) for each, code in zip(parameters, arguments, strict=True)}
-        shown = map("=".join, without_defaults(given, messages).items())
-        if stage.only is not None and f"{name}({', '.join(shown)})" not in stage.only:
+        argument_texts = {
+            parameter.name: parameter.domain.show(code) for parameter, code in zip(parameters, arguments, strict=True)
+        }
+        labels = map("=".join, without_defaults(argument_texts, messages).items())
+        if stage.only is not None and f"{name}({', '.join(labels)})" not in stage.only:
             continue
         if _runs(stage, draft := stage.draft(), body, parameters, arguments):
-            made = step_of(stage.record, draft, name, arguments)
-            steps.append(replace(made, fair_where=_fair_where(stage, function, parameters, arguments)))
+            step = step_of(stage.record, draft, name, arguments)
+            steps.append(replace(step, fair_where=_fair_where(stage, function, parameters, arguments)))
         if draft.reads:
             _check_reads(stage, stage.draft(shows_gaps=True), body, parameters, arguments)
         possible = possible or not draft.impossible
         assigns = assigns or bool(draft.assigned)
     if function.fairness is not None and steps and not assigns:
-        what = f"{name} is marked as fair but never changes the state"
-        raise ModelError(what, where=definition(function.function), instead="Leave out fair=…")
+        problem = f"{name} is marked as fair but never changes the state"
+        raise ModelError(problem, where=definition(function.function), instead="Leave out fair=…")
     summary = inspect.getdoc(function.function) or ""
-    marks = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, declared))
-    parts = name, parameters, possible, definition(function.function), summary, *marks
-    return Action(*parts, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
+    options = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, declared))
+    fields = name, parameters, possible, definition(function.function), summary, *options
+    return Action(*fields, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
 
 
 def _fair_where(
@@ -306,11 +315,11 @@ def _fair_where(
     try:
         inspect.signature(function).bind(*names, **mechanisms_for(function, stage.mechanisms))
     except TypeError as error:
-        what = f"fair_where of {marked.function.__name__} is called with {', '.join(names)}"
+        problem = f"fair_where of {marked.function.__name__} is called with {', '.join(names)}"
         instead = f"Write def {function.__name__}({', '.join(names)})"
-        raise ModelError(what, where=definition(function), instead=instead) from error
-    given = with_messages(function, declared, is_action=False)
-    return _condition(stage, given, as_given(parameters, arguments)).expr
+        raise ModelError(problem, where=definition(function), instead=instead) from error
+    body = with_messages(function, declared, is_action=False)
+    return _condition(stage, body, as_given(parameters, arguments)).expr
 
 
 def _check_reads(
@@ -320,24 +329,24 @@ def _check_reads(
     if _runs(stage, draft, function, parameters, arguments):
         guard = [condition.expr for condition in draft.guard]
         want_no_gap(draft, [ex.conjunction(guard)], {})
-        relied = [reliance.value for reliance in draft.reliances]
-        relied += [clash.occurs for _, clash in possible_errors(draft, leaves_of(stage.record), facts(guard))]
-        want_no_gap(draft, [*relied, *(draft.cells[number] for number in draft.assigned)], facts(guard))
+        checked_values = [reliance.value for reliance in draft.reliances]
+        checked_values += [clash.occurs for _, clash in possible_errors(draft, leaves_of(stage.record), facts(guard))]
+        want_no_gap(draft, [*checked_values, *(draft.cells[number] for number in draft.assigned)], facts(guard))
 
 
 def _runs(
     stage: _Stage, draft: Draft, function: Function, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
 ) -> bool:
-    """Run an action on a draft; false when this choice of parameters can never be enabled."""
-    chosen = as_given(parameters, arguments)
+    """Run an action on a draft. Return False if this choice of arguments can never be enabled."""
+    argument_values = as_given(parameters, arguments)
     try:
-        result = _call(stage, draft, function, chosen)
+        result = _call(stage, draft, function, argument_values)
     except Impossible:
-        result = None  # the step remains where it has failed before
+        result = None  # the step is still kept if a model error may precede the false `require`
     if result is not None:
         raise ModelError(
             f"{function.__name__} returns {type(result).__name__}, but an action must not return a value",
-            where=returned_at(function, lambda: _call(stage, stage.draft(), function, chosen)),
+            where=returned_at(function, lambda: _call(stage, stage.draft(), function, argument_values)),
             instead="Write require(...) for a condition, and = to change the state",
         )
     return not draft.is_ruled_out  # even if the function has caught the exception that signalled it
@@ -354,9 +363,9 @@ def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
             return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
     finally:
         cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
-        custom = [each for each in cautions if not each.place.is_ours]
-        stage.cautions.update(dict.fromkeys(custom))
-        warn(custom)
+        user_cautions = [caution for caution in cautions if not caution.place.is_ours]
+        stage.cautions.update(dict.fromkeys(user_cautions))
+        warn(user_cautions)
 
 
 def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mark: str) -> tuple[Predicate, ...]:
@@ -364,36 +373,40 @@ def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mar
 
 
 def _deferred(stage: _Stage, lemmas: Iterable[PredicateFunction]) -> tuple[Callable[[], Predicate], ...]:
-    """Each lemma is staged once, however many copies of the protocol ask for it."""
-    return tuple(cache(partial(_stage_predicate, stage, _marked(each, PredicateFunction, "@lemma"))) for each in lemmas)
+    """Return a function for each lemma that stages it on first use, once for all copies of the protocol."""
+    return tuple(
+        cache(partial(_stage_predicate, stage, _marked(lemma, PredicateFunction, "@lemma"))) for lemma in lemmas
+    )
 
 
 def _reductions(stage: _Stage, declared: Sequence[Reduction | PredicateFunction]) -> Callable[[], Declared] | None:
-    marked = [each for each in declared if isinstance(each, Reduction)]
+    marked = [entry for entry in declared if isinstance(entry, Reduction)]
     marks = "@normaliser, @late, @renaming or @lemma"
-    lemmas = [_marked(each, PredicateFunction, marks) for each in declared if not isinstance(each, Reduction)]
+    lemmas = [_marked(entry, PredicateFunction, marks) for entry in declared if not isinstance(entry, Reduction)]
     stager = Stager(
         stage.staged.cells,
         {action.name: action for action in stage.staged.actions},
         stage.staged.steps,
         passes=lambda function: tuple(_stage_action(stage, ActionFunction(function))[1]),
-        condition=lambda function, chosen: _condition(stage, function, chosen).expr,
+        condition=lambda function, argument_values: _condition(stage, function, argument_values).expr,
     )
     return cache(partial(stager.staged, marked, _deferred(stage, lemmas))) if marked else None
 
 
 def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
     if marked.role.is_about_runs:
-        what = f"{marked.name} is marked with {marked.role.value} but listed as a state predicate"
-        raise ModelError(what, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
-    of_steps = marked.role is Role.INVARIANT and compares_states(marked.function)
+        problem = f"{marked.name} is marked with {marked.role.value} but listed as a state predicate"
+        raise ModelError(problem, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
+    is_step_invariant = marked.role is Role.INVARIANT and compares_states(marked.function)
     with recorded(stage.margins, marked.name, drafts):
-        formula = _condition(replace(stage, has_after=True) if of_steps else stage, marked.function)
-    parts = marked.name, formula, definition(marked.function), inspect.getdoc(marked.function) or ""
-    situations = tuple(_stage_situation(stage, each) for each in marked.situations)
-    if of_steps:
-        return StepInvariant(*parts, formula, stage.staged.cells, situations=situations).over(tuple(stage.staged.steps))
-    return Predicate(*parts, situations=situations)
+        formula = _condition(replace(stage, has_after=True) if is_step_invariant else stage, marked.function)
+    fields = marked.name, formula, definition(marked.function), inspect.getdoc(marked.function) or ""
+    situations = tuple(_stage_situation(stage, situation) for situation in marked.situations)
+    if is_step_invariant:
+        return StepInvariant(*fields, formula, stage.staged.cells, situations=situations).over(
+            tuple(stage.staged.steps)
+        )
+    return Predicate(*fields, situations=situations)
 
 
 def _stage_situation(stage: _Stage, marked: SituationFunction) -> Situation:
@@ -404,13 +417,17 @@ def _stage_situation(stage: _Stage, marked: SituationFunction) -> Situation:
 def _stage_progress(
     stage: _Stage, functions: Iterable[PredicateFunction], goes_on: bool
 ) -> tuple[LivenessProperty, ...]:
-    properties = tuple(_stage_liveness(stage, _marked(each, PredicateFunction, "@progress")) for each in functions)
-    conjuncts = (each for liveness in properties for each in liveness.conjuncts)
-    hopeful = next((each for each in conjuncts if each.wants_fairness and (each.undisturbed or not goes_on)), None)
-    if hopeful and all(action.fairness is None for action in stage.staged.actions):
+    properties = tuple(
+        _stage_liveness(stage, _marked(function, PredicateFunction, "@progress")) for function in functions
+    )
+    conjuncts = (conjunct for liveness in properties for conjunct in liveness.conjuncts)
+    needing_fairness = next(
+        (conjunct for conjunct in conjuncts if conjunct.wants_fairness and (conjunct.undisturbed or not goes_on)), None
+    )
+    if needing_fairness and all(action.fairness is None for action in stage.staged.actions):
         raise ModelError(
-            f"{hopeful.name} is a liveness property, but no action is fair",
-            where=hopeful.place,
+            f"{needing_fairness.name} is a liveness property, but no action is fair",
+            where=needing_fairness.place,
             why="Without fairness, a behaviour may stutter forever in any state",
             instead='Write @action(fair="weak") above each action that must eventually be taken if it stays enabled',
         )
@@ -426,14 +443,14 @@ def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessPropert
         with recorded(stage.margins, marked.name, drafts):
             claim = _claim(stage, function)
     else:
-        what = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
-        raise ModelError(what, where=definition(function), instead="Mark it with @progress or @always_reachable")
+        problem = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
+        raise ModelError(problem, where=definition(function), instead="Mark it with @progress or @always_reachable")
     source = (definition(function), inspect.getdoc(function) or "")
-    first, *further = (
-        LivenessProperty(marked.name, each.goal, *source, each.course, each.premise, each.undisturbed)
-        for each in claim.conjuncts
+    first_conjunct, *other_conjuncts = (
+        LivenessProperty(marked.name, conjunct.goal, *source, conjunct.course, conjunct.premise, conjunct.undisturbed)
+        for conjunct in claim.conjuncts
     )
-    return replace(first, further=tuple(further))
+    return replace(first_conjunct, further=tuple(other_conjuncts))
 
 
 def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim:
@@ -446,20 +463,21 @@ def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim
             instead="End it with `return leads_to(…)`, `always_eventually(…)` or `eventually_always(…)`",
         )
     if shows_gaps:
-        want_no_gap(draft, [part.expr for each in claim.conjuncts for part in (each.premise, each.goal) if part], {})
+        want_no_gap(
+            draft, [part.expr for conjunct in claim.conjuncts for part in (conjunct.premise, conjunct.goal) if part], {}
+        )
     elif draft.reads:
         _claim(stage, function, shows_gaps=True)
     return claim
 
 
 def _kind(value: object) -> str:
-    """What a value is, in words."""
     name = type(value).__name__
     return {"Truth": "a condition", "Number": "a number", "Member": "a member", "NoneType": "nothing"}.get(name, name)
 
 
 def _said(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> object:
-    """The result of a function that only reads the state."""
+    """Return a property's result, and refuse a function that assigns or requires anything."""
     result = None
     if not chosen and not stage.has_after and not hasattr(function, "takes_messages"):
         want_no_parameters(function)
@@ -478,8 +496,8 @@ def _condition(stage: _Stage, function: Function, chosen: Iterable[object] = (),
     draft = stage.draft(shows_gaps)
     result = _said(stage, draft, function, chosen)
     if isinstance(result, Claim):
-        what = f"{function.__name__} returns a temporal formula, not a state predicate"
-        raise ModelError(what, where=definition(function), instead="Write @progress above it")
+        problem = f"{function.__name__} returns a temporal formula, not a state predicate"
+        raise ModelError(problem, where=definition(function), instead="Write @progress above it")
     if not isinstance(result, Truth | bool):
         raise ModelError(
             f"{function.__name__} returns {_kind(result)}, not a condition",
@@ -503,10 +521,10 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
     declared = declared_by(function, stage.domains, stage.record.fields)
     parameters = flat_parameters(function, declared)
     function = with_messages(function, declared)
-    choices = math.prod(parameter.domain.size for parameter in parameters)
-    if choices > MOST_INITIAL:
-        what = f"{function.__name__} has {choices:,} choices of parameters; the limit is {MOST_INITIAL:,}"
-        raise ModelError(what, where=definition(function), instead="Use smaller domains, or reach them by an action")
+    choice_count = math.prod(parameter.domain.size for parameter in parameters)
+    if choice_count > MOST_INITIAL:
+        problem = f"{function.__name__} has {choice_count:,} choices of parameters; the limit is {MOST_INITIAL:,}"
+        raise ModelError(problem, where=definition(function), instead="Use smaller domains, or reach them by an action")
     states: dict[State, None] = {}
     for arguments in every_choice(parameters):
         draft = stage.blank()
@@ -523,11 +541,11 @@ def _initial_state(stage: _Stage, draft: Draft) -> State:
     check_reliances(draft, {})
     leaves = leaves_of(stage.record)
     for number, clash in possible_errors(draft, leaves, {}):
-        what = f"the initial state {error_text(clash.what, number, leaves)}"
-        raise ModelError(what, where=clash._place, instead=getattr(clash.what, "instead", ""))
+        problem = f"the initial state {error_text(clash.what, number, leaves)}"
+        raise ModelError(problem, where=clash._place, instead=getattr(clash.what, "instead", ""))
     for number, leaf in enumerate(leaves):
         code = draft.cells[number].value
         if code not in leaf.domain.codes():
-            what = f"{leaf.path} starts as {code}, which is not in {leaf.domain}"
-            raise ModelError(what, where=draft.assigned[number])
+            problem = f"{leaf.path} starts as {code}, which is not in {leaf.domain}"
+            raise ModelError(problem, where=draft.assigned[number])
     return tuple(expr.value for expr in draft.cells)

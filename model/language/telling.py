@@ -1,8 +1,9 @@
-"""Guarded calls of the functions that describe a protocol: those given as `describe`, `draws` and `draws_state`.
+"""Calls a model's presentation callbacks (`describe`, `draws` and `draws_state`), and contains their errors.
 
-They only read the state. So an error in one of them is reported as its author's, with the line, and costs neither a
-verdict nor a trace: the caller uses the default instead. Errors that occur in every state are found while the protocol
-is staged.
+These callbacks turn snapshots (states as plain Python values) into sentences and pictures for a trace. A bug in one
+must not cost the verdict or the trace. So `answer` turns any failure into a `ModelError` with the author's line, and
+its callers, such as `show`, fall back on a default. `want_callable` and `rehearse` find the errors that would occur in
+every state, as soon as the protocol is built.
 """
 
 from __future__ import annotations
@@ -29,14 +30,18 @@ def answer(
     snapshots: tuple[SimpleNamespace, ...],
     parameters: Mapping[str, Any] = NOTHING,
 ) -> Answer:
-    """The function's result, in the form it must have. Raises `ModelError`, with the line, for any failure; the error's
-    cause is the exception that was raised."""
+    """Call a callback, and pass its result through the validator `form`. `role` names the callback in errors.
+
+    Raise `ModelError` for any failure, with the original exception as its cause.
+    """
     try:
         return form(function(*snapshots, **parameters))
     except (Exception, SystemExit) as error:  # `exit()` must not end a check as if all were well
-        what = f"{role} raised {type(error).__name__}: {error}" if raised_at(error.__traceback__) else f"{role} {error}"
-        where = raised_at(error.__traceback__) or definition(function)
-        raise ModelError(what, where=where) from error
+        problem = (
+            f"{role} raised {type(error).__name__}: {error}" if raised_at(error.__traceback__) else f"{role} {error}"
+        )
+        location = raised_at(error.__traceback__) or definition(function)
+        raise ModelError(problem, where=location) from error
 
 
 def want_callable(role: str, function: Callable[..., Any], snapshots: Iterable[str], names: Iterable[str] = ()) -> None:
@@ -48,28 +53,30 @@ def want_callable(role: str, function: Callable[..., Any], snapshots: Iterable[s
     try:
         signature.bind(*snapshots, **dict.fromkeys(names))
     except TypeError as error:
-        given = ", ".join((*snapshots, *names))
-        what = f"{role} takes {signature}, which does not fit: {error}"
-        raise ModelError(what, where=definition(function), instead=f"Let it take ({given})") from error
+        expected = ", ".join((*snapshots, *names))
+        problem = f"{role} takes {signature}, which does not fit: {error}"
+        raise ModelError(problem, where=definition(function), instead=f"Let it take ({expected})") from error
 
 
 def rehearse(asking: Callable[[], object]) -> None:
-    """Try a call on a state that may have little to describe. Raises `ModelError` only for what is wrong in every
-    state: the name of a variable, or of a field of a snapshot, that does not exist."""
+    """Make a trial call, and ignore failures that may be due to the trial's state.
+
+    Raise `ModelError` only for a Python name, or a field of a snapshot, that does not exist.
+    """
     try:
         asking()
-    except ModelError as slip:
-        cause = slip.__cause__
+    except ModelError as error:
+        cause = error.__cause__
         if isinstance(cause, NameError) or isinstance(getattr(cause, "obj", None), SimpleNamespace):
             raise
 
 
 def remark(slip: ModelError) -> str:
-    """The error, as shown beside the default text: `election.py:15: describe of vote raised KeyError: 'D'`."""
+    """Format an error to stand beside the default text: `election.py:15: describe of vote raised KeyError: 'D'`."""
     return f"{slip.where.portable}: {slip.what}" if slip.where else slip.what
 
 
-# The forms of results
+# Validators of a callback's result, to pass to `answer` as `form`
 
 
 def anything(said: object) -> object:
@@ -83,25 +90,25 @@ def text(said: object) -> str:
 
 
 def lanes(drawn: Any) -> tuple[Lane, ...]:
-    return _all_of(drawn, lambda one: isinstance(one, Lane), "lanes")
+    return _all_of(drawn, lambda element: isinstance(element, Lane), "lanes")
 
 
 def steps_drawn(drawn: Any) -> tuple[Drawn, ...]:
     return _all_of(drawn, _is_drawable, "messages and notes between participants named by strings")
 
 
-def _all_of(drawn: Any, fits: Callable[[Any], bool], wanted: str) -> tuple[Any, ...]:
-    listed = tuple(drawn) if hasattr(drawn, "__iter__") else (None,)
-    if not all(fits(one) for one in listed):
-        raise TypeError(f"gives {drawn!r}, which is not a list of {wanted}")
-    return listed
+def _all_of(returned: Any, is_valid: Callable[[Any], bool], wanted: str) -> tuple[Any, ...]:
+    elements = tuple(returned) if hasattr(returned, "__iter__") else (None,)
+    if not all(is_valid(element) for element in elements):
+        raise TypeError(f"gives {returned!r}, which is not a list of {wanted}")
+    return elements
 
 
-def _is_drawable(one: object) -> bool:
-    match one:
-        case Message(sender, receiver, said):
-            return all(isinstance(part, str) for part in (sender, receiver, said))
-        case Note(tuple(over), said):
-            return all(isinstance(part, str) for part in (*over, said))
+def _is_drawable(element: object) -> bool:
+    match element:
+        case Message(sender, receiver, label):
+            return all(isinstance(part, str) for part in (sender, receiver, label))
+        case Note(tuple(over), label):
+            return all(isinstance(part, str) for part in (*over, label))
         case _:
             return False

@@ -1,9 +1,12 @@
-"""How the type checker sees a state: types for classes that name what a protocol declares.
+"""Static types that let mypy check code that reads and assigns a model's symbolic state.
+
+The state's attributes are resolved at run time, so a type checker knows nothing of them. `model/kafka/core/state.py`
+therefore describes them with classes like this one:
 
     class Replica(RecordValue):
-        epoch: Field[Number, Number | int]      # reads as a symbolic number, may be assigned a plain one
+        epoch: Field[Number, Number | int]      # reads as a symbolic number, and may be assigned a plain one
 
-Nothing here exists while a protocol is staged: the state then is what its domains say.
+These types serve only as annotations. At run time, the protocol's declared variables determine what the state has.
 """
 
 from __future__ import annotations
@@ -18,7 +21,7 @@ Entry = TypeVar("Entry", covariant=True)
 
 
 class Field(Protocol[Read, Assigned]):
-    """A part of a record that reads as one type, and to which more can be assigned."""
+    """A field of a record that reads as the type `Read`, and accepts the wider type `Assigned`."""
 
     def __get__(self, record: object, kind: object = None) -> Read: ...
 
@@ -26,7 +29,7 @@ class Field(Protocol[Read, Assigned]):
 
 
 class Table(Protocol[Key, Entry]):
-    """A map, of which the type of keys and entries is known."""
+    """A symbolic map with known types of keys and entries."""
 
     def __iter__(self) -> Iterator[Key]: ...
 
