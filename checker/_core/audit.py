@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str | InconclusiveReason:
     """Search again without symmetry, and compare the two searches.
 
-    Returns a sentence on the result, or the reason why the audit is incomplete. Raises `InternalError` if they differ.
+    Return a sentence on the result, or the reason why the audit is incomplete. Raise `InternalError` if they differ.
     """
     if not reduced.exploration.complete:
         return InconclusiveReason(ReasonKind.REQUEST, "The audit was skipped because the search is not complete.")

@@ -1,6 +1,6 @@
 """Runs an exhaustive search of a protocol: proves its symmetry, compiles it, searches it, and replays the traces.
 
-The main entry point is `compile_and_search`, which `reduced/` and the methods in `_decide` call. It returns a `Search`,
+The main entry point is `searched`, which `reduced/` and the methods in `_decide` call. It returns a `Search`,
 which has the counts, and shortest traces to violated invariants and to witnesses (conditions that some run should
 reach). No trace from the machine code is believed until the Python evaluator has replayed it.
 
@@ -114,7 +114,7 @@ def by_action(protocol: Protocol, steps_taken: Sequence[int]) -> dict[str, int]:
 def confirmed(trace: Trace) -> Trace:
     """Return the trace, once the evaluator agrees that it violates its invariant or reaches its witness.
 
-    Raises `InternalError` otherwise.
+    Raise `InternalError` otherwise.
     """
     trace = completed(trace)
     # The predicate must be false at the end if it is an invariant, and true if it is a witness.
@@ -198,8 +198,7 @@ class Prepared:
             limits=_limits(options, on_disk=storage is not None),
             progress=observer.progress,
             interrupted=observer.interrupted,
-            # the cache on disk
-            cache=options.kept(),
+            cache=options.kept(),  # the cache on disk
             workers=options.workers,
             storage=storage,
             cluster=cluster,
@@ -360,7 +359,7 @@ def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCe
 
 
 def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Storage:
-    """Open the scratch folder or checkpoint. Raises `UsageError` if that fails, or if it belongs to another search."""
+    """Open the scratch folder or checkpoint. Raise `UsageError` if that fails, or if it belongs to another search."""
     from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
     from tidegauge.checker._core.explore.disk.columns import Storage
 

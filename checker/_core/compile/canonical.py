@@ -140,7 +140,7 @@ def _arrange(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value], out: 
 
 
 def _sorted(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value]) -> tuple[list[ir.Value], list[ir.Value]]:
-    """Emit steps 1 and 2. Returns the words of the sorted state, and for each swap whether its members' keys tie."""
+    """Emit steps 1 and 2. Return the words of the sorted state, and for each swap whether its members' keys tie."""
     ties: list[ir.Value] = []
     # All keys are computed before any swap, since they read the unsorted state.
     key_writer = KeyWriter(builder, orbits, words)

@@ -35,7 +35,7 @@ class Split:
 
 
 def split(updates: Updates) -> Split | None:
-    """Split the updates by the index that most of them test. Returns None if that would not pay."""
+    """Split the updates by the index that most of them test. Return None if that would not pay."""
     test_counts = Counter(index for _, value in updates for index in dict.fromkeys(_indexes(value)))
     index, test_count = max(test_counts.items(), key=lambda index_and_count: index_and_count[1], default=(ex.TRUE, 0))
     if test_count < _FEWEST or index.high - index.low >= _MOST_CASES:

@@ -80,13 +80,13 @@ class _Expand:
             self.builder.unreachable()
 
     def _nodes(self, nodes: Iterable[Node], count: ir.Value) -> ir.Value:
-        """Emit these parts of the tree in turn. Returns the number of successors after them."""
+        """Emit these parts of the tree in turn. Return the number of successors after them."""
         for node in nodes:
             count = self._branch(node, count)
         return count
 
     def _branch(self, node: Node, count: ir.Value) -> ir.Value:
-        """Emit the test of a node's conditions, and what they guard. Returns the number of successors after it."""
+        """Emit the test of a node's conditions, and what they guard. Return the number of successors after it."""
         condition = self.emitter.all_of(node.conditions)
         block_before = self.builder.block
         block_inside = self.builder.append_basic_block()
@@ -101,7 +101,7 @@ class _Expand:
         return joined(self.builder, {block_before: count, last_block: count_inside})
 
     def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
-        """Emit one enabled step. Returns the number of successors after it."""
+        """Emit one enabled step. Return the number of successors after it."""
         step = leaf.step
         self._check(step)
         self._write(step, count)

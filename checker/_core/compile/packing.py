@@ -86,7 +86,7 @@ class Packing:
         return tuple(words)
 
     def unpack(self, words: Sequence[int]) -> State:
-        """The inverse of `pack`."""
+        """Return the state that these words encode."""
         return tuple(
             cell.domain.low + ((words[position.word] & position.mask) >> position.shift)
             for cell, position in zip(self.protocol.cells, self.positions, strict=True)

@@ -19,8 +19,7 @@ from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object,
 #: Code that reads each stored state only once, eight at a time, is worth optimising from this many states on.
 WORTH_OPTIMISING_A_SCAN: Final = 2**23
 
-# the name of the function that applies symmetry to many states
-CANONICAL_MANY: Final = "canonical_many"
+CANONICAL_MANY: Final = "canonical_many"  # the name of the function that applies symmetry to many states
 #: How many states `canonical_many` takes at once. It may overwrite memory up to the next multiple of this number. Eight
 #: states do not fit AVX2's registers.
 VECTOR_LANES: Final = 4

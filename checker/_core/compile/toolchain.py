@@ -93,7 +93,7 @@ def _may_take_long(source: str, speed_level: int | None) -> bool:
 
 
 def _compiled_apart(source: str, speed_level: int | None) -> bytes:
-    """Compile in a child process, which unlike LLVM can be interrupted. Returns no bytes if that fails."""
+    """Compile in a child process, which unlike LLVM can be interrupted. Return no bytes if that fails."""
     command = [sys.executable, "-m", __name__, "" if speed_level is None else str(speed_level), str(os.getpid())]
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
     try:

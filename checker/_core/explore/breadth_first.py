@@ -157,7 +157,7 @@ def explore(
     storage       on a disk, it takes what it can, and lets the search continue when memory is full
     cluster       gathers the members that share the search, once they are needed
 
-    The last four do not change what is found. Raises `ValueError` if `max_states` or the number of predicates is out of
+    The last four do not change what is found. Raise `ValueError` if `max_states` or the number of predicates is out of
     range, and `UsageError` if the storage cannot be written to.
     """
     if storage is not None:
@@ -189,8 +189,7 @@ def explore(
         switch_at_states = WORTH_SHARING
     reporter = _Watch(progress)
     is_interrupted = interrupted or (lambda: False)
-    # a cluster's hosts compile their own code
-    optimiser = None if cluster else optimiser_of(functions.code)
+    optimiser = None if cluster else optimiser_of(functions.code)  # a cluster's hosts compile their own code
     return _Search(
         make_store(),
         limits,
@@ -205,7 +204,7 @@ def explore(
 
 
 def _sharded(*arguments: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
-    """Create a `ShardedStore`. Returns None if the system lacks the memory for it, so that one worker must go on.
+    """Create a `ShardedStore`. Return None if the system lacks the memory for it, so that one worker must go on.
 
     It is imported only here, because it loads the code for threads and files.
     """
@@ -326,7 +325,7 @@ class _Search:
         return self._store.admit(initial_states)
 
     def _search(self) -> Stopped | None:
-        """Expand level after level. Returns why the search stopped, or None if it is complete."""
+        """Expand level after level. Return why the search stopped, or None if it is complete."""
         while self._store.cursor < len(self._store):
             self._share_work()
             stop_reason = self._found() or self._expand_level()
@@ -361,7 +360,7 @@ class _Search:
             self._levels = list(self._store.levels)
 
     def _expand_level(self) -> Stopped | None:
-        """Expand the current level, slice by slice. Returns what has stopped the search, if anything."""
+        """Expand the current level, slice by slice. Return what has stopped the search, if anything."""
         end = len(self._store)
         if self._limits.depth is not None and len(self._levels) >= self._limits.depth:
             self._look_beyond()
@@ -417,7 +416,7 @@ class _Search:
         return Stopped.MAX_STATES if len(self._store) >= max_states else Stopped.MEMORY_LIMIT
 
     def _expand_slice(self, end: int) -> Stopped | None:
-        """Expand the next slice, at most up to state `end`. Returns what has stopped the search, if anything."""
+        """Expand the next slice, at most up to state `end`. Return what has stopped the search, if anything."""
         self._count_work()
         cursor_before = self._store.cursor
         start_time = time.perf_counter()
@@ -427,8 +426,7 @@ class _Search:
             # Past the depth limit the store is closed, so either only shows that the search could go on.
             case Yielded.FULL | Yielded.FAULT if self._taken_before is not None:
                 return Stopped.DEPTH
-            # the hash table is too full
-            case Yielded.CROWDED:
+            case Yielded.CROWDED:  # the hash table is too full
                 return self._grow()
             case Yielded.FULL:
                 return self._out_of_rows()
@@ -456,7 +454,7 @@ class _Search:
             self._slice = max(1, min(2 * self._slice, ideal_size))
 
     def _grow(self) -> Stopped | None:
-        """Grow the hash table. Returns the limit or interruption that prevents it, if any."""
+        """Grow the hash table. Return the limit or interruption that prevents it, if any."""
         if stop_reason := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
             return stop_reason
         try:

@@ -111,7 +111,7 @@ def _expanded(exploration: Found, state: State) -> list[State]:
 
 
 def _kept(exploration: Found, reached_state: State, origin: tuple[State, Step] | None) -> list[State]:
-    """Store a state's representative unless it is known. Returns a list with the stored state, or an empty one."""
+    """Store a state's representative unless it is known. Return a list with the stored state, or an empty one."""
     state = exploration.representative(reached_state)
     if state in exploration.origins:
         return []

@@ -30,7 +30,7 @@ MOST_COUNTED: Final = 2**26
 def fair_parts(region: Region, allowed: Marks) -> Nodes | None:
     """Find components of the allowed nodes in which a fair run can stay forever, and miss the goal infinitely often.
 
-    Returns the number of each node's component, with -1 for the other nodes, or None if there is no such component.
+    Return the number of each node's component, with -1 for the other nodes, or None if there is no such component.
     Each has at least two nodes.
     """
     is_remaining = allowed.copy()

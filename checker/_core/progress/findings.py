@@ -57,7 +57,7 @@ class Findings:
     cache: Cache = field(repr=False)
 
     def outcome(self, liveness: LivenessProperty) -> InvariantOutcome:
-        """The outcome of one property. Raises `InternalError` if the evaluator rejects its counterexample."""
+        """Return the outcome of one property. Raise `InternalError` if the evaluator rejects its counterexample."""
         scope = Scope.of(self.search.protocol)
         return judged(scope, liveness, [self._about(liveness, scope)])
 

@@ -50,8 +50,7 @@ def reduced_as_begun(
     proved_names = [
         f"{reduction.kind} {reduction.name}" for reduction in reduced.certificate.results if reduction.is_used
     ]
-    # older checkpoints have no list
-    if recorded_names is None or recorded_names == proved_names:
+    if recorded_names is None or recorded_names == proved_names:  # older checkpoints have no list
         return reduced
     # Another solver may prove more, or blame another normaliser for the same failed proof. So declare only the
     # reductions that the checkpoint records.

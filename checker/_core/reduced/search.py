@@ -63,7 +63,7 @@ class CutShort(LimitReached):
 
 
 def may_reduce(protocol: Protocol, options: Options) -> bool:
-    """Whether reductions may be used.
+    """Return whether reductions may be used.
 
     They are proved to preserve invariants and witnesses only. Liveness, coverage and audits need every state and step.
     """
@@ -97,8 +97,7 @@ def best_search(
     # A resumed search must arrive at the reductions it began with, whatever its limits are now.
     probe_options = replace(options, depth=None, fail_fast=False) if options.resume else options
     probe_result = probe(protocol, symmetry, probe_options, clock)
-    # it ended before its limit on states
-    if isinstance(probe_result, Search):
+    if isinstance(probe_result, Search):  # it ended before its limit on states
         if not (options.checkpoint or options.resume or cluster):
             return probe_result
         if stop_reason := interruption_of(probe_result):

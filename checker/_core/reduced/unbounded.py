@@ -61,7 +61,7 @@ def unbounded_search(
 ) -> ReducedSearch:
     """Search `protocol`, which is the spec's window, for any value of the unbounded bounds.
 
-    The search is complete only if the renaming is proved and the window never fills. Raises `UsageError` if the options
+    The search is complete only if the renaming is proved and the window never fills. Raise `UsageError` if the options
     or properties need an unreduced search.
     """
     if not may_reduce(protocol, options):
@@ -138,7 +138,7 @@ def _plain_witnesses(spec: Spec, probed: Mapping[str, Trace]) -> Mapping[str, Tr
 def _is_proved_beyond_window(
     spec: Spec, reduced: Reduced, settled: Mapping[str, Trace], options: Options, clock: Clock
 ) -> bool:
-    """Whether the same reductions and symmetry can be proved in a wider window.
+    """Return whether the same reductions and symmetry can be proved in a wider window.
 
     That is needed because a state may hold more epochs than the window has, until it is normalised.
     """
@@ -174,9 +174,9 @@ class WindowSearch(ReducedSearch):
     spec: Spec
 
     def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
-        """The trace to a stored state, at bounds that fit it.
+        """Return the trace to a stored state, at bounds that fit it.
 
-        Returns None for a violation that exists only because of the window's size. Such a search is never complete.
+        Return None for a violation that exists only because of the window's size. Such a search is never complete.
         """
         start, steps, units_used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
         # In these cases the window's size may matter, so the run must also exist at bounds above it.
@@ -212,7 +212,7 @@ class WindowSearch(ReducedSearch):
     def _walk(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
         """Follow a stored path without permuting the replicas.
 
-        Returns the index of its initial state, its steps, and how much of each bound it uses.
+        Return the index of its initial state, its steps, and how much of each bound it uses.
         """
         protocol = self.reduced.protocol
         budgets = self.reduced.budgets

@@ -78,9 +78,9 @@ class Cluster(Protocol):
         """Like `exchange`, for a method whose result is for the coordinator."""
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """Wait for all members' results. Returns None if that takes more than `seconds`.
+        """Wait for all members' results. Return None if that takes more than `seconds`.
 
-        Raises `MemberLostError`, and whatever a member has raised.
+        Raise `MemberLostError`, and whatever a member has raised.
         """
 
     def mend(self) -> None:
@@ -234,7 +234,7 @@ class ClusterStore:
         return results
 
     def _lost(self, error: MemberLostError) -> None:
-        """Have lost members replaced. Raises `MissingError` after too many losses in a row."""
+        """Have lost members replaced. Raise `MissingError` after too many losses in a row."""
         self._losses += 1
         if self._losses > MOST_LOSSES:
             message = f"the cluster has lost members {MOST_LOSSES} times without making progress"
@@ -431,7 +431,7 @@ class ClusterStore:
         return path
 
     def state(self, number: int) -> tuple[int, ...]:
-        """The words of a state, found by going to it step by step."""
+        """Return the words of a state, found by going to it step by step."""
         return self.path(number)[-1][0]
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:

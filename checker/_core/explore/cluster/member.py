@@ -237,7 +237,7 @@ class Member:
     def expand(self, number: int, pieces: Pieces, most: int) -> tuple[tuple[Parcel, ...] | None, ...]:
         """Expand this member's pieces of a round. `most` is an estimate of each thread's successors.
 
-        Returns the parcels of all its threads for each member, with None for itself.
+        Return the parcels of all its threads for each member, with None for itself.
         """
         own_pieces = list(self._own(pieces))
         slot = number % ROUNDS
@@ -334,7 +334,7 @@ class Member:
     ) -> tuple[list[NDArray[np.uint32]], list[int], list[tuple[int, tuple[int, ...]]]]:
         """Insert one local shard's buckets.
 
-        Returns the indices of the new states for each lane, their number for each part, and the first state that met
+        Return the indices of the new states for each lane, their number for each part, and the first state that met
         each predicate.
         """
         shard = self._shards[number]
@@ -361,7 +361,7 @@ class Member:
         )
 
     def _insert(self, shard: Shard, buckets: Sequence[Bucket], unseen: int) -> list[int]:
-        """Insert buckets into a shard. Raises `MemoryError` if its table would pass the limit on memory."""
+        """Insert buckets into a shard. Raise `MemoryError` if its table would pass the limit on memory."""
         shard.look_for(unseen)
         if not buckets:
             return []
@@ -534,7 +534,7 @@ class Member:
             steps.append(step)
 
     def states(self, shard: int, first: int, end: int) -> NDArray[np.uint64] | None:
-        """A range of a shard's rows, or None if another member has that shard."""
+        """Return a range of a shard's rows, or None if another member has that shard."""
         if shard not in self._mine:
             return None
         return self._shards[shard - self._mine.start].words.rows(first, end).copy()

@@ -23,10 +23,8 @@ class Expanded:
 
     piece: int
     rows: range
-    # where its successors end in each bucket
-    ends: NDArray[np.uint64]
-    # how many successors each step generated
-    steps: NDArray[np.int64]
+    ends: NDArray[np.uint64]  # where its successors end in each bucket
+    steps: NDArray[np.int64]  # how many successors each step generated
 
 
 @dataclass(slots=True)

@@ -34,10 +34,8 @@ from tidegauge.model.errors import MissingError
 
 # The requests that get no response.
 UNANSWERED: Final = ("recruit", "exchange", "ask")
-# how long the proxy waits for results in one request
-LOOK_UP_SECONDS: Final = 1.0
-# how long the proxy may take to exit
-SECONDS_TO_LEAVE: Final = 20.0
+LOOK_UP_SECONDS: Final = 1.0  # how long the proxy waits for results in one request
+SECONDS_TO_LEAVE: Final = 20.0  # how long the proxy may take to exit
 
 #: The environment variable that names the directory for the engine's sockets.
 SOCKETS_VARIABLE: Final = "TIDEGAUGE_SOCKET_DIR"
@@ -77,7 +75,7 @@ class ClusterProxy:
         self.members, self.threads = self._talking.submit(self._reply).result()
 
     def recruit(self, recruits: MemberConfig) -> Callable[[], ClusterProxy]:
-        """Start members for a search. Returns a function that waits until they are ready."""
+        """Start members for a search. Return a function that waits until they are ready."""
         self._tell("recruit", recruits)
 
         def wait_until_ready() -> ClusterProxy:
@@ -87,11 +85,11 @@ class ClusterProxy:
         return wait_until_ready
 
     def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """Have every member call a method whose results are for the other members. Does not wait."""
+        """Have every member call a method whose results are for the other members. Do not wait."""
         return self._tell("exchange", part, given, parcels)
 
     def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
-        """Have every member call a method whose result is for the coordinator. Does not wait."""
+        """Have every member call a method whose result is for the coordinator. Do not wait."""
         return self._tell("ask", part, given, parcels)
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
@@ -119,7 +117,7 @@ class ClusterProxy:
         return self._talking.submit(self._reply).result()
 
     def _reply(self) -> Any:
-        """Receive the next response. Raises the error that it carries, if any."""
+        """Receive the next response. Raise the error that it carries, if any."""
         try:
             value, error = self._connection.recv()
         except (EOFError, ConnectionError) as cause:

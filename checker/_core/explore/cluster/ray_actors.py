@@ -121,12 +121,12 @@ class RayCluster:
         return actor_class.remote()
 
     def exchange(self, part: str, *arguments: object, parcels: Parcels = None) -> Parcels:
-        """Have every member call a method that returns a parcel for each member. Does not wait."""
+        """Have every member call a method that returns a parcel for each member. Do not wait."""
         references_by_actor = self._tell("exchange", self.members, part, arguments, parcels)
         return [references if isinstance(references, list) else [references] for references in references_by_actor]
 
     def ask(self, part: str, *arguments: object, parcels: Parcels = None) -> Parcels:
-        """Have every member call a method whose result is for the coordinator. Does not wait."""
+        """Have every member call a method whose result is for the coordinator. Do not wait."""
         return self._tell("do", 1, part, arguments, parcels)
 
     def _tell(self, method: str, returns: int, part: str, given: Sequence[object], parcels: Parcels) -> list[Any]:
@@ -140,7 +140,7 @@ class RayCluster:
         ]
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """Wait for all members' results, or return None after `seconds`. Raises `MemberLostError` if one has died."""
+        """Wait for all members' results, or return None after `seconds`. Raise `MemberLostError` if one has died."""
         try:
             if ray.wait(results, num_returns=len(results), timeout=seconds)[1]:  # some are not finished
                 return None
@@ -166,7 +166,7 @@ class RayCluster:
             self.join()
 
     def _is_there(self, answer: Any) -> bool:
-        """Whether a member has responded to a request, even if with an error of its own."""
+        """Return whether a member has responded to a request, even if with an error of its own."""
         try:
             ray.get(answer, timeout=0)
         except RayTaskError as error:
@@ -192,7 +192,7 @@ def serve(connection: Connection, where: str) -> None:
 
 @contextlib.contextmanager
 def _connected(where: str) -> Iterator[RayCluster]:
-    """Connect to a cluster for the duration of a `with` block. Raises `MissingError` if there is none.
+    """Connect to a cluster for the duration of a `with` block. Raise `MissingError` if there is none.
 
     An address, or `auto`, uses a running cluster, with a member on each host. A number starts a cluster here with that
     many members, and `local` starts one with a single member that has every core.

@@ -327,7 +327,7 @@ def addresses(arrays: Arrays) -> Arrays:
 
 
 def _address(array: Any) -> int:
-    """The address of a ctypes or numpy array. An integer stays as it is.
+    """Return the address of a ctypes or numpy array. An integer stays as it is.
 
     A short search uses only ctypes, because importing numpy would take as long as the whole search.
     """

@@ -135,7 +135,7 @@ class Ground:
         return _together(walkers, time.perf_counter() - start_time, stop_reason)
 
     def _count_work(self, walkers: Sequence[_Walker], counted_steps: int) -> int:
-        """Have the code optimised once that pays off. Returns the number of steps so far."""
+        """Have the code optimised once that pays off. Return the number of steps so far."""
         total_steps = sum(int(walker.track.taken.sum()) for walker in walkers)
         if optimiser := optimiser_of(self.functions.code):
             optimiser.count(total_steps - counted_steps)

@@ -87,25 +87,25 @@ _Loop = TypeVar("_Loop")
 
 @cache
 def search_loop(words: int, kept: Cache) -> SearchLoop:
-    """The loop for states of this many words, loaded once in a process."""
+    """Return the loop for states of this many words, loaded once in a process."""
     return _loaded(SearchLoop, "kernels", words, kept)
 
 
 @cache
 def shard_loop(words: int, kept: Cache) -> ShardLoop:
-    """The kernels for shards, loaded once in a process."""
+    """Return the kernels for shards, loaded once in a process."""
     return _loaded(ShardLoop, "round_kernels", words, kept)
 
 
 @cache
 def link_loop(words: int, kept: Cache) -> LinkLoop:
-    """The kernels for edges, loaded once in a process."""
+    """Return the kernels for edges, loaded once in a process."""
     return _loaded(LinkLoop, "link_kernels", words, kept)
 
 
 @cache
 def walk_loop(words: int, kept: Cache) -> WalkLoop:
-    """The kernel for random walks, loaded once in a process."""
+    """Return the kernel for random walks, loaded once in a process."""
     return _loaded(WalkLoop, "walk_kernels", words, kept)
 
 

@@ -55,7 +55,7 @@ class Store(Protocol):
         """The number of invariants and witnesses."""
 
     def __len__(self) -> int:
-        """The number of states found."""
+        """Return the number of states found."""
 
     @property
     def seen(self) -> int:
@@ -69,10 +69,10 @@ class Store(Protocol):
         """Return the number of the first state that met a predicate, or None if no state has."""
 
     def state(self, number: int, /) -> tuple[int, ...]:
-        """The packed words of a state."""
+        """Return the packed words of a state."""
 
     def path(self, number: int, /) -> list[tuple[tuple[int, ...], int | None]]:
-        """A shortest path from an initial state: each state with the step that led to it."""
+        """Return a shortest path from an initial state: each state with the step that led to it."""
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:
         """All states, one per row, in no particular order."""
@@ -84,7 +84,7 @@ class Store(Protocol):
         """Bytes that `grow` would allocate."""
 
     def grow(self) -> Iterator[None]:
-        """Grow the store after `advance` returned CROWDED. Yields wherever the caller may stop."""
+        """Grow the store after `advance` returned CROWDED. Yield wherever the caller may stop."""
 
     def make_do(self, limit: int) -> bool:
         """Shrink to stay within `limit` bytes of resident memory from now on. Return False if that is impossible."""

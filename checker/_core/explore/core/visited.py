@@ -102,14 +102,10 @@ class NativeFunctions:
 class Yielded(enum.Enum):
     """Why `advance` returned."""
 
-    # it has expanded the requested states
-    DONE = arrays.DONE
-    # the hash table must grow first
-    CROWDED = arrays.CROWDED
-    # no more states fit
-    FULL = arrays.FULL
-    # a step assigns a value outside its domain
-    FAULT = arrays.FAULT
+    DONE = arrays.DONE  # it has expanded the requested states
+    CROWDED = arrays.CROWDED  # the hash table must grow first
+    FULL = arrays.FULL  # no more states fit
+    FAULT = arrays.FAULT  # a step assigns a value outside its domain
 
 
 def successors(functions: NativeFunctions, state: Sequence[int]) -> Iterator[tuple[int, tuple[int, ...]]]:
@@ -142,7 +138,7 @@ class Slots:
     def grow(self, move: Callable[..., int], side_by_side: SideBySide = map) -> Iterator[None]:
         """Double the table with the kernel `move`, yielding now and then. The caller must iterate to the end.
 
-        Raises `OSError` if the system refuses the memory.
+        Raise `OSError` if the system refuses the memory.
         """
         old_slots = self.table.slots
         area = self._area
@@ -157,7 +153,7 @@ class Slots:
     def _sweep(self, move: Callable[..., int], old_slots: Any, area: mmap.mmap, first: int) -> list[int]:
         """Move a range of old slots to the new table, and release their memory.
 
-        Returns the slots that were not moved, because their new place is where another sweep may be writing.
+        Return the slots that were not moved, because their new place is where another sweep may be writing.
         """
         end = min(first + SWEEP, len(old_slots))
         lines = first // SLOTS_OF_A_LINE, end // SLOTS_OF_A_LINE
@@ -204,7 +200,7 @@ class VisitedStore:
         self._loop  # noqa: B018  # asking for it is enough
 
     def admit(self, states: Sequence[Sequence[int]]) -> Yielded:
-        """Store the initial states, or their representatives, once each. Returns FULL if no row is left, else DONE."""
+        """Store the initial states, or their representatives, once each. Return FULL if no row is left, else DONE."""
         for first in range(0, len(states), self._batch_size):
             chunk = states[first : first + self._batch_size]
             self._batch.words[: len(chunk) * self._words] = [word for state in chunk for word in state]
@@ -250,7 +246,7 @@ class VisitedStore:
         return self._slots.growth
 
     def grow(self) -> Iterator[None]:
-        """Double the table, yielding now and then. Raises `OSError` if the system refuses the memory.
+        """Double the table, yielding now and then. Raise `OSError` if the system refuses the memory.
 
         If the caller stops iterating halfway, the store can still be read, but not advanced.
         """
@@ -313,7 +309,7 @@ class VisitedStore:
         yield self.states
 
     def state(self, index: int) -> tuple[int, ...]:
-        """The words of a state."""
+        """Return the words of a state."""
         return tuple(self._rows.words[index * self._words : (index + 1) * self._words])
 
     def origin(self, index: int) -> tuple[int, int] | None:
@@ -338,7 +334,7 @@ class VisitedStore:
 
 
 def addresses_of(functions: NativeFunctions) -> Functions:
-    """The functions in the form that kernels take."""
+    """Return the functions in the form that kernels take."""
     return Functions(
         functions.expand,
         functions.violated,
@@ -350,7 +346,7 @@ def addresses_of(functions: NativeFunctions) -> Functions:
 
 
 def slots_for(states: int) -> int:
-    """The number of slots in the smallest table that holds this many states.
+    """Return the number of slots in the smallest table that holds this many states.
 
     A table has at least two lines, since with one a hash would be shifted by all its 64 bits.
     """
@@ -361,7 +357,7 @@ def slots_for(states: int) -> int:
 
 
 def empty_batch(words: int, length: int) -> Batch:
-    """A batch with room for `length` successors of `words` words each."""
+    """Return a batch with room for `length` successors of `words` words each."""
     batch = Batch(
         steps=_zeros(STEP, length),
         # `canonical_many` works on whole vectors, and may write past the last state.
@@ -398,7 +394,7 @@ def empty_tally(steps: int, predicates: int) -> Counters:
 
 
 def empty_table(slots: int) -> tuple[Table, mmap.mmap]:
-    """An empty hash table, and the memory that it is in. `slots` is a power of two."""
+    """Return an empty hash table, and the memory that it is in. `slots` is a power of two."""
     area = reserve(slots * 8)
     lines = slots // SLOTS_OF_A_LINE
     table = Table(
@@ -432,14 +428,14 @@ def _zeros(kind: Any, count: int) -> Any:
 
 
 def _rows_of(numbers: Any, count: int) -> NDArray[Any]:
-    """The first `count` items of a ctypes array, as a read-only numpy array."""
+    """Return the first `count` items of a ctypes array, as a read-only numpy array."""
     from numpy import ctypeslib
 
     return frozen(ctypeslib.as_array(numbers)[:count])
 
 
 def frozen(array: NDArray[_Scalar]) -> NDArray[_Scalar]:
-    """A view that cannot be written to."""
+    """Return a view that cannot be written to."""
     view = array.view()
     view.flags.writeable = False
     return view

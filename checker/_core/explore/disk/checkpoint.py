@@ -145,7 +145,7 @@ class Checkpoint(Storage):
         self.tidy(at)
 
     def keep(self, at: Mark) -> None:
-        """Flush all columns to the disk, and then append the mark. Raises `OSError` if the system refuses."""
+        """Flush all columns to the disk, and then append the mark. Raise `OSError` if the system refuses."""
         for column in self._columns.values():
             column.sync()
         _sync(self._path)
@@ -188,7 +188,7 @@ class Checkpoint(Storage):
             raise _damaged(self._path, problem)
 
     def _has(self, mark: Mark) -> bool:
-        """Whether the files are as long as a mark says."""
+        """Return whether the files are as long as a mark says."""
         size_by_path = {self._path / name: size for name, size in mark.sizes.items()}
         return all(path.exists() and path.stat().st_size >= size for path, size in size_by_path.items())
 

@@ -99,7 +99,7 @@ class Column:
         return address_of(self._area)
 
     def row(self, number: int) -> tuple[int, ...]:
-        """The numbers of one row."""
+        """Return the numbers of one row."""
         return tuple((self.kind * self.width).from_buffer(self._area, number * self.row_bytes))
 
     def rows(self, first: int, end: int) -> NDArray[Any]:
@@ -182,7 +182,7 @@ class Storage:
         return column
 
     def column(self, name: str, kind: Kind, width: int = 1, parts: int = 1) -> Column:  # noqa: ARG002  # files may have names
-        """Create an empty column, as one of `parts` that share their rows. Raises `OSError` if the system refuses."""
+        """Create an empty column, as one of `parts` that share their rows. Raise `OSError` if the system refuses."""
         if self.folder is None:
             return Column(kind, width, parts=parts)
         path = self.folder / f"tidegauge-{os.getpid()}-{os.urandom(8).hex()}"

@@ -135,7 +135,7 @@ def ask_for_home(table: Any, hashed: Any) -> None:
 
 @part
 def seen_recently(batch: Any, hashed: Any, start: Any, width: Any) -> Any:
-    """Whether a state of the batch is in the cache of recent states. Either way, it is there afterwards.
+    """Return whether a state of the batch is in the cache of recent states. Either way, it is there afterwards.
 
     The first bits of the hash choose an entry, which holds the hash and all words except the last. If those are equal
     then so is the last word, because each step of the hash is invertible.
@@ -360,7 +360,7 @@ def count_steps(batch: Any, successors: Any, tally: Any) -> None:
 
 @part
 def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, successors: Any, tally: Any) -> Any:
-    """Look up and store `size` candidates, which came from so many `successors`. Returns False if the rows run out.
+    """Look up and store `size` candidates, which came from so many `successors`. Return False if the rows run out.
 
     Every successor up to that point counts for its step, new or not.
     """
@@ -385,8 +385,7 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
     cursor = np.int64(read(tally.registers, CURSOR))
     while given > 0 or cursor < end:
         if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
-            # the caller must grow the table
-            return CROWDED
+            return CROWDED  # the caller must grow the table
         successor_count, cursor, faulty_step = fill(functions, rows.words, batch, given, cursor, end, most)
         candidate_count = _generate(functions, table, batch, successor_count)
         if not _settle(functions, table, rows, batch, candidate_count, successor_count, tally):
@@ -419,7 +418,7 @@ def _taken_in_pair(table: Any, line: Any) -> Any:
 def enter_state(table: Any, slot: Any, first: Any, lines: Any) -> Any:
     """Put a slot into the first line with room, from its home line on.
 
-    Returns False if that would leave the `lines` lines that begin at `first`.
+    Return False if that would leave the `lines` lines that begin at `first`.
     """
     line = slot >> table.shift
     while line - first < lines:
@@ -472,6 +471,6 @@ def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:
 
 
 def source(words: int) -> str:
-    """The kernels in LLVM IR, for states of this many words."""
+    """Return the kernels in LLVM IR, for states of this many words."""
     functions, table, rows, batch, tally = examples(words)
     return text_of({advance: (functions, table, rows, batch, 0, 0, tally, 0), move: (0, 0, 0, table)})

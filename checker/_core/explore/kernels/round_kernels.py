@@ -202,8 +202,7 @@ def _expand(
     _clear(outbox.read, outbox.shards + outbox.shards)
     _clear(outbox.registers, arrays.REGISTERS)
     _clear(step_counts, pieces.steps)
-    # a piece has `each` states
-    first = pieces.first + np.int64(piece) * pieces.each
+    first = pieces.first + np.int64(piece) * pieces.each  # a piece has `each` states
     end = min(first + pieces.each, pieces.end)
     expand(functions, frontier, first, end, first, batch, most, outbox, Counters(step_counts, 0, 0))
     lock(shared.registers)
@@ -244,8 +243,7 @@ def _arrange(
     end = row
     for shard in range(outbox.shards):
         end += read(outbox.new_count, np.uint64(shard))
-    # a single shard has its states in order already, and lacks only their parents
-    if outbox.shards == ONE:
+    if outbox.shards == ONE:  # a single shard has its states in order already, and lacks only their parents
         note_origins(outbox, rows, row, end)
     else:
         arrange(functions, outbox, rows, np.int64(row), np.int64(end))

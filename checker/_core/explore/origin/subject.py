@@ -20,16 +20,13 @@ class Subject:
     """
 
     properties: list[str]
-    # the conditions that some run should reach
-    witnesses: list[str]
+    witnesses: list[str]  # the conditions that some run should reach
     protocol: str = ""  # the name of a custom protocol, or empty for Kafka's
     features: dict[str, str] = field(default_factory=dict)
     bounds: dict[str, int | str] = field(default_factory=dict)
-    # the spec's own initial state, if it has one
-    initial: Any = None
+    initial: Any = None  # the spec's own initial state, if it has one
     mechanisms: int = 0  # how many extensions of the model the user has added
-    # the names of the user's ad hoc conditions
-    queries: list[str] = field(default_factory=list)
+    queries: list[str] = field(default_factory=list)  # the names of the user's ad hoc conditions
     code: list[str] | None = None
 
     @property

@@ -32,15 +32,15 @@ class LevelsInShard:
         return self._rows.address
 
     def found(self, states: int) -> int:  # noqa: ARG002  # the shard has reserved that space
-        """The address of state 0, for the next level."""
+        """Return the address of state 0, for the next level."""
         return self._rows.address
 
     def state(self, number: int) -> tuple[int, ...]:
-        """The words of a state that is being expanded."""
+        """Return the words of a state that is being expanded."""
         return self._rows.row(number)
 
     def number(self, rows: Column, row: int, found: range) -> int:  # noqa: ARG002  # it is that of the row
-        """The number of a state that the shard has in a row."""
+        """Return the number of a state that the shard has in a row."""
         return row
 
     def begin(self, end: int) -> None:
@@ -75,7 +75,7 @@ class LevelsInColumns:
         return self._next.address - self._end * self._next.row_bytes
 
     def state(self, number: int) -> tuple[int, ...]:
-        """The words of a state that is being expanded."""
+        """Return the words of a state that is being expanded."""
         return self._this.row(number - self._start)
 
     def number(self, rows: Column, row: int, found: range) -> int:

@@ -226,7 +226,7 @@ class ShardedStore:
         )
 
     def _room_for(self, new_states: int) -> Rows:
-        """Reserve rows for this many more states. Raises `OSError` if there is no space."""
+        """Reserve rows for this many more states. Raise `OSError` if there is no space."""
         total_states = self._at.states + new_states
         self._parents.make_room(total_states)
         self._steps.make_room(total_states)
@@ -267,7 +267,7 @@ class ShardedStore:
         return None if free is None else Disk(free, sum(column.row_bytes for column in columns))
 
     def make_do(self, limit: int) -> bool:
-        """Stay within this many bytes of resident memory from now on. Returns False if that is impossible.
+        """Stay within this many bytes of resident memory from now on. Return False if that is impossible.
 
         With rows in files, tables can be evicted, and rebuilt when it is their turn. Rounds then get longer, so that
         this is needed less often: a quarter of the memory goes to outboxes.
@@ -389,7 +389,7 @@ class ShardedStore:
         return path
 
     def state(self, number: int) -> tuple[int, ...]:
-        """The words of a state, found by going to it step by step."""
+        """Return the words of a state, found by going to it step by step."""
         return self.path(number)[-1][0]
 
     def blocks(self) -> Iterator[NDArray[np.uint64]]:

@@ -73,8 +73,7 @@ class Shard:
     ) -> None:
         """Begin with the first `kept` rows of the column, which must be distinct states."""
         self.words = words
-        # tells the system to expect random reads
-        words.scatter()
+        words.scatter()  # tells the system to expect random reads
         self._loop = shard_loop(functions.words, cache)
         # A shard only tests predicates, so it gets no `expand` and no `canonical`.
         self._judging = addresses_of(functions)._replace(expand=0, canonical=0)
@@ -97,15 +96,14 @@ class Shard:
         return self._slots.growth if self._slots else 0  # a table doubles, so its growth is its size
 
     def bytes_for(self, more: int) -> int:
-        """The size of a table with capacity for this many more states."""
+        """Return the size of a table with capacity for this many more states."""
         return 8 * slots_for(len(self) + more)
 
     def open(self, more: int) -> Slots:
         """Return the table. If it was evicted, rebuild it with room for this many more states. May raise `OSError`."""
         if self._slots is None:
             self._slots = Slots(slots_for(len(self) + more))
-            # prefetches the rows from disk
-            self.words.expect(len(self))
+            self.words.expect(len(self))  # prefetches the rows from disk
             table = addresses(self._slots.table)
             self._loop.index(self._judging, table, self.words.address, 0, len(self))
         return self._slots
@@ -136,7 +134,7 @@ class Shard:
     def parts(self, more: int) -> tuple[int, ...]:
         """The addresses of the `Table`, `Rows` and `Counters` with which threads can insert this many more states.
 
-        The table must be open. Raises `OSError` if there is no space for the words.
+        The table must be open. Raise `OSError` if there is no space for the words.
         """
         return tuple(leaves(self._with_room(more)))
 
@@ -150,7 +148,7 @@ class Shard:
     def insert(self, buckets: Sequence[Bucket]) -> list[int]:
         """Store the new states of these buckets, in order, and return how many each bucket had.
 
-        The table must be open, with room for all of them. Raises `OSError` if there is no space for their words.
+        The table must be open, with room for all of them. Raise `OSError` if there is no space for their words.
         """
         table, rows, counters = self._with_room(sum(bucket.end - bucket.first for bucket in buckets))
         batch = addresses(self._batch)
@@ -193,7 +191,7 @@ class Shards:
         return sum(shard.table_bytes for shard in self.each)
 
     def make_do(self, budget: int) -> bool:
-        """Keep all tables together within this many bytes from now on. Returns False if that is impossible."""
+        """Keep all tables together within this many bytes from now on. Return False if that is impossible."""
         # Each thread needs room for the table of one shard that takes its turn.
         self._budget = budget - self._threads * max(shard.bytes_for(self.room) for shard in self.each)
         for shard in self.each[self._staying :]:
@@ -220,7 +218,7 @@ class Shards:
         return sum(max(0, shard.bytes_for(self.room) - shard.table_bytes) for shard in resident_shards)
 
     def grow(self) -> None:
-        """Grow those tables. Raises `OSError` if the system refuses."""
+        """Grow those tables. Raise `OSError` if the system refuses."""
         self._open(range(self._staying))
 
     def _open(self, numbers: range) -> None:
@@ -276,7 +274,7 @@ class Worker:
     def expand(self, functions: Functions, frontier: int, piece: range, number: int) -> int:
         """Empty the outbox, and expand a piece of the frontier at this address. Its first row is state `number`.
 
-        Returns the row at which it stopped, which is early if a step is faulty or the outbox is full.
+        Return the row at which it stopped, which is early if a step is faulty or the outbox is full.
         """
         for array in (self._outbox.filled, self._outbox.new_count, self._outbox.registers, self._tally.steps):
             memset(array, 0, sizeof(array))
@@ -301,11 +299,11 @@ class Worker:
         return bucket_sizes
 
     def bucket(self, shard: int) -> Bucket:
-        """The bucket for a shard."""
+        """Return the bucket for a shard."""
         return bucket_of(self._outbox, shard)
 
     def words_for(self, shard: int) -> NDArray[np.uint64]:
-        """The words of the states for a remote shard. They are valid until the outbox is filled again."""
+        """Return the words of the states for a remote shard. They are valid until the outbox is filled again."""
         from numpy import ctypeslib
 
         start = shard * self._outbox.room * self._width
@@ -328,7 +326,7 @@ class Worker:
 
 
 def bucket_of(outbox: Outbox, shard: int) -> Bucket:
-    """An outbox's bucket for a shard."""
+    """Return an outbox's bucket for a shard."""
     bucket_bytes = sizeof(outbox.words) // outbox.shards
     capacity = outbox.room
     return Bucket(
@@ -341,7 +339,7 @@ def bucket_of(outbox: Outbox, shard: int) -> Bucket:
 
 
 def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
-    """An outbox for `most` successors, which one last batch may exceed by `longest`.
+    """Return an outbox for `most` successors, which one last batch may exceed by `longest`.
 
     With many steps, hardly any bucket ever fills, so their memory is sparse. The counters are on pages of their own,
     since two threads that write to one cache line would wait for each other.
@@ -363,6 +361,6 @@ def empty_outbox(words: int, shards: int, most: int, longest: int) -> Outbox:
 
 
 def outbox_bytes(words: int) -> int:
-    """The bytes that an outbox takes for each successor."""
+    """Return the bytes that an outbox takes for each successor."""
     # Its words and its entry in a response, both with the spare quarter of `empty_outbox`, and its origin.
     return (8 * words + 4) * 5 // 4 + 8
