@@ -165,7 +165,9 @@ def _add_elections(model: Model, original: object) -> None:
 
 
 def fit_to_messages(model: Model) -> None:
-    features, store, fetch_fencing = model.features, model._rule("membership.store"), model._rule("fetch_fencing")
+    features = model.features
+    store = model._rule("membership.store")
+    fetch_fencing = model._rule("fetch_fencing")
 
     def record_custom_changes() -> None:
         if model._rule("membership.store") is not store:

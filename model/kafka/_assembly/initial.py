@@ -69,7 +69,8 @@ def _record_problems(initial: Initial, bounds: Bounds) -> Iterator[UsageError]:
 def _replica_problems(
     name: str, replica: InitialReplica, leader_epoch: int, variant: Features, bounds: Bounds
 ) -> Iterator[UsageError]:
-    epochs, starts = [epoch for _, epoch in replica.log], dict(replica.epoch_cache)
+    epochs = [epoch for _, epoch in replica.log]
+    starts = dict(replica.epoch_cache)
     if len(epochs) > bounds.log_size:
         what = f"the log of {name} has {len(epochs)} records, and the bounds allow {bounds.log_size}"
         yield _error(f"{name}.log", what, f"Set log_size = {len(epochs)} or more")

@@ -20,7 +20,8 @@ class Evidence:
     def text(self) -> str:
         """`cluster (4.3.1, 4.4.0)`, `model only; source read (4.3.1)`."""
         where = {"cluster": "cluster", "classes": "Kafka's classes", "model": "model only"}[self.level]
-        run, read = ", ".join(self.run), ", ".join(self.read)
+        run = ", ".join(self.run)
+        read = ", ".join(self.read)
         return where + (run and f" ({run})") + (read and f"; source read ({read})")
 
 

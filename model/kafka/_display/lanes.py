@@ -88,7 +88,8 @@ def _marks(replica: Snapshot) -> tuple[Mark, ...]:
 
 
 def _badges(state: Snapshot, name: str) -> list[Badge]:
-    replica, quorum = state.replicas[name], state.quorum
+    replica = state.replicas[name]
+    quorum = state.quorum
     badges = [] if _is_up(replica) else [Badge("down", Role.DOWN)]
     if replica.leader == name:
         is_current = (quorum.leader, quorum.leader_epoch) == (name, replica.leader_epoch)
@@ -106,7 +107,8 @@ def _badges(state: Snapshot, name: str) -> list[Badge]:
 
 def _facts(state: Snapshot, name: str) -> list[Fact]:
     """What the replica believes, unless the controller's lane or its own log says the same."""
-    own, quorum = state.replicas[name], state.quorum
+    own = state.replicas[name]
+    quorum = state.quorum
     facts = [Fact("its ISR", set_text(own.isr))] if own.leader == name and own.isr != quorum.isr else []
     if hasattr(own, "proposal") and own.proposal.isr:
         facts.append(Fact("asks for ISR", set_text(own.proposal.isr)))

@@ -14,15 +14,18 @@ _REQUESTS = ("fetch_", "send_fetch", "send_diverging_fetch", "ask_and_truncate")
 def mistake(safe: Protocol, step: Step, before: State, after: State | None, actual: Snapshot) -> tuple[str, str]:
     """The fault, and what safe rules do instead unless their sentence for the step says so. Either may be empty.
     `after` is None if they refuse the step."""
-    given, place = arguments_of(safe, step), safe.action_named[step.action].place
+    given = arguments_of(safe, step)
+    place = safe.action_named[step.action].place
     if not (place and place.is_ours and {"follower", "leader"} <= given.keys()):
         return "", ""
-    follower, leader = given["follower"], given["leader"]
+    follower = given["follower"]
+    leader = given["leader"]
     if after is None:
         return _refused(safe, step, before, follower, leader) if step.action.startswith(_REQUESTS) else ("", "")
     if step.action not in _TRUNCATING:
         return "", ""
-    own, right = actual.replicas[follower], snapshot(safe, after).replicas[follower]
+    own = actual.replicas[follower]
+    right = snapshot(safe, after).replicas[follower]
     kept, lost = (" and ".join(each.id for each in a.log[len(b.log) :]) for a, b in ((own, right), (right, own)))
     is_early = getattr(right, "truncating", False) and not getattr(own, "truncating", False)
     if is_early and step.action == "follow":

@@ -40,7 +40,8 @@ def _by(*prefixes: str, **who: object) -> StepTest:
 
 
 def _leads(state: Snapshot, name: str) -> bool:
-    own, quorum = state.replicas[name], state.quorum
+    own = state.replicas[name]
+    quorum = state.quorum
     return bool(own.leader == name == quorum.leader and own.leader_epoch == quorum.leader_epoch)
 
 
@@ -51,7 +52,8 @@ def _metadata(name: str, text: str, arrives: StepTest) -> InFlight:
 def _epochs(state: Snapshot, name: str) -> Iterator[InFlight]:
     """The leader epochs that a replica may still adopt. One that is down has forgotten which it had. Followers often
     skip an epoch, but a leader that does so has missed its own deposition."""
-    own, kind = state.replicas[name], "metadata log" if hasattr(state.quorum, "fenced") else "LeaderAndIsr"
+    own = state.replicas[name]
+    kind = "metadata log" if hasattr(state.quorum, "fenced") else "LeaderAndIsr"
     first = max(0 if own.leader_epoch is None else own.leader_epoch + 1, getattr(own, "registration", None) or 0)
 
     def adopts(epoch: int) -> StepTest:
@@ -137,5 +139,6 @@ def _fetches(state: Snapshot, name: str) -> Iterator[InFlight]:
             yield InFlight(request, _by("record_stalled_fetch", follower=follower, leader=name))
     for leader, answer in getattr(own, "answers", {}).items():
         if answer.fetched_from is not None:
-            response, who = Message(leader, name, answer_text(answer), True), {"follower": name, "leader": leader}
+            response = Message(leader, name, answer_text(answer), True)
+            who = {"follower": name, "leader": leader}
             yield InFlight(response, _by("receive_", **who), _by("send_", **who), has_parts=True)

@@ -59,7 +59,8 @@ def watermark(before: Snapshot, after: Snapshot, follower: str) -> str:
 
 
 def cut(before: Snapshot, after: Snapshot, follower: str) -> str:
-    old, new = before.replicas[follower], after.replicas[follower]
+    old = before.replicas[follower]
+    new = after.replicas[follower]
     if len(old.log) == len(new.log):
         return f"truncates nothing (log end {len(new.log)})"
     dropped = old.log[len(new.log) :]

@@ -48,7 +48,8 @@ def draw_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str)
 
 def describe_replicate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     replica = after.replicas[follower]
-    record, offset = replica.log[-1], len(replica.log) - 1
+    record = replica.log[-1]
+    offset = len(replica.log) - 1
     watermark = replica.high_watermark
     return f"{follower} fetches {record.id} at offset {offset} from {leader}; its high watermark is {watermark}."
 
@@ -135,7 +136,8 @@ def draw_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: in
 
 
 def describe_write(before: Snapshot, after: Snapshot, leader: str) -> str:
-    text, written = f"{leader} {draw_write(before, after, leader)[0].text}", after.replicas[leader].log[-1]
+    text = f"{leader} {draw_write(before, after, leader)[0].text}"
+    written = after.replicas[leader].log[-1]
     return f"{text}, and acknowledges it at once." if _is_news(before, after, written) else f"{text}."
 
 

@@ -43,7 +43,9 @@ class Model:
     as a keyword-only parameter. Every method raises `ModelError` for a name or value that does not fit."""
 
     def __init__(self, features: Features, bounds: Bounds, initial: Initial | None = None) -> None:
-        self.features, self.bounds, self.initial = features, bounds, initial
+        self.features = features
+        self.bounds = bounds
+        self.initial = initial
         self.replica, self.epoch, self.offset = domains(bounds).values()
         self.record = Range(0, bounds.records - 1, label="m{}")
         self.domains: dict[str, Any] = {**domains(bounds), "RecordId": self.record}
@@ -184,7 +186,8 @@ class Model:
         """For a step that contains a step of the action: a function that runs the action as the last mechanism leaves
         it. If that has removed it or changed its parameters, the function runs it as it is now."""
         first = self.get(action)
-        name, count = name_of(first), len(_positional(first.function))
+        name = name_of(first)
+        count = len(_positional(first.function))
 
         @functools.cache
         def final() -> Function:
@@ -252,7 +255,8 @@ class Model:
 
     def chosen(self, feature: Feature) -> Any:
         """The shipped or custom rule that the variant names for a feature."""
-        choice, kind = getattr(self.features, feature.name), feature.custom
+        choice = getattr(self.features, feature.name)
+        kind = feature.custom
         assert kind is not None
         if not is_user_rule(choice):
             return kind.rules[choice]

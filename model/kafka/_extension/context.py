@@ -187,7 +187,8 @@ def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
 def with_rules(**changed: object) -> Iterator[None]:
     """Inside, these rules apply to shipped functions and to every handler."""
     draft = draft_of("a handler")
-    usual, draft.mechanisms = draft.mechanisms, {**draft.mechanisms, **changed} if changed else draft.mechanisms
+    usual = draft.mechanisms
+    draft.mechanisms = {**usual, **changed} if changed else usual
     try:
         yield
     finally:

@@ -45,7 +45,8 @@ class Feature:
 
     def check(self, chosen: Mapping[str, Any]) -> None:
         """Raise `UsageError` if this feature's choice is unknown or does not fit the others."""
-        name, choice = self.name, chosen[self.name]
+        name = self.name
+        choice = chosen[name]
         if choice not in self.choices and not (isinstance(choice, str) and self._is_custom(choice)):
             raise UsageError(
                 f"the feature {name} cannot be {choice!r}", key=name, instead=nearest(str(choice), self.choices)

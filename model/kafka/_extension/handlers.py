@@ -96,7 +96,8 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
     apply to it and to the handlers that it reaches."""
     draft = draft_of(handler.__name__)
     draft.allow_overwriting()
-    result, may_fail = None, draft.ignores_guards and is_custom(handler)
+    result = None
+    may_fail = draft.ignores_guards and is_custom(handler)
     with with_rules(**rules, **{PASSED: {}}), unless_it_needs_its_guard() if may_fail else nullcontext():
         result = handler(*arguments, **mechanisms_for(handler, draft.mechanisms))
     if result is not None:

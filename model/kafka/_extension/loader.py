@@ -139,7 +139,8 @@ def _apart_from_caller() -> Iterator[None]:
     if draft is None:  # the rule `lanes`
         yield
         return
-    usual, draft.mechanisms = draft.mechanisms, {**draft.mechanisms, PASSED: {}}
+    usual = draft.mechanisms
+    draft.mechanisms = {**usual, PASSED: {}}
     try:
         yield
     finally:
@@ -238,8 +239,10 @@ def read_policy(path: Path) -> dict[str, Any]:
     if not is_plain(tree):
         return namespace
     own = {name: namespace[name] for name in FUNCTIONS if is_custom(namespace.get(name))}
-    for name, function in own.items() if (key := (path, ast.dump(tree))) not in _compared else ():
-        compare_with_python(name, function)
+    key = (path, ast.dump(tree))
+    if key not in _compared:
+        for name, function in own.items():
+            compare_with_python(name, function)
     _compared.add(key)
     return namespace | {name: for_the_model(function) for name, function in own.items()}
 

@@ -80,7 +80,8 @@ def for_the_model(function: Function) -> Function:
             for clash in draft.clashes.get(NO_CELL, ()):
                 raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
             return result
-        cache, before = copy(cache), effects()
+        cache = copy(cache)
+        before = effects()
         cache._domain = replace(cache._domain, _is_sparse=True)
         raises = getattr(drafts[-1], "_raises", [])
         known = len(raises)
@@ -108,7 +109,9 @@ def compare_with_python(name: str, function: Function) -> None:
     fails = ex.disjunction(each.occurs for clashes in draft.clashes.values() for each in clashes)
     with located(function), _as_in_a_test(function.__globals__):
         for state in (each for each in _samples() if not evaluate(fails, each)):
-            arguments, ours, where = [_evaluated(each, state) for each in given], _evaluated(staged, state), None
+            arguments = [_evaluated(each, state) for each in given]
+            ours = _evaluated(staged, state)
+            where = None
             try:
                 theirs = _evaluated(function(*arguments))
             except Exception as error:  # noqa: BLE001  # whatever the policy raises

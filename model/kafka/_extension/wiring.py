@@ -32,7 +32,8 @@ class Wiring:
         """Arguments go by position, so a parameter that is named after another one gets the wrong value."""
         if not is_custom(function) or not (code := getattr(inspect.unwrap(function), "__code__", None)):
             return
-        read, passed = set(code.co_cellvars), [name.lstrip("_") for name in passed]
+        read = set(code.co_cellvars)
+        passed = [name.lstrip("_") for name in passed]
         for each in (each for each in dis.get_instructions(code) if "LOAD_FAST" in each.opname):
             read.update(each.argval if isinstance(each.argval, tuple) else [each.argval])
         for name, given in zip(code.co_varnames[: code.co_argcount], passed, strict=False):
@@ -64,7 +65,8 @@ class Choice(str):
         return str, (str(self),)
 
     def _note(self, other: object) -> None:
-        feature, caller = self._feature, sys._getframe(2)
+        feature = self._feature
+        caller = sys._getframe(2)
         if type(other) not in (str, bool, int, float, list, tuple, set, type(None)) or other in feature.choices:
             return
         while (
