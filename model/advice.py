@@ -69,13 +69,13 @@ _TYPE_ERRORS: Final = {
 
 
 def advice_on(name: str) -> str:
-    """The spelling here of a name from another language; empty if it is none."""
-    plain = name.lower().replace("_", "")
-    return next((advice for names, advice in _NAMES.items() if plain in names.split()), "")
+    """Return what to write for a name from another language, or "" if the name is not in the table."""
+    normalised_name = name.lower().replace("_", "")
+    return next((advice for names, advice in _NAMES.items() if normalised_name in names.split()), "")
 
 
 def explained(error: BaseException, who: str, when: str, where: SourceLocation | None) -> ModelError:
-    """An exception from a user's code as a model error, with advice where there is some."""
+    """Convert an exception from a user's code into a model error, with advice if there is any."""
     what = f"{who} raised {type(error).__name__}{when}: {reason_of(error)}"
     return ModelError(what, where=where, instead=_advice(error))
 
@@ -87,12 +87,12 @@ def _advice(error: BaseException) -> str:
         case AttributeError(name=str(name), obj=owner):
             if type(owner).__name__ in ("Enum", "Scalarset") and name in getattr(owner, "members", ()):
                 return f'Write "{name}", in quotes'
-            return advice_on(name) or nearest(name, [each for each in dir(owner) if not each.startswith("_")])
+            return advice_on(name) or nearest(name, [member for member in dir(owner) if not member.startswith("_")])
         case AttributeError():
             return "Only variables, record fields and map entries can be assigned"
         case TypeError():
-            known = (advice for pattern, advice in _TYPE_ERRORS.items() if re.search(pattern, reason_of(error)))
-            return next(known, "The manual's page on the language has the operations and their arguments")
+            matches = (advice for pattern, advice in _TYPE_ERRORS.items() if re.search(pattern, reason_of(error)))
+            return next(matches, "The manual's page on the language has the operations and their arguments")
         case _:
             return ""
 
@@ -104,5 +104,5 @@ def _on_name(name: str, error: NameError) -> str:
     for local, value in frame.f_locals.items():
         if type(value).__name__ == "RecordValue" and name in value._domain.fields:
             return f"Write {local}.{name}"
-    known = [each for each in (*frame.f_locals, *frame.f_globals) if each[0].isalpha()]
-    return advice_on(name) or nearest(name, known)
+    visible_names = [variable for variable in (*frame.f_locals, *frame.f_globals) if variable[0].isalpha()]
+    return advice_on(name) or nearest(name, visible_names)

@@ -189,12 +189,12 @@ def nearest(name: str, known: Iterable[str]) -> str:
 
 
 def is_slip(name: str, known: Iterable[str]) -> bool:
-    """Whether a name is so like a known one that this may be meant."""
-    return any(_likeness(name, each) >= ALIKE for each in known)
+    """Return whether the name is probably a misspelling of a known name."""
+    return any(_likeness(name, candidate) >= ALIKE for candidate in known)
 
 
 def _by_likeness(name: str, names: Iterable[str]) -> list[str]:
-    return sorted(names, key=lambda each: -_likeness(name, each))
+    return sorted(names, key=lambda candidate: -_likeness(name, candidate))
 
 
 def _likeness(given: str, name: str) -> float:

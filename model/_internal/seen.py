@@ -1,4 +1,8 @@
-"""What a command or call has come across in users' files."""
+"""Tracks which of the user's files a command has read, and which of their lines it has warned about.
+
+A command reads each file once and keeps the content in a snapshot. If the user saves a file during a check, the check
+goes on with the old content, and the difference can be reported afterwards.
+"""
 
 from __future__ import annotations
 
@@ -12,14 +16,15 @@ from tidegauge.model._internal.switches import switched
 from tidegauge.model._sources import SNAPSHOT, read_once
 from tidegauge.model.errors import SourceLocation
 
-#: The lines that this command or call has warned of. One check stages the same code several times.
+#: The lines that have had a warning. One check translates the same code several times, but should warn only once.
 warned_lines: set[SourceLocation] = set()
 
+# The user's files that have been read so far, each with its content.
 READ: Final[ContextVar[set[tuple[Path, bytes]]]] = ContextVar("read")
 
 
 class Caution(NamedTuple):
-    """A warning about a line. An ambiguity also makes a strict gate inconclusive."""
+    """A warning about a line. If it is about ambiguous code, a strict gate (the CI check) becomes inconclusive."""
 
     place: SourceLocation
     text: str
@@ -56,8 +61,10 @@ def is_current(path: Path, content: bytes) -> bool:
 def saved_meanwhile(paths: Iterable[Path]) -> str:
     """Say which of these files, or of the code that has been read, now differs on disk. Empty if none does."""
     files = SNAPSHOT.get({})
-    read = {*READ.get(()), *((path, files[path.absolute()]) for path in paths if path.absolute() in files)}
-    read = {(path, old) for path, old in read if not (path.is_fifo() or path.is_char_device())}  # cannot be reread
+    read_files = {*READ.get(()), *((path, files[path.absolute()]) for path in paths if path.absolute() in files)}
+    read_files = {
+        (path, content) for path, content in read_files if not (path.is_fifo() or path.is_char_device())
+    }  # cannot be reread
     with snapshot({}):
-        saved = sorted(path for path, old in read if not is_current(path, old))
-    return f"{saved[0]} changed meanwhile" if saved else ""
+        changed_paths = sorted(path for path, content in read_files if not is_current(path, content))
+    return f"{changed_paths[0]} changed meanwhile" if changed_paths else ""

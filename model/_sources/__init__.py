@@ -1,4 +1,8 @@
-"""Reads specs and code through the command's snapshot, so that keys, proofs and quoted lines are of one version."""
+"""Reads specs and users' code, each file at most once in a command.
+
+The first content that is read stays in a snapshot. Cache keys, proofs and quoted lines therefore describe the same
+version of a file, even if the user saves it during a check.
+"""
 
 import codecs
 import io
@@ -25,16 +29,16 @@ def watched(path: Path) -> Path:
 
 
 def read_once(path: Path, limit: int = 2**26) -> bytes:
-    """Return the content, or more than `limit` bytes of it. Raises `OSError`."""
+    """Return the file's content, or raise `OSError`. A file over the limit gives `limit + 1` bytes, uncached."""
     files = SNAPSHOT.get({})
     watched(path)
-    # Under both names: a file may have several, and an editor may replace a link.
-    if (name := path.absolute()) not in files and (real := Path(os.path.realpath(path))) not in files:
+    # Store the content under both paths: several links may lead to one file, and an editor may replace a link.
+    if (absolute := path.absolute()) not in files and (resolved := Path(os.path.realpath(path))) not in files:
         with path.open("rb") as file:
             if len(content := file.read(limit + 1)) > limit:
                 return content
-        files[real] = content
-    return files[name] if name in files else files.setdefault(name, files[real])
+        files[resolved] = content
+    return files[absolute] if absolute in files else files.setdefault(absolute, files[resolved])
 
 
 def source_text(file: str | Path) -> str:

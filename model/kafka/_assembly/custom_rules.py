@@ -1,4 +1,9 @@
-"""What the protocol needs besides when a user's rule takes the place of a shipped one."""
+"""Adapts the Kafka model when a user's function replaces one of its rules, such as the rule for elections.
+
+The shipped actions are tailored to the shipped rules. A custom crash must also be counted against the bounds, a custom
+election rule may need further actions that elect, and a custom ISR update must start a partition epoch.
+`replication.install` and `operations.install` call this module while they assemble a model.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +64,7 @@ def _counting(crash: ActionFunction, *, limits_crashes: bool, limits_losses: boo
             require(crashes_left > 0)
             state.crashes_left = crashes_left - 1
         if limits_losses:
-            count_loss(state, any_of(log.length < before for log, before in logs))
+            count_loss(state, any_of(log.length < old_length for log, old_length in logs))
         return result
 
     return replace(crash, function=counted)
@@ -79,9 +84,9 @@ def _and_elect(restart: ActionFunction) -> ActionFunction:
     @functools.wraps(restart.function)
     def elects(state: State, successor: Replica, *parameters: Any, **rules: Any) -> None:
         # The restart alone may require that no election follows.
-        nobody = {"succession": Succession(lambda *_: as_truth(False), always)}
-        with passing(nobody):
-            restart.function(state, *parameters, **(rules | nobody if "succession" in rules else rules))
+        no_election = {"succession": Succession(lambda *_: as_truth(False), always)}
+        with passing(no_election):
+            restart.function(state, *parameters, **(rules | no_election if "succession" in rules else rules))
         run_handler(choose, state, successor)
 
     signature = inspect.signature(restart.function)
@@ -93,8 +98,11 @@ def _and_elect(restart: ActionFunction) -> ActionFunction:
 
 
 def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
-    """The cells on which the election of some replica depends, besides that replica's own entries at the controller.
-    None if no replica can be elected."""
+    """Return the paths of the variables that the election rule reads, or None if it can elect no replica.
+
+    They are found by staging (symbolically running) an action that only calls the rule. Whether the candidate itself is
+    fenced, shutting down or removed does not count as an input. `without_isr` empties the ISR first.
+    """
     watches = []  # one for each time that `is_candidate` is staged
 
     @action
@@ -104,27 +112,28 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
             state.quorum.isr = set()
         require(succession.follows(state, replica))
 
+    # This is set if the bounds are symbolic. It builds the same model with concrete bounds.
     if model._with_numbers:
-        found = _inputs(model._with_numbers(), without_isr=without_isr)
+        inputs = _inputs(model._with_numbers(), without_isr=without_isr)
         # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
         Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
-        if (without_isr or _is_usual(found)) and any(each() for each in watches):
+        if (without_isr or _is_usual(inputs)) and any(has_read_bounds() for has_read_bounds in watches):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
                 where=definition(model._rule("succession.follows")),
                 why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
                 instead="Read no log or number in it and copy no whole record, or use a search or a proof with bounds",
             )
-        return found
+        return inputs
     probe = protocol(
         "kafka", variables=model.state(), actions=[is_candidate], domains=model.domains, mechanisms=model.rules
     )
-    read: set[str] = set()
+    read_paths: set[str] = set()
     for step in probe.steps:
-        own = f"[{probe.arguments(step)['replica']}]"
+        replica_index = f"[{probe.arguments(step)['replica']}]"
         paths = {str(probe.cells[node.value].path) for node in walk(step.expressions()) if node.op is Op.READ}
-        read |= paths - {f"quorum.{name}{own}" for name in ("fenced", "shutting_down", "removed")}
-    return read if probe.steps else None
+        read_paths |= paths - {f"quorum.{name}{replica_index}" for name in ("fenced", "shutting_down", "removed")}
+    return read_paths if probe.steps else None
 
 
 def _is_usual(inputs: set[str] | None) -> bool:
@@ -133,9 +142,10 @@ def _is_usual(inputs: set[str] | None) -> bool:
 
 
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
-    missing = [each for each in actions if name_of(each) not in map(name_of, model.parts)]
+    """Add the actions that the model lacks. None of the actions is reported if it is never enabled."""
+    missing = [new_action for new_action in actions if name_of(new_action) not in map(name_of, model.parts)]
     features = model.rules[SELECTED].changed({"has_clauses": False})  # as for the user's own actions
-    model.add(*(with_keywords(each, features) for each in missing))
+    model.add(*(with_keywords(new_action, features) for new_action in missing))
     model.optional.update(map(name_of, actions))
 
 
@@ -165,6 +175,7 @@ def _add_elections(model: Model, original: object) -> None:
 
 
 def fit_to_messages(model: Model) -> None:
+    """Once all extensions are installed, adapt custom rules to delayed messages, or refuse the combination."""
     features = model.features
     store = model._rule("membership.store")
     fetch_fencing = model._rule("fetch_fencing")
@@ -192,7 +203,7 @@ def fit_to_messages(model: Model) -> None:
 
 
 def _recording_changes(store: Callable[[State, SetValue], None]) -> Callable[[State, SetValue], None]:
-    """Another ISR takes a partition epoch. Recording a change twice has no effect."""
+    """Wrap `store` so that a changed ISR starts a partition epoch. Recording a change twice has no effect."""
 
     def store_and_record(state: State, isr: SetValue) -> None:
         before = copy_of(state.quorum.isr)

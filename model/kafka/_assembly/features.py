@@ -1,4 +1,7 @@
-"""Every shipped feature, and the modules that install them."""
+"""Lists every shipped feature (a setting of the Kafka model, such as `crash=power`) and the modules that install them.
+
+It also has the choices that the variants for real Kafka releases share.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,7 @@ SHIPPED_FEATURES: Final[dict[str, Feature]] = in_order(
     {feature.name: feature for module in MODULES for feature in vars(module).get("FEATURES", ())}, FEATURE_ORDER
 )
 
-#: Features that are newer than custom mechanisms. A mechanism's own feature of the same name hides one of these.
+#: Users' extensions may be older than these features, so a user's feature of the same name hides the shipped feature.
 HIDEABLE: Final = frozenset(feature.name for module in _NEWER for feature in module.FEATURES)
 
 
@@ -42,7 +45,7 @@ class Inherited(str):
         return str, (str(self),)  # documents and pickles get plain text
 
 
-#: What no KIP says: a leader that has not heard of the one in between goes on as before.
+#: No KIP describes this: a re-elected leader that never heard of the leader in between keeps its followers' offsets.
 AS_RELEASED: Final = {"positions": "kept"}
 #: The messages of the releases, with their bugs. A fetch response stays immediate or lost: a follower that waits for
 #: one does nothing else to its log, and drops it in a new epoch, so a delay leads to no other log.

@@ -1,4 +1,7 @@
-"""Whether a given initial state fits a variant and its bounds."""
+"""Validates the initial state that a spec gives under `[initial]`.
+
+The state must be consistent in itself, fit the bounds, and use only variables that the chosen variant of Kafka has.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from tidegauge.model.language.domains import individual_name
 
 
 def want_possible(initial: Initial, variant: Features, bounds: Bounds) -> None:
-    """Raise `UsageError` unless there can be such a state; its key is that of a field: `isr`, or `A.log`."""
+    """Raise `UsageError` for the first problem. The error's key names the field, such as `isr` or `A.log`."""
     for problem in _problems(initial, variant, bounds):
         raise problem
 
@@ -54,16 +57,16 @@ def _controller_problems(initial: Initial, variant: Features, bounds: Bounds) ->
 
 def _record_problems(initial: Initial, bounds: Bounds) -> Iterator[UsageError]:
     for number, replica in enumerate(initial.replicas):
-        for offset, (written, _) in enumerate(replica.log):
+        for offset, (record_id, _) in enumerate(replica.log):
             key = f"{individual_name(number)}.log"
-            if written >= bounds.records:
-                what = f"there is a record m{written}, and the bounds have {bounds.records} records"
-                yield _error(key, what, f"Records count from m0: set records = {written + 1} or more")
-            if initial.offsets[written] != offset:
-                yield _error(key, f"m{written} is at two offsets", "Give each record a name of its own")
-    for written in initial.committed:
-        if written not in initial.offsets:
-            yield _error("committed", f"m{written} is in no log", "Name records that are in one")
+            if record_id >= bounds.records:
+                what = f"there is a record m{record_id}, and the bounds have {bounds.records} records"
+                yield _error(key, what, f"Records count from m0: set records = {record_id + 1} or more")
+            if initial.offsets[record_id] != offset:
+                yield _error(key, f"m{record_id} is at two offsets", "Give each record a name of its own")
+    for record_id in initial.committed:
+        if record_id not in initial.offsets:
+            yield _error("committed", f"m{record_id} is in no log", "Name records that are in one")
 
 
 def _replica_problems(
@@ -74,11 +77,11 @@ def _replica_problems(
     if len(epochs) > bounds.log_size:
         what = f"the log of {name} has {len(epochs)} records, and the bounds allow {bounds.log_size}"
         yield _error(f"{name}.log", what, f"Set log_size = {len(epochs)} or more")
-    if any(later < epoch for epoch, later in pairwise(epochs)):
+    if any(next_epoch < epoch for epoch, next_epoch in pairwise(epochs)):
         yield _error(f"{name}.log", f"epochs decrease in the log of {name}", "Order the records by epoch")
-    for field, known in (("log", epochs), ("epoch_cache", list(starts))):
-        if max(known, default=0) > leader_epoch:
-            what = f"{name} knows epoch {max(known)}, and the controller's leader epoch is {leader_epoch}"
+    for field, known_epochs in (("log", epochs), ("epoch_cache", list(starts))):
+        if max(known_epochs, default=0) > leader_epoch:
+            what = f"{name} knows epoch {max(known_epochs)}, and the controller's leader epoch is {leader_epoch}"
             yield _error(f"{name}.{field}", what, "Set leader_epoch to the latest epoch")
     if max(starts.values(), default=0) > len(epochs):
         yield _error(f"{name}.epoch_cache", f"an epoch starts beyond the log end on {name}", "Remove it")

@@ -1,4 +1,8 @@
-"""Separate messages and operations. They are the newest part, so their steps and variables come last."""
+"""Adds delayed messages and operators' actions, such as reassignments, to the Kafka model under construction.
+
+They are installed after replication, storage and clients. Steps and variables are numbered in the order of
+installation, and stored checkpoints depend on those numbers.
+"""
 
 from __future__ import annotations
 
@@ -27,14 +31,18 @@ _OPTIONAL: Final = """
 
 
 def install(model: Model) -> None:
+    """Add the variables, actions and lemmas that the selected features call for."""
     features = model.rules[SELECTED]
     state.declare_messages(model, features)
     state.declare_operations(model, features)
     model.add(
-        *(with_keywords(each, features) for each in (*actions.of_messages(features), *actions.of_operations(features)))
+        *(
+            with_keywords(action, features)
+            for action in (*actions.of_messages(features), *actions.of_operations(features))
+        )
     )
-    present = {name_of(part) for part in model.parts}
-    model.optional |= present.intersection(_OPTIONAL.split())
+    part_names = {name_of(part) for part in model.parts}
+    model.optional |= part_names.intersection(_OPTIONAL.split())
     if features.isr_messages == "separate":
         model.optional.add("leader_learns_isr")
     if features.min_insync_change == "any" and model._rule("producer.admits") is is_enough:
@@ -42,7 +50,7 @@ def install(model: Model) -> None:
     if features.response_records == "several":
         model.provide(_receive_record=model._as_part("receive_record"))
     if features.consumer_metadata == "misses-reassignment":
-        for name in sorted(present & {"cancel_reassignment", "complete_reassignment", "remove_replica_and_elect"}):
+        for name in sorted(part_names & {"cancel_reassignment", "complete_reassignment", "remove_replica_and_elect"}):
             model.after(name, note_reassignment)
     custom_rules.fit_to_messages(model)
     messages.install(model)

@@ -1,4 +1,9 @@
-"""Replication with merged messages. The storage and client features build on it, and `operations` comes after them."""
+"""Adds the core of Kafka's replication to an empty `Model`: variables, rules, actions and properties.
+
+The features that a spec selects decide which of them are added. A rule is a function that users can replace, such as
+the condition for a commit. This module is installed first. Storage and clients build on it, and `operations` then adds
+the delayed messages.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +41,7 @@ def install(model: Model) -> None:
     ledger.install(model)
     model.add(*of_brokers(features), *checks(features), *invariants.invariants(features))
     if features.uses_epoch_caches and features.acks != "unobserved":
-        model._on_request = {each.name: [each] for each in (invariants.durability, invariants.agreement)}
+        model._on_request = {invariant.name: [invariant] for invariant in (invariants.durability, invariants.agreement)}
     model.add(*liveness.quiet_invariants(features), liveness.quiet_with_a_record, liveness.no_epoch_left)
     model.add(*liveness.liveness_properties(features))
     lemmas.install(model)
@@ -44,20 +49,21 @@ def install(model: Model) -> None:
 
 
 def _provide_rules(model: Model, features: Selected) -> None:
+    """Register the selected rules. A dotted name, such as `membership.store`, is a field of a bundle of rules."""
     chosen = features.chosen = {
-        each.name: model.chosen(each)
-        for each in REPLICATION
-        if each.custom
-        and (getattr(features, each.name) in each.custom.rules or is_user_rule(getattr(features, each.name)))
+        feature.name: model.chosen(feature)
+        for feature in REPLICATION
+        if feature.custom
+        and (getattr(features, feature.name) in feature.custom.rules or is_user_rule(getattr(features, feature.name)))
     }
     chosen |= asdict(model.bounds)
     shipped = {name: shipped_rule(name, features) for name in SHIPPED_RULES}
 
     def parts_of(bundle: str) -> dict[str, Any]:
-        return {name.partition(".")[2]: each for name, each in shipped.items() if name.startswith(f"{bundle}.")}
+        return {name.partition(".")[2]: rule for name, rule in shipped.items() if name.startswith(f"{bundle}.")}
 
     model.provide(
-        **{name: each for name, each in shipped.items() if "." not in name and name != "asks"},
+        **{name: rule for name, rule in shipped.items() if "." not in name and name != "asks"},
         **{name: chosen[name] for name in ("truncation_fencing", "recovery", "checkpoint")},
         brokers=Brokers(**parts_of("brokers")),
         membership=Membership(last_stays=not features.has_eligible_replicas, **parts_of("membership")),
@@ -74,7 +80,7 @@ def _provide_rules(model: Model, features: Selected) -> None:
 
 def _add_actions(model: Model, features: Selected) -> None:
     def add(*shipped: ActionFunction) -> None:
-        model.add(*(with_keywords(each, features) for each in shipped))
+        model.add(*(with_keywords(shipped_action, features) for shipped_action in shipped))
 
     def add_chosen(name: str) -> None:
         action = features.chosen[name]

@@ -49,9 +49,9 @@ class KnownBug:
 
     def evidence_for(self, version: str) -> Literal["run", "read", "inferred"]:
         """Whether it was run on the minor release `version`, read in its source, or inferred from other releases."""
-        if any(each.startswith(f"{version}.") for each in self.evidence.run):
+        if any(release.startswith(f"{version}.") for release in self.evidence.run):
             return "run"
-        return "read" if any(each.startswith(f"{version}.") for each in self.evidence.read) else "inferred"
+        return "read" if any(release.startswith(f"{version}.") for release in self.evidence.read) else "inferred"
 
 
 #: Parts of two INFO lines. Committed records are gone if the last has a lower offset than the second.
@@ -219,4 +219,5 @@ REMOVED_LAST_LEADER: Final = KnownBug(
 
 
 def by_evidence(bugs: Iterable[KnownBug]) -> tuple[KnownBug, ...]:
+    """Sort the bugs so that those with the strongest evidence come first."""
     return tuple(sorted(bugs, key=lambda bug: ("cluster", "classes", "model").index(bug.evidence.level)))

@@ -1,4 +1,8 @@
-"""Sentences, diagrams and lanes for the consumer, acknowledgements and the idempotent producer."""
+"""Describes the steps of the consumer, acknowledgements and the idempotent producer in a printed trace.
+
+Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
+`draw_*` the arrows and notes of a sequence diagram. `with_*` adds a lane (a row) to the picture of a state.
+"""
 
 from __future__ import annotations
 
@@ -26,8 +30,10 @@ def with_consumer(lanes: Drawer) -> Drawer:
 
 def _lane(state: Snapshot) -> Lane:
     consumer = state.consumer
-    read = list(consumer.position.read.values())[: max(0, consumer.position.offset)]
-    cells = (CellText(each.id, each.epoch, f"e{each.epoch}") if each.id else CellText("skip") for each in read)
+    records = list(consumer.position.read.values())[: max(0, consumer.position.offset)]
+    cells = (
+        CellText(record.id, record.epoch, f"e{record.epoch}") if record.id else CellText("skip") for record in records
+    )
     badges = [Badge(consumer.phase, Role.DOWN if consumer.phase == "failed" else Role.NOTE)]
     if source := consumer.preferred or consumer.leader:
         badges.append(Badge(f"at {source}"))
@@ -80,8 +86,8 @@ def draw_refresh(before: Snapshot, after: Snapshot, epoch: int) -> tuple[Drawn, 
 
 def describe_validate(before: Snapshot, after: Snapshot, leader: str) -> str:
     starts = epoch_starts(before.replicas[leader].epoch_cache)
-    asked = before.consumer.position.epoch
-    return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked} ends, and {_outcome(after)}."
+    asked_epoch = before.consumer.position.epoch
+    return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked_epoch} ends, and {_outcome(after)}."
 
 
 def draw_validate(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
@@ -141,10 +147,14 @@ def describe_restart(before: Snapshot, after: Snapshot, epoch: int) -> str:
 
 
 def describe_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> str:
-    news = [name for name, offset in after.acknowledged.items() if offset != before.acknowledged[name]]
+    acknowledged_ids = [name for name, offset in after.acknowledged.items() if offset != before.acknowledged[name]]
     watermark = after.replicas[leader].high_watermark
     text = f"{leader}, at high watermark {watermark}, completes delayed produce requests"
-    return f"{text}: {' and '.join(news)} is acknowledged." if news else f"{text}: too few replicas are in sync."
+    return (
+        f"{text}: {' and '.join(acknowledged_ids)} is acknowledged."
+        if acknowledged_ids
+        else f"{text}: too few replicas are in sync."
+    )
 
 
 def draw_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
@@ -165,7 +175,7 @@ def _appends(after: Snapshot, leader: str) -> str:
 
 
 def _receives(before: Snapshot, leader: str, message: str) -> str:
-    retry = "a retry of " if any(each.message == message for each in before.produced_records.values()) else ""
+    retry = "a retry of " if any(record.message == message for record in before.produced_records.values()) else ""
     return f"{leader} receives {retry}{_numbered(before, message)}"
 
 
@@ -218,13 +228,13 @@ def with_producer(lanes: Drawer) -> Drawer:
 
     def with_messages(state: Snapshot, lane: Lane) -> Lane:
         log = state.replicas[lane.name].log if lane.name in state.replicas else ()
-        held = " ".join(state.produced_records[each.id].message or "-" for each in log)
-        return replace(lane, badges=(*lane.badges, Badge(held))) if held else lane
+        message_names = " ".join(state.produced_records[record.id].message or "-" for record in log)
+        return replace(lane, badges=(*lane.badges, Badge(message_names))) if message_names else lane
 
     def draw(state: Snapshot) -> tuple[Lane, ...]:
-        usual = lanes(without(state, "messages", "produced_records", "producer"))
-        facts = (Fact(name, f"sequence {each.sequence}, {_status(each)}") for name, each in state.messages.items())
-        own = Lane("producer", badges=(Badge(f"producer epoch {state.producer.bumps}"),), facts=tuple(facts))
-        return *(with_messages(state, lane) for lane in usual), own
+        other_lanes = lanes(without(state, "messages", "produced_records", "producer"))
+        facts = (Fact(name, f"sequence {batch.sequence}, {_status(batch)}") for name, batch in state.messages.items())
+        producer_lane = Lane("producer", badges=(Badge(f"producer epoch {state.producer.bumps}"),), facts=tuple(facts))
+        return *(with_messages(state, lane) for lane in other_lanes), producer_lane
 
     return draw

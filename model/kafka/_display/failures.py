@@ -1,4 +1,8 @@
-"""Sentences and diagrams for crashes, restarts, shutdowns and flushes."""
+"""Describes crashes, restarts, shutdowns and flushes in a printed trace.
+
+Each function gets the states before and after a step, and the action's arguments, of which `kept` is the length of the
+surviving log. `describe_*` returns a sentence, and `draw_*` the arrows and notes of a sequence diagram.
+"""
 
 from __future__ import annotations
 
@@ -16,17 +20,17 @@ def draw_crash(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, 
 
 
 def describe_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) -> str:
-    lost = before.replicas[replica].log[kept:]
-    if not lost:
+    lost_records = before.replicas[replica].log[kept:]
+    if not lost_records:
         return f"{replica} loses power; its log is intact (log end {kept})."
-    names = " and ".join(record.id for record in lost) + why_it_matters(before, lost, replica)
+    names = " and ".join(record.id for record in lost_records) + why_it_matters(before, lost_records, replica)
     return f"{replica} loses power, and with it {names}: its log now ends at {kept}."
 
 
 def draw_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) -> tuple[Drawn, ...]:
-    lost = before.replicas[replica].log[kept:]
-    names = " and ".join(record.id for record in lost)
-    what = f", and with it {names}{why_it_matters(before, lost)}" if lost else ", log intact"
+    lost_records = before.replicas[replica].log[kept:]
+    names = " and ".join(record.id for record in lost_records)
+    what = f", and with it {names}{why_it_matters(before, lost_records)}" if lost_records else ", log intact"
     return (Note((replica,), f"loses power{what}"),)
 
 
@@ -35,16 +39,16 @@ def describe_flush(before: Snapshot, after: Snapshot, replica: str) -> str:
 
 
 def describe_restart(before: Snapshot, after: Snapshot, replica: str) -> str:
-    own = after.replicas[replica]
+    broker = after.replicas[replica]
     isr = "still in the ISR" if replica in after.quorum.isr else "outside the ISR"
-    text = f"{replica} restarts, {isr}, with log end {len(own.log)} and high watermark {own.high_watermark}"
-    old, new = (getattr(each.replicas[replica], "log_start", 0) for each in (before, after))
-    return f"{text}." if old == new else f"{text}; its log start moves from {old} to {new}."
+    text = f"{replica} restarts, {isr}, with log end {len(broker.log)} and high watermark {broker.high_watermark}"
+    old_start, new_start = (getattr(state.replicas[replica], "log_start", 0) for state in (before, after))
+    return f"{text}." if old_start == new_start else f"{text}; its log start moves from {old_start} to {new_start}."
 
 
 def draw_restart(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
-    own = after.replicas[replica]
-    return (Note((replica,), f"restarts: log end {len(own.log)}, high watermark {own.high_watermark}"),)
+    broker = after.replicas[replica]
+    return (Note((replica,), f"restarts: log end {len(broker.log)}, high watermark {broker.high_watermark}"),)
 
 
 def describe_register(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:

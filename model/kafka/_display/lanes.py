@@ -1,6 +1,7 @@
-"""How a state of the replication protocol is drawn: the controller as a line of text, and a lane for each replica.
+"""Lays out a state of the Kafka model as lanes, the rows of a picture: one for the controller and one for each replica.
 
-Logs are blocks coloured by leader epoch. It reads snapshots (`show.snapshot`).
+A replica's lane shows its log as cells coloured by leader epoch, with short badges and labelled facts beside it. Which
+variables a state has depends on the variant of Kafka, hence the uses of `getattr` and `hasattr`.
 """
 
 from __future__ import annotations
@@ -19,12 +20,13 @@ from tidegauge.model.language.show import Snapshot
 
 def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
     """The controller first, then the replicas. `custom` has a user's variables, such as `quorum.paused`."""
-    usual = shipped(state, custom)
-    further = _others(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _others(state, GLOBAL_ORDER, custom)
+    shipped_state = shipped(state, custom)
+    extra_facts = _others(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _others(state, GLOBAL_ORDER, custom)
     replicas = (
-        _replica(usual, name, _others(own, REPLICA_ORDER, custom, "replicas.")) for name, own in state.replicas.items()
+        _replica(shipped_state, name, _others(replica, REPLICA_ORDER, custom, "replicas."))
+        for name, replica in state.replicas.items()
     )
-    return (_controller(usual, further), *replicas)
+    return (_controller(shipped_state, extra_facts), *replicas)
 
 
 # The controller
@@ -51,8 +53,8 @@ _SETS = {
 def _decision(quorum: Snapshot) -> tuple[Badge, ...]:
     if quorum.leader_epoch is None:
         return (Badge("no leader yet"),)
-    who = Badge("no leader") if quorum.leader is None else Badge(f"leader {quorum.leader}", Role.LEADER)
-    return (who, Badge(f"epoch {quorum.leader_epoch}"))
+    leader_badge = Badge("no leader") if quorum.leader is None else Badge(f"leader {quorum.leader}", Role.LEADER)
+    return (leader_badge, Badge(f"epoch {quorum.leader_epoch}"))
 
 
 # Replicas
@@ -107,21 +109,21 @@ def _badges(state: Snapshot, name: str) -> list[Badge]:
 
 def _facts(state: Snapshot, name: str) -> list[Fact]:
     """What the replica believes, unless the controller's lane or its own log says the same."""
-    own = state.replicas[name]
+    replica = state.replicas[name]
     quorum = state.quorum
-    facts = [Fact("its ISR", set_text(own.isr))] if own.leader == name and own.isr != quorum.isr else []
-    if hasattr(own, "proposal") and own.proposal.isr:
-        facts.append(Fact("asks for ISR", set_text(own.proposal.isr)))
-    if own.leader == name and (offsets := ", ".join(_positions(state, own))):
+    facts = [Fact("its ISR", set_text(replica.isr))] if replica.leader == name and replica.isr != quorum.isr else []
+    if hasattr(replica, "proposal") and replica.proposal.isr:
+        facts.append(Fact("asks for ISR", set_text(replica.proposal.isr)))
+    if replica.leader == name and (offsets := ", ".join(_positions(state, replica))):
         facts.append(Fact("fetch offsets", offsets))
     if (
-        own.leader == name
-        and hasattr(own, "min_insync")
-        and own.min_insync != getattr(quorum, "min_insync", own.min_insync)
+        replica.leader == name
+        and hasattr(replica, "min_insync")
+        and replica.min_insync != getattr(quorum, "min_insync", replica.min_insync)
     ):
-        facts.append(Fact("its min insync", str(own.min_insync)))
-    if hasattr(own, "epoch_cache") and not _follows_from_log(own, name):
-        facts.append(Fact("epoch cache", epoch_starts(own.epoch_cache)))
+        facts.append(Fact("its min insync", str(replica.min_insync)))
+    if hasattr(replica, "epoch_cache") and not _follows_from_log(replica, name):
+        facts.append(Fact("epoch cache", epoch_starts(replica.epoch_cache)))
     return facts
 
 
@@ -135,8 +137,11 @@ def _positions(state: Snapshot, own: Snapshot) -> Iterator[str]:
 def _follows_from_log(own: Snapshot, name: str) -> bool:
     """The cache has where each epoch of the log starts, and perhaps a leader's own epoch at the log end."""
     starts = {str(record.epoch): offset for offset, record in reversed(list(enumerate(own.log)))}
-    led = {str(own.leader_epoch): len(own.log)} if own.leader == name else {}
-    return {epoch: start for epoch, start in own.epoch_cache.items() if start is not None} in (starts, led | starts)
+    leader_entry = {str(own.leader_epoch): len(own.log)} if own.leader == name else {}
+    return {epoch: start for epoch, start in own.epoch_cache.items() if start is not None} in (
+        starts,
+        leader_entry | starts,
+    )
 
 
 # Variables of further mechanisms
@@ -155,7 +160,10 @@ _HISTORY = """
 
 
 def _others(record: Snapshot, drawn: str, custom: Collection[str], prefix: str = "") -> list[Fact]:
-    """A user's variable is shown even if another variant has one of that name, which is hidden or drawn elsewhere."""
+    """Return a fact for each variable of `record` that is not drawn in another way.
+
+    A user's variable is shown even if another variant has a variable of that name that is hidden or drawn elsewhere.
+    """
     elsewhere = f"{_HISTORY} {network.VARIABLES} {'min_insync' if prefix == 'replicas.' else ''}".split()
     if getattr(record, "checkpointed", None) == 0:  # idle until the first checkpoint
         elsewhere.append("checkpointed")
@@ -166,17 +174,19 @@ def _others(record: Snapshot, drawn: str, custom: Collection[str], prefix: str =
 
 
 def _text(value: object, form: str = "{}") -> str:
-    """The parts of a value that are in use: none, false, an empty set and a map of zeros are idle."""
+    """Format the parts of a value that are in use, leaving out None, False, empty sets and maps of zeros."""
     match value:
         case SimpleNamespace():
             return _text(vars(value), form)
         case dict():
             parts = [
-                key if each is True else f"{key} {text}" for key, each in value.items() if (text := _text(each, "({})"))
+                key if element is True else f"{key} {text}"
+                for key, element in value.items()
+                if (text := _text(element, "({})"))
             ]
-            return form.format(", ".join(parts)) if parts and any(each != 0 for each in value.values()) else ""
+            return form.format(", ".join(parts)) if parts and any(element != 0 for element in value.values()) else ""
         case list():
-            return f"[{', '.join(_text(each, '({})') or '-' for each in value)}]" if value else ""
+            return f"[{', '.join(_text(element, '({})') or '-' for element in value)}]" if value else ""
         case bool() | None:
             return "true" if value else ""
         case _:

@@ -1,4 +1,8 @@
-"""Sentences and diagrams for AlterPartition messages, metadata records and delayed fetch requests."""
+"""Describes AlterPartition messages, metadata records and delayed fetch requests in a printed trace.
+
+Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
+`draw_*` the arrows and notes of a sequence diagram.
+"""
 
 from __future__ import annotations
 
@@ -9,8 +13,8 @@ from tidegauge.model.language.show import Snapshot
 
 def change_text(own: Snapshot) -> str:
     """What a leader's pending request asks for: `add C`."""
-    added = [each for each in own.proposal.isr if each not in own.isr]
-    removed = [each for each in own.isr if each not in own.proposal.isr]
+    added = [member for member in own.proposal.isr if member not in own.isr]
+    removed = [member for member in own.isr if member not in own.proposal.isr]
     return f"add {' and '.join(added)}" if added else f"remove {' and '.join(removed)}"
 
 
@@ -25,9 +29,11 @@ def draw_propose_shrink_of_several(
 
 
 def describe_retry_request(before: Snapshot, after: Snapshot, leader: str) -> str:
-    own = before.replicas[leader]
-    first = "the first copy is still on its way" if own.isr_response == "pending" else "the response is lost"
-    return f"{leader}'s connection breaks, and it sends its request to {change_text(own)} again; {first}."
+    broker = before.replicas[leader]
+    first_copy_text = (
+        "the first copy is still on its way" if broker.isr_response == "pending" else "the response is lost"
+    )
+    return f"{leader}'s connection breaks, and it sends its request to {change_text(broker)} again; {first_copy_text}."
 
 
 def draw_retry_request(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
@@ -85,20 +91,20 @@ def draw_replay_record(before: Snapshot, after: Snapshot, leader: str) -> tuple[
 
 
 def describe_replay_known(before: Snapshot, after: Snapshot, leader: str) -> str:
-    own = before.replicas[leader]
-    text = f"{leader} reads in the metadata log that the ISR is {set_text(own.isr)}, as it knew"
-    return f"{text}, and forgets its request to {change_text(own)}." if own.proposal.isr else f"{text}."
+    broker = before.replicas[leader]
+    text = f"{leader} reads in the metadata log that the ISR is {set_text(broker.isr)}, as it knew"
+    return f"{text}, and forgets its request to {change_text(broker)}." if broker.proposal.isr else f"{text}."
 
 
 def draw_replay_known(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
-    own = before.replicas[leader]
-    forgets = (Note((leader,), f"forgets its request to {change_text(own)}"),) if own.proposal.isr else ()
-    return (*draw_replay_record(before, after, leader), *forgets)
+    broker = before.replicas[leader]
+    notes = (Note((leader,), f"forgets its request to {change_text(broker)}"),) if broker.proposal.isr else ()
+    return (*draw_replay_record(before, after, leader), *notes)
 
 
 def describe_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:
-    own = before.replicas[follower]
-    return f"{follower} sends {own.leader} a fetch from offset {len(own.log)} in epoch {own.leader_epoch}, delayed."
+    broker = before.replicas[follower]
+    return f"{follower} sends {broker.leader} a fetch from offset {len(broker.log)} in epoch {broker.leader_epoch}, delayed."
 
 
 def draw_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> tuple[Drawn, ...]:

@@ -1,4 +1,7 @@
-"""What a follower's step does wrong, compared with the same step under safe rules."""
+"""Explains what a follower's step in a counterexample does wrong, by comparing it with the same step under safe rules.
+
+An example of such an explanation is "keeps m0, which B should truncate".
+"""
 
 from __future__ import annotations
 
@@ -12,37 +15,47 @@ _REQUESTS = ("fetch_", "send_fetch", "send_diverging_fetch", "ask_and_truncate")
 
 
 def mistake(safe: Protocol, step: Step, before: State, after: State | None, actual: Snapshot) -> tuple[str, str]:
-    """The fault, and what safe rules do instead unless their sentence for the step says so. Either may be empty.
-    `after` is None if they refuse the step."""
-    given = arguments_of(safe, step)
+    """Return two texts: what the step does wrong, and what the protocol `safe` does instead. Either may be empty.
+
+    `actual` is the state that the step led to. `after` is the state that it leads to in `safe`, or None if `safe`
+    refuses the step. The second text is left out if the safe step's own sentence says the same.
+    """
+    arguments = arguments_of(safe, step)
     place = safe.action_named[step.action].place
-    if not (place and place.is_ours and {"follower", "leader"} <= given.keys()):
+    if not (place and place.is_ours and {"follower", "leader"} <= arguments.keys()):
         return "", ""
-    follower = given["follower"]
-    leader = given["leader"]
+    follower = arguments["follower"]
+    leader = arguments["leader"]
     if after is None:
         return _refused(safe, step, before, follower, leader) if step.action.startswith(_REQUESTS) else ("", "")
     if step.action not in _TRUNCATING:
         return "", ""
-    own = actual.replicas[follower]
-    right = snapshot(safe, after).replicas[follower]
-    kept, lost = (" and ".join(each.id for each in a.log[len(b.log) :]) for a, b in ((own, right), (right, own)))
-    is_early = getattr(right, "truncating", False) and not getattr(own, "truncating", False)
+    actual_replica = actual.replicas[follower]
+    safe_replica = snapshot(safe, after).replicas[follower]
+    kept_ids, lost_ids = (
+        " and ".join(record.id for record in longer.log[len(shorter.log) :])
+        for longer, shorter in ((actual_replica, safe_replica), (safe_replica, actual_replica))
+    )
+    is_early = getattr(safe_replica, "truncating", False) and not getattr(actual_replica, "truncating", False)
     if is_early and step.action == "follow":
-        fault = f"truncates {lost}" if lost else f"keeps {follower}'s log"
+        fault = f"truncates {lost_ids}" if lost_ids else f"keeps {follower}'s log"
         return f"{fault} without asking the leader", f"{follower} first asks {leader} where its last epoch ends."
-    if kept or lost:
-        wrong, correct = ("keeps", "truncate") if kept else ("truncates", "keep")
-        return f"{wrong} {kept or lost}, which {follower} should {correct}", ""
+    if kept_ids or lost_ids:
+        wrong, correct = ("keeps", "truncate") if kept_ids else ("truncates", "keep")
+        return f"{wrong} {kept_ids or lost_ids}, which {follower} should {correct}", ""
     return f"ends {follower}'s truncation too early" if is_early else "", ""
 
 
 def _refused(safe: Protocol, step: Step, before: State, follower: str, leader: str) -> tuple[str, str]:
-    possible = {each.action: (each, to) for each, to in successors(safe, before) if each.arguments == step.arguments}
-    if diverging := possible.get("fetch_diverging") or possible.get("send_diverging_fetch"):
+    enabled_steps = {
+        safe_step.action: (safe_step, next_state)
+        for safe_step, next_state in successors(safe, before)
+        if safe_step.arguments == step.arguments
+    }
+    if diverging := enabled_steps.get("fetch_diverging") or enabled_steps.get("send_diverging_fetch"):
         return "overlooks that the logs diverge", sentence(safe, diverging[0], before, diverging[1])
-    own, theirs = (snapshot(safe, before).replicas[name].leader_epoch for name in (follower, leader))
-    if own == theirs or any(action.startswith(_REQUESTS) for action in possible):
+    follower_epoch, leader_epoch = (snapshot(safe, before).replicas[name].leader_epoch for name in (follower, leader))
+    if follower_epoch == leader_epoch or any(action.startswith(_REQUESTS) for action in enabled_steps):
         return "", ""
-    fault = f"is served although {follower} is in leader epoch {own} and {leader} in {theirs}"
+    fault = f"is served although {follower} is in leader epoch {follower_epoch} and {leader} in {leader_epoch}"
     return fault, f"{leader} refuses the request."

@@ -1,4 +1,8 @@
-"""Sentences and diagrams for what operators do: settings, reassignments, shutdowns and disks."""
+"""Describes what operators do in a printed trace: settings, reassignments, shutdowns and disks.
+
+Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
+`draw_*` the arrows and notes of a sequence diagram. A state's `quorum` is the controller's view of the partition.
+"""
 
 from __future__ import annotations
 

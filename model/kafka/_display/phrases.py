@@ -59,6 +59,7 @@ def watermark(before: Snapshot, after: Snapshot, follower: str) -> str:
 
 
 def cut(before: Snapshot, after: Snapshot, follower: str) -> str:
+    """Describe how the follower truncates its log in a step."""
     old = before.replicas[follower]
     new = after.replicas[follower]
     if len(old.log) == len(new.log):
@@ -69,15 +70,18 @@ def cut(before: Snapshot, after: Snapshot, follower: str) -> str:
 
 
 def why_it_matters(before: Snapshot, dropped: list[Snapshot], own: str = "") -> str:
-    """Whoever counts a dropped record as committed; the replica that drops it only if nobody else does."""
+    """Return a clause such as ", which B counts as committed", or "" if no replica counts a dropped record so.
+
+    `own` is the replica that drops the records. It is named only if no other replica counts them.
+    """
     for name, replica in sorted(before.replicas.items(), key=lambda item: item[0] == own):
         committed = replica.log[: replica.high_watermark]
-        lost = [record.id for record in dropped if record in committed]
+        lost_ids = [record.id for record in dropped if record in committed]
         who = f"{name} counts" if name != own else "it had counted"
-        if lost and len(lost) == len(dropped):
+        if lost_ids and len(lost_ids) == len(dropped):
             return f", which {who} as committed"
-        if lost:
-            return f", of which {who} {' and '.join(lost)} as committed"
+        if lost_ids:
+            return f", of which {who} {' and '.join(lost_ids)} as committed"
     return ""
 
 

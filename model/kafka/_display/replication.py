@@ -1,4 +1,8 @@
-"""Sentences and diagrams for the steps of leaders and followers."""
+"""Describes the steps of leaders and followers in a printed trace.
+
+Each function gets the states before and after a step, and the action's arguments. `describe_*` returns a sentence, and
+`draw_*` the arrows and notes of a sequence diagram. The helper `cut` words a follower's truncation.
+"""
 
 from __future__ import annotations
 
@@ -69,29 +73,29 @@ def describe_follow(before: Snapshot, after: Snapshot, follower: str, leader: st
 def describe_ask_and_truncate(
     before: Snapshot, after: Snapshot, follower: str, leader: str, *, _lookup: Lookup = None
 ) -> str:
-    more = ", and must ask again" if after.replicas[follower].truncating else ""
+    suffix = ", and must ask again" if after.replicas[follower].truncating else ""
     if _lookup:
-        asked, epoch, end = _lookup(before, follower, leader)
+        asked_epoch, epoch, end = _lookup(before, follower, leader)
         return (
-            f"To truncate, {follower} asks {leader} where epoch {asked} ends; "
+            f"To truncate, {follower} asks {leader} where epoch {asked_epoch} ends; "
             f"{leader}'s epoch cache is {_cache(before, leader)}. "
-            f"{leader} returns {_end_text(epoch, end)}. {_truncation(before, after, follower, asked, epoch)}{more}."
+            f"{leader} returns {_end_text(epoch, end)}. {_truncation(before, after, follower, asked_epoch, epoch)}{suffix}."
         )
-    return f"{follower} asks {leader} where {follower}'s last epoch ends, and {cut(before, after, follower)}{more}."
+    return f"{follower} asks {leader} where {follower}'s last epoch ends, and {cut(before, after, follower)}{suffix}."
 
 
 def draw_ask_and_truncate(
     before: Snapshot, after: Snapshot, follower: str, leader: str, *, _lookup: Lookup = None
 ) -> tuple[Drawn, ...]:
     if _lookup:
-        asked, epoch, end = _lookup(before, follower, leader)
-        request = _draw_request(before, follower, leader, f"OffsetsForLeaderEpoch: epoch {asked}")
+        asked_epoch, epoch, end = _lookup(before, follower, leader)
+        request = _draw_request(before, follower, leader, f"OffsetsForLeaderEpoch: epoch {asked_epoch}")
         response = _end_text(epoch, end)
     else:
         request, response = (Message(follower, leader, "OffsetsForLeaderEpoch"),), "EpochEndOffset"
     exchange = *request, Message(leader, follower, response, is_answer=True)
-    again = (Note((follower,), "must ask again"),) if after.replicas[follower].truncating else ()
-    return *exchange, *truncation_note(before, after, follower), *again
+    retry_notes = (Note((follower,), "must ask again"),) if after.replicas[follower].truncating else ()
+    return *exchange, *truncation_note(before, after, follower), *retry_notes
 
 
 def describe_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
@@ -130,15 +134,15 @@ def describe_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch
 
 
 def draw_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: int) -> tuple[Drawn, ...]:
-    own = after.replicas[leader]
-    text = f"leads epoch {epoch}: log end {len(own.log)}, high watermark {own.high_watermark}"
+    replica = after.replicas[leader]
+    text = f"leads epoch {epoch}: log end {len(replica.log)}, high watermark {replica.high_watermark}"
     return control_message(after, leader, epoch), Note((leader,), text)
 
 
 def describe_write(before: Snapshot, after: Snapshot, leader: str) -> str:
     text = f"{leader} {draw_write(before, after, leader)[0].text}"
-    written = after.replicas[leader].log[-1]
-    return f"{text}, and acknowledges it at once." if _is_news(before, after, written) else f"{text}."
+    record = after.replicas[leader].log[-1]
+    return f"{text}, and acknowledges it at once." if _is_news(before, after, record) else f"{text}."
 
 
 def draw_write(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
@@ -156,9 +160,9 @@ def describe_advance_high_watermark(before: Snapshot, after: Snapshot, leader: s
 
 
 def draw_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
-    own = after.replicas[leader]
-    committed = own.log[own.high_watermark - 1].id
-    return (Note((leader,), f"advances its high watermark to {own.high_watermark}: {committed} is committed"),)
+    replica = after.replicas[leader]
+    committed = replica.log[replica.high_watermark - 1].id
+    return (Note((leader,), f"advances its high watermark to {replica.high_watermark}: {committed} is committed"),)
 
 
 def describe_leader_shrinks_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
@@ -188,9 +192,9 @@ def describe_fetch_diverging(
     before: Snapshot, after: Snapshot, follower: str, leader: str, *, _lookup: Lookup = None
 ) -> str:
     if _lookup:
-        asked, epoch, end = _lookup(before, follower, leader)
-        exchange = _diverging(before, follower, leader, asked, epoch, end)
-        return f"{exchange}. {_truncation(before, after, follower, asked, epoch)}."
+        asked_epoch, epoch, end = _lookup(before, follower, leader)
+        exchange = _diverging(before, follower, leader, asked_epoch, epoch, end)
+        return f"{exchange}. {_truncation(before, after, follower, asked_epoch, epoch)}."
     return f"{follower} fetches, {leader} returns a diverging epoch, and {follower} {cut(before, after, follower)}."
 
 
@@ -198,9 +202,13 @@ def draw_fetch_diverging(
     before: Snapshot, after: Snapshot, follower: str, leader: str, *, _lookup: Lookup = None
 ) -> tuple[Drawn, ...]:
     if _lookup:
-        asked, epoch, end = _lookup(before, follower, leader)
+        asked_epoch, epoch, end = _lookup(before, follower, leader)
         response = Message(leader, follower, f"diverging {_end_text(epoch, end)}", is_answer=True)
-        return *_draw_diverging(before, follower, leader, asked), response, *truncation_note(before, after, follower)
+        return (
+            *_draw_diverging(before, follower, leader, asked_epoch),
+            response,
+            *truncation_note(before, after, follower),
+        )
     return *fetch_arrows(before, follower, leader, "diverging epoch"), *truncation_note(before, after, follower)
 
 
@@ -217,14 +225,14 @@ def draw_fetch_unanswered(before: Snapshot, after: Snapshot, follower: str, lead
 def describe_send_fetch(
     before: Snapshot, after: Snapshot, follower: str, leader: str, *, _lookup: Lookup = None
 ) -> str:
-    own = after.replicas[follower]
-    if own.answers[leader].diverges_at is None:
-        known = f"{leader} records that offset, and its response is in flight"
+    replica = after.replicas[follower]
+    if replica.answers[leader].diverges_at is None:
+        outcome = f"{leader} records that offset, and its response is in flight"
     elif _lookup:
         return f"{_diverging(before, follower, leader, *_lookup(before, follower, leader))}; the response is in flight."
     else:
-        known = f"{leader} finds that the logs diverge, and its response is in flight"
-    return f"{follower} fetches from {leader} at offset {len(own.log)}: {known}."
+        outcome = f"{leader} finds that the logs diverge, and its response is in flight"
+    return f"{follower} fetches from {leader} at offset {len(replica.log)}: {outcome}."
 
 
 def draw_send_fetch(
@@ -249,8 +257,8 @@ def draw_receive_answer(before: Snapshot, after: Snapshot, follower: str, leader
 def answer_text(answer: Snapshot) -> str:
     if answer.diverges_at is not None:
         return f"diverging {_end_text(answer.epoch, answer.diverges_at)}"
-    brought = "no record" if answer.record is None else f"{answer.record} of epoch {answer.epoch}"
-    return f"{brought}, high watermark {answer.high_watermark}"
+    payload = "no record" if answer.record is None else f"{answer.record} of epoch {answer.epoch}"
+    return f"{payload}, high watermark {answer.high_watermark}"
 
 
 def describe_receive_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
@@ -271,14 +279,16 @@ def _cache(state: Snapshot, name: str) -> str:
     return f"[{epoch_starts(state.replicas[name].epoch_cache)}]"
 
 
-def _truncation(before: Snapshot, after: Snapshot, follower: str, asked: int, epoch: int) -> str:
+def _truncation(before: Snapshot, after: Snapshot, follower: str, asked_epoch: int, epoch: int) -> str:
     """If the response is about another epoch, the follower looks that up in its own cache."""
-    own = "" if epoch in (asked, UNDEFINED) else f", whose cache is {_cache(before, follower)},"
-    return f"{follower}{own} {cut(before, after, follower)}"
+    cache_clause = "" if epoch in (asked_epoch, UNDEFINED) else f", whose cache is {_cache(before, follower)},"
+    return f"{follower}{cache_clause} {cut(before, after, follower)}"
 
 
-def _diverging(before: Snapshot, follower: str, leader: str, asked: int, epoch: int, end: int) -> str:
-    request = f"{follower} fetches from {leader} at offset {len(before.replicas[follower].log)} with last epoch {asked}"
+def _diverging(before: Snapshot, follower: str, leader: str, asked_epoch: int, epoch: int, end: int) -> str:
+    request = (
+        f"{follower} fetches from {leader} at offset {len(before.replicas[follower].log)} with last epoch {asked_epoch}"
+    )
     response = f"{leader} returns diverging {_end_text(epoch, end)}"
     return f"{request}; {leader}'s epoch cache is {_cache(before, leader)}. {response}"
 
@@ -287,8 +297,8 @@ def _draw_request(before: Snapshot, follower: str, leader: str, text: str) -> tu
     return Note((leader,), f"epoch cache {_cache(before, leader)}"), Message(follower, leader, text)
 
 
-def _draw_diverging(before: Snapshot, follower: str, leader: str, asked: int) -> tuple[Drawn, ...]:
-    text = f"fetch from offset {len(before.replicas[follower].log)}, last epoch {asked}"
+def _draw_diverging(before: Snapshot, follower: str, leader: str, asked_epoch: int) -> tuple[Drawn, ...]:
+    text = f"fetch from offset {len(before.replicas[follower].log)}, last epoch {asked_epoch}"
     cache, request = _draw_request(before, follower, leader, text)
     return request, cache  # a late response starts at the note, and must not leave before the request arrives
 

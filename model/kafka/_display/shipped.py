@@ -1,4 +1,8 @@
-"""Hides a user's variables from Kafka's pictures and sentences, which would take them for Kafka's of the same name."""
+"""Hides a user's variables from the functions that describe and draw Kafka's steps.
+
+Those functions detect a feature by its variables. They would take a user's `quorum.fenced`, for example, as a sign of
+the KRaft controller.
+"""
 
 from __future__ import annotations
 
@@ -16,21 +20,21 @@ def shipped(state: Snapshot, custom: Collection[str]) -> Snapshot:
     """The state without the variables whose paths, such as `quorum.paused`, are in `custom`."""
 
     def part(record: Snapshot, prefix: str) -> Snapshot:
-        return SimpleNamespace(**{name: each for name, each in vars(record).items() if prefix + name not in custom})
+        return SimpleNamespace(**{name: value for name, value in vars(record).items() if prefix + name not in custom})
 
     state = part(state, "")
     state.quorum = part(state.quorum, "quorum.")
-    state.replicas = {name: part(own, "replicas.") for name, own in state.replicas.items()}
+    state.replicas = {name: part(replica, "replicas.") for name, replica in state.replicas.items()}
     return state
 
 
 def told_without(custom: Collection[str], action: Action) -> Action:
-    """For an action that has Kafka's sentence and arrows."""
+    """Return the action with `describe` and `draws` functions that do not see the variables in `custom`."""
     if not custom:
         return action
-    describe, draws = (each and partial(_told, each, custom) for each in (action.describe, action.draws))
+    describe, draws = (function and partial(_told, function, custom) for function in (action.describe, action.draws))
     return replace(action, describe=describe, draws=draws)
 
 
 def _told(function: Any, custom: Collection[str], /, *states: Snapshot, **parameters: Any) -> Any:
-    return function(*(shipped(each, custom) for each in states), **parameters)
+    return function(*(shipped(state, custom) for state in states), **parameters)

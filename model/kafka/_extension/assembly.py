@@ -1,4 +1,9 @@
-"""The protocol under construction, as a mechanism's `install(model)` sees it (docs/mechanisms.md)."""
+"""Defines `Model`, the builder from which a variant of the Kafka protocol is assembled.
+
+Each mechanism (a shipped or user-written extension) has a function `install(model)`. It declares variables, adds
+actions and properties, attaches handlers to hooks (events such as `commit`) and replaces rules. The finished model is
+then staged, which means translated to expressions. docs/mechanisms.md is the users' guide.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +40,7 @@ class Structural(PredicateFunction):
 
 
 def structural(*lemmas: PredicateFunction) -> list[PredicateFunction]:
-    return [Structural(each.function, Role.LEMMA) for each in lemmas]
+    return [Structural(lemma.function, Role.LEMMA) for lemma in lemmas]
 
 
 class Model:
@@ -59,8 +64,11 @@ class Model:
         self._with_numbers: Callable[[], Model] | None = None  # if bounds are unknown, the same model with values
         self._on_request: dict[str, list[PredicateFunction]] = {}  # an invariant and its lemmas, staged if selected
         self._assumes = ""  # as `Protocol._assumes`
+        # the kind and name of each part, to refuse duplicates
         self._taken: set[tuple[object, str]] = set()
+        # finds custom rules that are never called
         self.usage = Usage()
+        # collects warnings about wrongly connected custom code
         self._wiring = Wiring()
         self.has_custom_updates = False
         self._controller: dict[str, Domain] = {}
@@ -97,14 +105,14 @@ class Model:
         self._declare(self._replica, "replicas.", declared)
 
     def _declare(self, known: dict[str, Domain], prefix: str, declared: Mapping[str, Any]) -> None:
-        for name, given in declared.items():
-            has_meaning = isinstance(given, tuple) and len(given) == 2 and isinstance(given[1], str)
-            domain, meaning = given if has_meaning else (given, "")
+        for name, declaration in declared.items():
+            has_meaning = isinstance(declaration, tuple) and len(declaration) == 2 and isinstance(declaration[1], str)
+            domain, meaning = declaration if has_meaning else (declaration, "")
             if name in known or prefix + name in ("quorum", "replicas"):
                 raise ModelError(f"the model already has a variable {name!r}", instead="Rename it")
             if not isinstance(domain, Scalar | Record | Map | Set | Sequence):
                 instead = 'Give one such as Bool() or Range(0, 2), or a pair such as (Bool(), "its meaning")'
-                raise ModelError(f"the variable {name} has no domain: {given!r}", instead=instead)
+                raise ModelError(f"the variable {name} has no domain: {declaration!r}", instead=instead)
             known[name] = domain
             self._custom_variables |= {prefix + name} if SHIPPED_VARIABLES in self.rules else set()
             self._meanings |= {prefix + name: meaning} if meaning else {}
@@ -124,10 +132,12 @@ class Model:
     def get(self, name: str | Part) -> Any:
         """The action or property of that name, with whatever earlier mechanisms have added to it."""
         name = name_of(name) if isinstance(name, Part) else name
-        named = {name_of(part): part for part in reversed(self.parts)}
-        if name not in named:
-            raise ModelError(f"this variant has no action or property {name!r}", instead=nearest(str(name), named))
-        return named[name]
+        parts_by_name = {name_of(part): part for part in reversed(self.parts)}
+        if name not in parts_by_name:
+            raise ModelError(
+                f"this variant has no action or property {name!r}", instead=nearest(str(name), parts_by_name)
+            )
+        return parts_by_name[name]
 
     def replace(self, old: str | Part, *new: Part) -> None:
         """Put any number of actions or properties in the place of one."""
@@ -153,46 +163,54 @@ class Model:
         self._hooks[hook].append(handler)
 
     def _insert(self, place: int, parts: Iterable[object]) -> None:
-        for at, part in enumerate(parts, start=place):
+        for index, part in enumerate(parts, start=place):
             if not isinstance(part, Part):
                 what = f"{getattr(part, '__name__', repr(part))} is not an action, property, lemma or reduction"
                 raise ModelError(what, instead="Write @action, @invariant or another mark above a function")
             if not isinstance(part, Late) and _key(part) in self._taken:
                 raise ModelError(f"the model already has {name_of(part)}", instead="Rename it, or use model.replace")
             self._taken.add(_key(part))
-            self.parts.insert(at, part)
+            self.parts.insert(index, part)
 
     def _extend(self, action: Part, handler: Function, side: str) -> None:
         if not isinstance(action, ActionFunction):
             raise ModelError(f"{name_of(action)} is not an action", instead="Use model.replace to change it")
-        offered = _positional(action.function)
-        taken = _taken_by(handler, offered)
+        parameters = _positional(action.function)
+        argument_count = _taken_by(handler, parameters)
         if is_custom(handler):
-            self._wiring.check_order(handler, name_of(action), offered)
-            self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(offered)), []).append((handler, taken))
+            self._wiring.check_order(handler, name_of(action), parameters)
+            self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(parameters)), []).append(
+                (handler, argument_count)
+            )
 
         @functools.wraps(action.function)
         def extended(*arguments: Any, **rules: Any) -> Any:
             if side == BEFORE:
-                handle(side, handler, *arguments[:taken])
+                handle(side, handler, *arguments[:argument_count])
             result = action.function(*arguments, **rules)
             if side == AFTER:
-                handle(side, handler, *arguments[:taken])
+                handle(side, handler, *arguments[:argument_count])
             return result
 
         self.replace(action, dataclasses.replace(action, function=extended))
 
     def _as_part(self, action: str | Part) -> Function:
-        """For a step that contains a step of the action: a function that runs the action as the last mechanism leaves
-        it. If that has removed it or changed its parameters, the function runs it as it is now."""
-        first = self.get(action)
-        name = name_of(first)
-        count = len(_positional(first.function))
+        """Return a function that runs the action inside a larger step, with the changes of all later mechanisms.
+
+        If a later mechanism removes the action or changes its number of parameters, the function runs it as it is now.
+        """
+        current_action = self.get(action)
+        name = name_of(current_action)
+        count = len(_positional(current_action.function))
 
         @functools.cache
         def final() -> Function:
-            named = (each.function for each in self.parts if isinstance(each, ActionFunction) and name_of(each) == name)
-            return next((each for each in named if len(_positional(each)) == count), first.function)
+            namesakes = (
+                part.function for part in self.parts if isinstance(part, ActionFunction) and name_of(part) == name
+            )
+            return next(
+                (function for function in namesakes if len(_positional(function)) == count), current_action.function
+            )
 
         def run(*arguments: Any, **rules: object) -> None:
             run_handler(final(), *arguments, **rules)
@@ -215,14 +233,14 @@ class Model:
 
     def _rule(self, name: str) -> Any:
         bundles = {key: rule for key, rule in self.rules.items() if dataclasses.is_dataclass(rule)}
-        known = {key: rule for key, rule in self.rules.items() if key != SELECTED} | {
+        rules_by_name = {key: rule for key, rule in self.rules.items() if key != SELECTED} | {
             f"{key}.{part.name}": getattr(rule, part.name)
             for key, rule in bundles.items()
             for part in dataclasses.fields(rule)
         }
-        if name not in known:
-            raise ModelError(f"this variant has no rule {name!r}", instead=nearest(str(name), known))
-        return known[name]
+        if name not in rules_by_name:
+            raise ModelError(f"this variant has no rule {name!r}", instead=nearest(str(name), rules_by_name))
+        return rules_by_name[name]
 
     def final(self, name: str) -> Function:
         """A function that calls the rule as the last mechanism leaves it."""
@@ -243,8 +261,8 @@ class Model:
             raise ModelError(f"{name} is an action", instead=f'Write model.replace(model.rule("{name}"), …)')
         if callable(self._rule(name)) and not callable(rule):
             raise ModelError(f"the rule {name} cannot be {rule!r}", instead="Give a function")
-        if is_custom(rule) and inspect.isfunction(usual := self._rule(name)) and not is_custom(usual):
-            self._wiring.check_order(rule, f"the rule {name}", _positional(usual))
+        if is_custom(rule) and inspect.isfunction(old_rule := self._rule(name)) and not is_custom(old_rule):
+            self._wiring.check_order(rule, f"the rule {name}", _positional(old_rule))
         rule = self.usage.watched(rule, name)
         bundle, _, part = name.partition(".")
         self.rules[bundle] = dataclasses.replace(self.rules[bundle], **{part: rule}) if part else rule
@@ -267,7 +285,7 @@ class Model:
 
 
 def name_of(part: Part) -> str:
-    """As specs spell it."""
+    """Return the part's name as specs spell it."""
     return part.name if isinstance(part, PredicateFunction) else part.function.__name__
 
 
@@ -277,22 +295,32 @@ def _key(part: Part) -> tuple[object, str]:
 
 
 def _positional(function: Function) -> list[str]:
-    return [each.name for each in inspect.signature(function).parameters.values() if each.kind is not each.KEYWORD_ONLY]
+    return [
+        parameter.name
+        for parameter in inspect.signature(function).parameters.values()
+        if parameter.kind is not parameter.KEYWORD_ONLY
+    ]
 
 
-def _taken_by(handler: Function, offered: list[str]) -> int:
+def _taken_by(handler: Function, parameters: list[str]) -> int:
     """How many of an action's arguments a handler takes: a feature may add a parameter that it does not know."""
-    taken = len(offered)
+    argument_count = len(parameters)
     if inspect.isfunction(handler):
-        kinds = [each.kind for each in inspect.signature(handler).parameters.values()]
+        kinds = [parameter.kind for parameter in inspect.signature(handler).parameters.values()]
         if inspect.Parameter.VAR_POSITIONAL not in kinds:
-            taken = min(taken, sum(kind < inspect.Parameter.VAR_POSITIONAL for kind in kinds)) or taken
-    _want_handler(handler, offered[:taken])
-    return taken
+            argument_count = (
+                min(argument_count, sum(kind < inspect.Parameter.VAR_POSITIONAL for kind in kinds)) or argument_count
+            )
+    _want_handler(handler, parameters[:argument_count])
+    return argument_count
 
 
 def _want_handler(handler: object, takes: Collection[str]) -> None:
     if not inspect.isfunction(handler):
         raise ModelError(f"{handler!r} is not a plain function", instead=f"Write def handler({', '.join(takes)})")
-    rules = [each.name for each in inspect.signature(handler).parameters.values() if each.kind is each.KEYWORD_ONLY]
+    rules = [
+        parameter.name
+        for parameter in inspect.signature(handler).parameters.values()
+        if parameter.kind is parameter.KEYWORD_ONLY
+    ]
     want_signature(handler, handler.__name__, takes, rules=rules)

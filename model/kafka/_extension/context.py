@@ -1,4 +1,9 @@
-"""The features, bounds and rules of the protocol that is being staged, for shipped functions to read by name."""
+"""Lets Kafka's actions read the current variant through the globals `features`, `bounds`, `rules` and `chosen`.
+
+An action is staged (run on symbolic values) for each variant. These globals are proxies that look a name up in the
+draft, which is the step being staged. So `if features.has_elr:` needs no parameter. A rule is a function that a
+mechanism (an extension of the model) can replace. The draft keeps all rules in its dict `mechanisms`.
+"""
 
 from __future__ import annotations
 
@@ -128,21 +133,22 @@ class _Lookup:
 
 
 def selected() -> Selected:
+    """Return the features of the step being staged. Features that a caller has passed take precedence."""
     draft = draft_of("a function of the Kafka model")
-    known: Any = draft.mechanisms
-    found: Selected | None = known.get(PASSED, known).get(SELECTED) or known.get(SELECTED)
-    return found or features_by_variables(draft._variables)
+    model_rules: Any = draft.mechanisms
+    variant: Selected | None = model_rules.get(PASSED, model_rules).get(SELECTED) or model_rules.get(SELECTED)
+    return variant or features_by_variables(draft._variables)
 
 
 def _rule(name: str) -> Any:
-    known: Any = draft_of(f"the rule {name}").mechanisms
-    if name in (passed := known.get(PASSED, ())):
+    model_rules: Any = draft_of(f"the rule {name}").mechanisms
+    if name in (passed := model_rules.get(PASSED, ())):
         return passed[name]
-    if name not in known and name != "initial":
+    if name not in model_rules and name != "initial":
         raise ModelError(
-            f"the protocol has no mechanism {name!r}", instead=nearest(name, filter(str.isidentifier, known))
+            f"the protocol has no mechanism {name!r}", instead=nearest(name, filter(str.isidentifier, model_rules))
         )
-    return known.get(name)
+    return model_rules.get(name)
 
 
 features: Final = cast(Selected, _Lookup(lambda name: getattr(selected(), name)))
@@ -168,13 +174,13 @@ def rule(name: str) -> Callable[[Shipped], Shipped]:
 
 
 def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
-    """The rule as a `Model` has it: it goes by that variant, whoever calls it."""
+    """Return the shipped rule bound to the features of `variant`, whichever protocol calls it."""
     shipped = SHIPPED_RULES[name]
 
     @functools.wraps(shipped)
     def call(*arguments: Any) -> Any:
-        known = draft_of(name).mechanisms
-        if known.get(SELECTED) is variant and not known.get(PASSED):
+        model_rules = draft_of(name).mechanisms
+        if model_rules.get(SELECTED) is variant and not model_rules.get(PASSED):
             return shipped(*arguments)
         with with_rules(**{SELECTED: variant, PASSED: {}}):
             return shipped(*arguments)
@@ -187,20 +193,20 @@ def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
 def with_rules(**changed: object) -> Iterator[None]:
     """Inside, these rules apply to shipped functions and to every handler."""
     draft = draft_of("a handler")
-    usual = draft.mechanisms
-    draft.mechanisms = {**usual, **changed} if changed else usual
+    outer_rules = draft.mechanisms
+    draft.mechanisms = {**outer_rules, **changed} if changed else outer_rules
     try:
         yield
     finally:
-        draft.mechanisms = usual
+        draft.mechanisms = outer_rules
 
 
 def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
     """Inside, these rules apply to shipped functions, but not to the handlers that they reach."""
-    known: Any = draft_of("a shipped function").mechanisms
-    outer = known.get(PASSED, {})
-    other = {name: each for name, each in passed.items() if outer.get(name, known.get(name)) is not each}
-    return with_rules(**{PASSED: {**outer, **other}} if other else {})
+    model_rules: Any = draft_of("a shipped function").mechanisms
+    outer = model_rules.get(PASSED, {})
+    overrides = {name: value for name, value in passed.items() if outer.get(name, model_rules.get(name)) is not value}
+    return with_rules(**{PASSED: {**outer, **overrides}} if overrides else {})
 
 
 def features_by_variables(variables: Any) -> Selected:

@@ -1,4 +1,8 @@
-"""Features: the choices that a mechanism offers to specs and to `--set`."""
+"""Defines features: the settings of the Kafka model, such as `crash=power`, that a spec or `--set` chooses.
+
+A mechanism (a shipped or user-written part of the model) declares each `Feature` with its choices and their
+prerequisites. `Features` holds the choices of one variant, and answers questions that depend on several of them.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,7 @@ from tidegauge.model.user_code import SUFFIX
 WITH: Final = " with "  # joins `feature=choice` pairs that are required together
 OWN: Final = "own"  # stands for any custom rule in `choice_needs`
 
+# Common prerequisites. Any one of the choices in a tuple is enough.
 CRASHING: Final = ("crash=process", "crash=power")
 CACHES: Final = ("truncates=by-asking", "truncates=on-fetch")
 KRAFT: Final = ("controller=kraft",)
@@ -58,9 +63,9 @@ class Feature:
     def _unmet(self, chosen: Mapping[str, Any]) -> Sequence[str]:
         """Alternatives of which this feature's choice needs one, and none is chosen; empty if it fits."""
         choice = chosen[self.name]
-        general = () if choice == self.choices[0] else self.needs
-        wanted = (general, self.choice_needs.get(OWN if is_user_rule(choice) else choice, ()))
-        return next((needs for needs in wanted if needs and not any(_is_met(need, chosen) for need in needs)), ())
+        general_needs = () if choice == self.choices[0] else self.needs
+        requirements = (general_needs, self.choice_needs.get(OWN if is_user_rule(choice) else choice, ()))
+        return next((needs for needs in requirements if needs and not any(_is_met(need, chosen) for need in needs)), ())
 
     def _is_custom(self, choice: str) -> bool:
         return is_user_policy(choice) if self.name == "truncation" else self.custom is not None and is_user_rule(choice)

@@ -1,6 +1,10 @@
-"""When handlers run: in a step that is composed of others, in some states of a step only, and in the initial state.
+"""Runs the handlers that extensions attach to actions and to hooks, which are named events such as `commit`.
 
-A shipped handler is part of the event that it handles. A custom one runs once the event is finished.
+A handler runs while a step is staged (run on symbolic values), so its assignments become part of that step. The draft
+is the step being staged, and its dict `mechanisms` holds the model's rules and handlers.
+
+A shipped handler is part of the event that it handles. A user's handler waits until the event is finished, so that it
+does not see a half-updated state.
 """
 
 from __future__ import annotations
@@ -53,7 +57,9 @@ OF_ACTIONS: Final = "_action_handlers"
 #: By hook, a function that hides the features whose work is in `Model.hooks`, once custom code has looked there.
 LISTED: Final = "listed handlers"
 NOTIFY: Final = "notified bundles"  # what the released `notifies` has `fire` call first
+# the key of the waiting calls, inside `Unfinished`
 _HELD: Final = "_held"
+# these handlers precede their event, so never wait
 _AHEAD_OF_EVENT: Final = (BEFORE, "fetch", "power_loss")
 
 
@@ -81,8 +87,8 @@ def event(name: str) -> Callable[[Shipped], Shipped]:
         def happen(*arguments: Any, **details: Any) -> None:
             draft: Any = draft_of(name)
             draft.allow_overwriting()
-            rest = draft.mechanisms.get(LISTED, {}).get(name)
-            with passing({SELECTED: rest(selected())}) if rest else nullcontext():
+            hide_features = draft.mechanisms.get(LISTED, {}).get(name)
+            with passing({SELECTED: hide_features(selected())}) if hide_features else nullcontext():
                 function(*arguments, **details)
 
         EVENTS[name] = happen
@@ -109,9 +115,9 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
 
 def handle(point: str, handler: Function, *arguments: Any, **rules: object) -> None:
     """Run the handler of a hook, or of `BEFORE` or `AFTER` an action, unless it has to wait."""
-    held: Any = draft_of(handler.__name__).mechanisms.get(_HELD)
-    if held is not None and is_custom(handler) and point not in _AHEAD_OF_EVENT:
-        held.append((point, handler, arguments))
+    waiting_calls: Any = draft_of(handler.__name__).mechanisms.get(_HELD)
+    if waiting_calls is not None and is_custom(handler) and point not in _AHEAD_OF_EVENT:
+        waiting_calls.append((point, handler, arguments))
     else:
         run_handler(handler, *arguments, **rules)
 
@@ -132,14 +138,14 @@ class Unfinished:
 
     def finish(self, name: str | None = None) -> None:
         """Run the waiting handlers of one hook, or all."""
-        due = [each for each in self._held if name in (None, each[0])]
+        due_calls = [call for call in self._held if name in (None, call[0])]
         self.cancel(name)
-        for point, handler, arguments in due:
+        for point, handler, arguments in due_calls:
             handle(point, handler, *arguments)
 
     def cancel(self, name: str | None) -> None:
         """Forget the waiting handlers of a hook whose event has been undone."""
-        self._held[:] = [each for each in self._held if name not in (None, each[0])]
+        self._held[:] = [call for call in self._held if name not in (None, call[0])]
 
 
 def announce(name: str, *arguments: Any, when: Truth | bool = True) -> None:
@@ -169,11 +175,11 @@ def has_handlers(action: str) -> bool:
 def as_step_of(action: str, *arguments: Any) -> Iterator[None]:
     """What is inside stands for a step of the action, and runs between its custom handlers."""
     installed: Any = draft_of(action).mechanisms.get(OF_ACTIONS, {})
-    for handler, taken in reversed(installed.get((BEFORE, action, len(arguments)), ())):
-        handle(BEFORE, handler, *arguments[:taken])
+    for handler, argument_count in reversed(installed.get((BEFORE, action, len(arguments)), ())):
+        handle(BEFORE, handler, *arguments[:argument_count])
     yield
-    for handler, taken in installed.get((AFTER, action, len(arguments)), ()):
-        handle(AFTER, handler, *arguments[:taken])
+    for handler, argument_count in installed.get((AFTER, action, len(arguments)), ()):
+        handle(AFTER, handler, *arguments[:argument_count])
 
 
 def handlers_by_variables(hook: str, variables: Any) -> list[Function]:

@@ -1,4 +1,8 @@
-"""The events that led to an initial state. Custom handlers get them after the hook `start`, without their guards."""
+"""Replays to users' handlers the events that led to an initial state.
+
+A run may start with a leader already elected. A user's variable that a handler of the hook `elect` maintains would then
+be wrong from the start. So the handlers get these events after the hook `start`, with their guards ignored.
+"""
 
 from __future__ import annotations
 
@@ -27,16 +31,16 @@ def announce_epoch_zero(state: State, leader: Replica) -> None:
         return
     with unguarded(state):
         announce("elect", state, leader)
-        for replica in (leader, *(each for each in state.replicas if each != leader)):
+        for replica in (leader, *(follower for follower in state.replicas if follower != leader)):
             if state.replicas[replica].leader == leader:  # unless a `start` handler has changed that
                 run_handler(_adopt_epoch_zero, state, replica, leader)
 
 
 def _is_observed(rules: Any) -> bool:
     """Whether a custom handler or rule would hear of epoch 0."""
-    handlers = [each for listed in rules.get("hooks", {}).values() for each in listed]
-    bundled = [getattr(rules[name], part) for name, part in _ADOPTING if rules.get(name) is not None]
-    return bool(rules.get(OF_ACTIONS)) or any(map(is_custom, handlers)) or not all(map(_is_shipped, bundled))
+    handlers = [handler for hook_handlers in rules.get("hooks", {}).values() for handler in hook_handlers]
+    adoption_rules = [getattr(rules[name], part) for name, part in _ADOPTING if rules.get(name) is not None]
+    return bool(rules.get(OF_ACTIONS)) or any(map(is_custom, handlers)) or not all(map(_is_shipped, adoption_rules))
 
 
 def _adopt_epoch_zero(
@@ -69,12 +73,13 @@ def _is_shipped(rule: object) -> bool:
 
 
 def announce_history(state: State, committed: Collection[int]) -> None:
-    """What stopped brokers have left: their records were written, fetched and committed, they went down, some have
-    restarted, and the controller has made its last decision."""
+    """Replay the past of a state that a spec gives: records were written, fetched and committed, the brokers went
+    down, some have restarted, and the controller has made its last decision.
+    """
     recall = _recalling(state)
     with unguarded(state):
         _announce_logs(state, committed, recall)
-        for replica, own in ((each, state.replicas[each]) for each in state.replicas):
+        for replica, own in ((name, state.replicas[name]) for name in state.replicas):
             is_up = bool(own.up)
             recall("forget", own)
             recall("stop" if features.has_clean_mark and own.clean else "crash", state, replica)
@@ -88,14 +93,14 @@ def announce_history(state: State, committed: Collection[int]) -> None:
 def _announce_logs(state: State, committed: Collection[int], recall: Callable[..., None]) -> None:
     """Who wrote a record is not known: the first replica that has it stands for its leader."""
     for offset in state.visible:
-        for written in state.acknowledged:
-            logs = ((each, state.replicas[each].log) for each in state.replicas)
-            holders = [each for each, log in logs if log.has(offset) and log[offset].id == written]
+        for record_id in state.acknowledged:
+            logs = ((replica, state.replicas[replica].log) for replica in state.replicas)
+            holders = [replica for replica, log in logs if log.has(offset) and log[offset].id == record_id]
             if holders:
-                recall("produce", state, holders[0], written, offset)
+                recall("produce", state, holders[0], record_id, offset)
             for holder in holders:
                 recall("append", state, holder, offset)
-            if holders and any(written == each for each in committed):
+            if holders and any(record_id == committed_id for committed_id in committed):
                 recall("commit", state, holders[0], offset)
 
 
@@ -105,14 +110,19 @@ def _recalling(state: State) -> Callable[..., None]:
     draft = draft_of("a given initial state")
     rules: Any = draft.mechanisms
     hooks = {hook: list(filter(is_custom, handlers)) for hook, handlers in rules.get("hooks", {}).items()}
-    shipped = {leaf.path for leaf in leaves_of(Record(**rules[SHIPPED_VARIABLES]))} if any(hooks.values()) else set()
-    given = {at: draft.cells[at] for at, leaf in enumerate(leaves_of(state._domain)) if leaf.path in shipped}
+    shipped_paths = (
+        {leaf.path for leaf in leaves_of(Record(**rules[SHIPPED_VARIABLES]))} if any(hooks.values()) else set()
+    )
+    fixed_values = {
+        index: draft.cells[index] for index, leaf in enumerate(leaves_of(state._domain)) if leaf.path in shipped_paths
+    }
 
     def recall(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
         for handler in hooks.get(hook, ()) if when else ():
             note_reached(hook)
             run_handler(handler, *arguments, hooks=dict.fromkeys(hooks, ()))
-            for at, value in given.items():
-                draft.cells[at] = value
+            # Undo whatever the handler has assigned to Kafka's own variables.
+            for index, value in fixed_values.items():
+                draft.cells[index] = value
 
     return recall

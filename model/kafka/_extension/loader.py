@@ -1,7 +1,8 @@
-"""Loads rules and truncation policies, from users' files or by name, and checks them against what is expected.
+"""Loads rules and truncation policies, by name or from users' files, and checks their signatures and results.
 
-A policy is one file that computes from epoch caches, log ends and high watermarks: what it may import can neither
-restrict a step nor change the state. This is no sandbox. Whoever names a file has its code run.
+A rule replaces one decision of the Kafka model, and a bundle is a dataclass of related rules. A truncation policy is a
+file that computes where a follower truncates, from epoch caches, log ends and high watermarks. What a policy may import
+can neither restrict a step nor change the state. This is no sandbox: naming a file runs its code.
 """
 
 from __future__ import annotations
@@ -50,9 +51,12 @@ ACTION: Final = ((ActionFunction,), "an @action")
 
 @dataclass(frozen=True, slots=True)
 class RuleKind:
-    """`rules` are the shipped ones by name. A rule is a function that `takes` these and `gives` that; with a `bundle`,
-    it is one of these, and `takes` are its parts. `example` is the shipped rule that `tidegauge new --rule` starts
-    from."""
+    """Describes the rules that a feature accepts.
+
+    `rules` has the shipped rules by name, and `example` names the rule that `tidegauge new --rule` starts from. `takes`
+    are a rule's parameters and `gives` its result. With `bundle`, a rule is an instance of that class, whose fields are
+    `takes`.
+    """
 
     rules: Mapping[str, Any]
     example: str
@@ -70,8 +74,8 @@ def load_rule(mechanism: RuleKind, choice: str) -> Any:
     path = Path(file)
     namespace = run(path, _KIND, parsed(path, _KIND))
     if name not in namespace:
-        own = [known for known in namespace if not known.startswith("_")]
-        raise ModelError(f"there is no {name!r} in this file", where=_top(path), instead=nearest(name, own))
+        public_names = [defined_name for defined_name in namespace if not defined_name.startswith("_")]
+        raise ModelError(f"there is no {name!r} in this file", where=_top(path), instead=nearest(name, public_names))
     rule = namespace[name]
     if mechanism.bundle is not None or mechanism.gives is ACTION:
         return _of_kind(rule, mechanism, name, path)
@@ -80,11 +84,10 @@ def load_rule(mechanism: RuleKind, choice: str) -> Any:
 
 
 def _of_kind(rule: Any, mechanism: RuleKind, name: str, path: Path) -> Any:
-    """A bundle or an action, as it is."""
-    wanted = mechanism.bundle or ActionFunction
-    if not isinstance(rule, wanted):
-        instead = f"Write {name} = {wanted.__name__}({', '.join(f'{part}=…' for part in mechanism.takes)})"
-        what = mechanism.gives[1] if mechanism.bundle is None else f"one of {wanted.__name__}"
+    expected_type = mechanism.bundle or ActionFunction
+    if not isinstance(rule, expected_type):
+        instead = f"Write {name} = {expected_type.__name__}({', '.join(f'{part}=…' for part in mechanism.takes)})"
+        what = mechanism.gives[1] if mechanism.bundle is None else f"one of {expected_type.__name__}"
         raise ModelError(
             f"{name} is not {what}",
             where=(definition(rule) if callable(rule) else None) or _top(path),
@@ -109,16 +112,18 @@ def want_signature(
 
 
 def _checked(rule: Callable[..., Any], mechanism: RuleKind) -> Callable[..., Any]:
-    """The rule, which is blamed for whatever else it returns."""
-    kinds, words = mechanism.gives
+    """Wrap the rule so that a result of the wrong type is reported at the rule's definition."""
+    result_types, description = mechanism.gives
 
     @functools.wraps(rule)
-    def called(*given: Any) -> Any:
-        found = rule(*given)
-        if not isinstance(found, kinds):
-            shown = "nothing" if found is None else repr(found)
-            raise ModelError(f"{rule.__name__} returns {shown}", where=definition(rule), instead=f"Return {words}")
-        return as_truth(found) if mechanism.gives is CONDITION else found
+    def called(*arguments: Any) -> Any:
+        returned_value = rule(*arguments)
+        if not isinstance(returned_value, result_types):
+            shown = "nothing" if returned_value is None else repr(returned_value)
+            raise ModelError(
+                f"{rule.__name__} returns {shown}", where=definition(rule), instead=f"Return {description}"
+            )
+        return as_truth(returned_value) if mechanism.gives is CONDITION else returned_value
 
     return called
 
@@ -139,12 +144,12 @@ def _apart_from_caller() -> Iterator[None]:
     if draft is None:  # the rule `lanes`
         yield
         return
-    usual = draft.mechanisms
-    draft.mechanisms = {**usual, PASSED: {}}
+    outer_rules = draft.mechanisms
+    draft.mechanisms = {**outer_rules, PASSED: {}}
     try:
         yield
     finally:
-        draft.mechanisms = usual
+        draft.mechanisms = outer_rules
     draft.allow_overwriting()
 
 
@@ -238,24 +243,24 @@ def read_policy(path: Path) -> dict[str, Any]:
         raise ModelError(f"the file defines none of {', '.join(FUNCTIONS)}", where=_top(path), instead=instead)
     if not is_plain(tree):
         return namespace
-    own = {name: namespace[name] for name in FUNCTIONS if is_custom(namespace.get(name))}
+    user_functions = {name: namespace[name] for name in FUNCTIONS if is_custom(namespace.get(name))}
     key = (path, ast.dump(tree))
     if key not in _compared:
-        for name, function in own.items():
+        for name, function in user_functions.items():
             compare_with_python(name, function)
     _compared.add(key)
-    return namespace | {name: for_the_model(function) for name, function in own.items()}
+    return namespace | {name: for_the_model(function) for name, function in user_functions.items()}
 
 
 def _want_known_functions(path: Path, tree: ast.Module) -> None:
-    """A function that nobody will call is a misspelt one, or a helper."""
-    known = (
-        {*FUNCTIONS, *(each.id for each in ast.walk(tree) if isinstance(each, ast.Name))}
+    """Refuse a public function that nothing will call, since its name is probably misspelt."""
+    used_names = (
+        {*FUNCTIONS, *(reference.id for reference in ast.walk(tree) if isinstance(reference, ast.Name))}
         if is_plain(tree)
         else FUNCTIONS
     )
     for node in tree.body:
-        if isinstance(node, ast.FunctionDef) and not node.name.startswith("_") and node.name not in known:
+        if isinstance(node, ast.FunctionDef) and not node.name.startswith("_") and node.name not in used_names:
             raise ModelError(
                 f"a truncation policy has no function {node.name!r}",
                 where=SourceLocation(str(path), node.lineno),
@@ -264,7 +269,7 @@ def _want_known_functions(path: Path, tree: ast.Module) -> None:
 
 
 def rephrase(fault: ModelFault, name: str) -> ModelFault:
-    """The fault in the words of whoever wrote the policy `name`, if it is one of a cut outside the log."""
+    """If a user's policy truncated outside the log, return an error that says so. Return other errors unchanged."""
     match fault.cell:
         case ("replicas", replica, "log", "length") if is_user_policy(name):
             return _cut_outside(fault, replica, definition(load_policy(name).cut))
@@ -295,9 +300,9 @@ def load_policy(name: str) -> Policy:
     A file is Python that is run: only a file that the user named is ever loaded, and nothing of it is kept.
     """
     default = _SHIPPED[DEFAULT]
-    given = read_policy(Path(name)) if is_user_policy(name) else _SHIPPED[name]
-    functions = {function: given.get(function, default[function]) for function in FUNCTIONS}
-    return Policy(name, **functions, asks_without_epoch=_flag(name, given))
+    namespace = read_policy(Path(name)) if is_user_policy(name) else _SHIPPED[name]
+    functions = {function: namespace.get(function, default[function]) for function in FUNCTIONS}
+    return Policy(name, **functions, asks_without_epoch=_flag(name, namespace))
 
 
 def _flag(name: str, given: dict[str, Any]) -> bool:

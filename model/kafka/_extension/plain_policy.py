@@ -1,4 +1,9 @@
-"""A truncation policy in plain Python. Its epoch caches are dicts, and it is compared with CPython on loading."""
+"""Adapts a truncation policy (a user's functions that say where a follower truncates) written in plain Python.
+
+Such a policy treats an epoch cache as a dict. The model stages it, which means running it on symbolic values to get an
+expression. To catch a wrong translation, the loader also runs the policy as ordinary Python on sample inputs, and
+compares the results. `drafts` is the stack of steps being staged, and is empty in ordinary Python.
+"""
 
 from __future__ import annotations
 
@@ -35,13 +40,13 @@ VALUE_CLASSES.update((Cut, EpochEnd))
 
 
 def _cache(starts: list[ex.Expr]) -> MapValue:
-    offsets = Range(0, max(0, *(each.high for each in starts)))
+    offsets = Range(0, max(0, *(start.high for start in starts)))
     return MapValue(Map(Range(0, len(starts) - 1), Option(offsets)), Computed(tuple(starts)), 0)
 
 
 def _evaluated(value: Any, state: tuple[int, ...] = ()) -> Any:
     if isinstance(value, Cut | EpochEnd):
-        return type(value)(*(_evaluated(getattr(value, each), state) for each in value.__match_args__))
+        return type(value)(*(_evaluated(getattr(value, field), state) for field in value.__match_args__))
     if isinstance(value, MapValue):
         return {epoch: start for epoch in value._domain.key.codes() if (start := _evaluated(value[epoch], state)) >= 0}
     if isinstance(value, Number | Truth):
@@ -50,16 +55,16 @@ def _evaluated(value: Any, state: tuple[int, ...] = ()) -> Any:
 
 
 def _also_on_dicts(function: Function) -> Function:
-    """A function of the model that takes an epoch cache, for ordinary values too."""
+    """Wrap a function of the model so that it also accepts an epoch cache as an ordinary dict."""
 
     def converted(value: Any) -> Any:
         if not isinstance(value, Mapping):
             return value
-        return _cache([ex.constant(value.get(each, UNDEFINED)) for each in range(max(value, default=0) + 1)])
+        return _cache([ex.constant(value.get(epoch, UNDEFINED)) for epoch in range(max(value, default=0) + 1)])
 
     @wraps(function)
-    def apply(*given: Any, **named: Any) -> Any:
-        result = function(*map(converted, given), **{name: converted(each) for name, each in named.items()})
+    def apply(*arguments: Any, **keywords: Any) -> Any:
+        result = function(*map(converted, arguments), **{name: converted(value) for name, value in keywords.items()})
         return result if drafts else _evaluated(result)
 
     return apply
@@ -70,25 +75,27 @@ latest: Callable[..., Any] = _also_on_dicts(epoch_cache.latest)
 
 
 def for_the_model(function: Function) -> Function:
-    """Gives it the cache as a dict, and numbers that are never None."""
+    """Wrap a policy's function so that it gets a cache that acts like a dict, and numbers that are never None."""
 
     @wraps(function)
-    def apply(cache: MapValue, *given: Any) -> Any:
-        if not drafts:  # `disk` gives it constants
+    def apply(cache: MapValue, *arguments: Any) -> Any:
+        if not drafts:  # the command `disk` calls the policy with constants
             with being_staged(draft := Draft([])):
-                result = apply(cache, *given)
+                result = apply(cache, *arguments)
             for clash in draft.clashes.get(NO_CELL, ()):
                 raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
             return result
         cache = copy(cache)
-        before = effects()
+        old_effects = effects()
         cache._domain = replace(cache._domain, _is_sparse=True)
         raises = getattr(drafts[-1], "_raises", [])
-        known = len(raises)
+        old_raise_count = len(raises)
         with suppress(Impossible):
-            result = function(cache, *(each + 0 if isinstance(each, Number) else each for each in given))
-            del raises[known:]  # a step reports them, so a property that calls the policy need not
-            if effects() == before:
+            result = function(
+                cache, *(argument + 0 if isinstance(argument, Number) else argument for argument in arguments)
+            )
+            del raises[old_raise_count:]  # a step reports them, so a property that calls the policy need not
+            if effects() == old_effects:
                 return result
         raise ModelError("a truncation policy cannot call require", where=definition(function), instead="Write `if`")
 
@@ -97,29 +104,31 @@ def for_the_model(function: Function) -> Function:
 
 def compare_with_python(name: str, function: Function) -> None:
     """Raises `ModelError` unless staging gives what CPython does, on seeded inputs."""
-    cache = _cache([ex.read(each, INT, UNDEFINED, _LOG_SIZE) for each in range(_EPOCHS)])
+    cache = _cache([ex.read(index, INT, UNDEFINED, _LOG_SIZE) for index in range(_EPOCHS)])
     ranges = (0, _LOG_SIZE), (0, _LOG_SIZE), (UNDEFINED, _EPOCHS - 1), (UNDEFINED, _LOG_SIZE)
-    log_end, mark, epoch, end = (number(ex.read(at, INT, *each)) for at, each in enumerate(ranges, start=_EPOCHS))
-    given = cache, *{"asked": (), "answer": (log_end, epoch), "cut": (log_end, mark, EpochEnd(epoch, end))}[name]
+    log_end, watermark, epoch, end = (
+        number(ex.read(index, INT, *limits)) for index, limits in enumerate(ranges, start=_EPOCHS)
+    )
+    inputs = cache, *{"asked": (), "answer": (log_end, epoch), "cut": (log_end, watermark, EpochEnd(epoch, end))}[name]
     draft = Draft([])
     with located(function), being_staged(draft):
-        staged = for_the_model(function)(*given)
+        staged = for_the_model(function)(*inputs)
     if not isinstance(staged, Cut | EpochEnd | Number | int):
         return  # the model says what to return
-    fails = ex.disjunction(each.occurs for clashes in draft.clashes.values() for each in clashes)
+    fails = ex.disjunction(clash.occurs for clashes in draft.clashes.values() for clash in clashes)
     with located(function), _as_in_a_test(function.__globals__):
-        for state in (each for each in _samples() if not evaluate(fails, each)):
-            arguments = [_evaluated(each, state) for each in given]
-            ours = _evaluated(staged, state)
+        for state in (sample for sample in _samples() if not evaluate(fails, sample)):
+            arguments = [_evaluated(value, state) for value in inputs]
+            model_result = _evaluated(staged, state)
             where = None
             try:
-                theirs = _evaluated(function(*arguments))
+                python_result = _evaluated(function(*arguments))
             except Exception as error:  # noqa: BLE001  # whatever the policy raises
-                theirs = f"{type(error).__name__} ({reason_of(error)})"
+                python_result = f"{type(error).__name__} ({reason_of(error)})"
                 where = line_in(function.__code__.co_filename, error.__traceback__)
-            if ours != theirs:
+            if model_result != python_result:
                 raise ModelError(
-                    f"{name}({', '.join(map(repr, arguments))}) gives {theirs} in Python, but {ours} in the model",
+                    f"{name}({', '.join(map(repr, arguments))}) gives {python_result} in Python, but {model_result} in the model",
                     where=where or definition(function),
                     instead="Use only Python and tidegauge.model.plain. If you do, please report this as a bug",
                 )
@@ -128,22 +137,22 @@ def compare_with_python(name: str, function: Function) -> None:
 def _samples() -> Iterator[tuple[int, ...]]:
     rng = random.Random(0)
     for _ in range(_SAMPLES):
-        log_end, share = rng.randint(0, _LOG_SIZE), rng.random()
+        log_end, density = rng.randint(0, _LOG_SIZE), rng.random()
         starts = sorted(rng.randint(0, log_end) for _ in range(_EPOCHS))
-        cache = [each if rng.random() < share else UNDEFINED for each in starts]
+        cache = [start if rng.random() < density else UNDEFINED for start in starts]
         yield *cache, log_end, rng.randint(0, log_end), rng.randrange(-1, _EPOCHS), rng.randint(-1, _LOG_SIZE)
 
 
 @contextmanager
 def _as_in_a_test(names: dict[str, Any]) -> Iterator[None]:
     """Nothing is being staged, and what the file has imported from the Kafka model takes dicts."""
-    saved, outer = dict(names), drafts[:]
-    for name, each in saved.items():
-        if inspect.isfunction(each) and each.__module__.startswith("tidegauge.model.kafka."):
-            names[name] = _also_on_dicts(each)
+    saved_globals, saved_drafts = dict(names), drafts[:]
+    for name, value in saved_globals.items():
+        if inspect.isfunction(value) and value.__module__.startswith("tidegauge.model.kafka."):
+            names[name] = _also_on_dicts(value)
     drafts.clear()
     try:
         yield
     finally:
-        names.update(saved)
-        drafts[:] = outer
+        names.update(saved_globals)
+        drafts[:] = saved_drafts

@@ -1,5 +1,8 @@
-"""Any action may bring a broker back into the ISR, and so may a user's. The assumption has to hear of each, since a
-missed return would forbid more crashes than it says."""
+"""Wraps every action so that the model notices when a crashed broker returns to the ISR.
+
+A spec can assume that only a few brokers are `recovering` from an unclean stop at once. Any action, including a user's,
+may end a recovery. If that were missed, the assumption would forbid more crashes than it says.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,8 @@ from tidegauge.model.language.marks import ActionFunction
 
 
 class Before(NamedTuple):
+    """The sets of replicas as they were at the start of a step."""
+
     isr: SetValue
     recovering: SetValue
     down: SetValue
@@ -31,7 +36,7 @@ def _before(state: State) -> Before:
 
 def _is_unchanged(state: State, before: Before) -> bool:
     pairs = [(old, new) for old, new in zip(before, _before(state), strict=True) if old is not None and new is not None]
-    return all(is_same(old.has(each), new.has(each)) for old, new in pairs for each in state.replicas)
+    return all(is_same(old.has(replica), new.has(replica)) for old, new in pairs for replica in state.replicas)
 
 
 def end_steps_with(model: Model, note: Callable[[State, Before], None]) -> None:
@@ -48,4 +53,4 @@ def end_steps_with(model: Model, note: Callable[[State, Before], None]) -> None:
 
         return replace(action, function=step)
 
-    model.parts[:] = (watched(each) if isinstance(each, ActionFunction) else each for each in model.parts)
+    model.parts[:] = (watched(part) if isinstance(part, ActionFunction) else part for part in model.parts)

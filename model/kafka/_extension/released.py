@@ -1,6 +1,8 @@
-"""This file exists only for earlier releases, whose actions took their rules and bounds as keywords.
+"""Keeps users' code working that calls Kafka's actions as earlier releases of tidegauge defined them.
 
-Custom code that calls or wraps an action still passes them, and may read or exchange them on the way.
+Those actions took their rules (replaceable functions) and bounds as keywords, as in `fence(state, replica,
+membership=...)`. Today's actions look them up themselves. The wrappers here accept the old keywords, since code that
+calls or wraps an action still passes them, and may read or exchange them on the way.
 """
 
 from __future__ import annotations
@@ -62,7 +64,8 @@ _ACTIONS_BY_KEYWORDS: Final = {
 _KEYWORDS: Final = {name: key.split() for key, names in _ACTIONS_BY_KEYWORDS.items() for name in names.split()}
 
 
-#: With these choices of a feature, the model's action did more than the imported one, which acts as with the last.
+#: Each entry is (feature, choices..., plain choice). With one of the choices, a released model's action did more than
+#: the action that users imported, which must still act as with the plain choice.
 _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
     "controller_alters_isr controller_expands_isr": ("has_isr_responses", True, False),
     "controller_shrinks_isr_in_new_epoch": ("has_isr_responses", True, False),
@@ -102,17 +105,23 @@ def adopt_variables(features: Selected, custom: Collection[str]) -> None:
 
 
 def _undoing(name: str, features: Selected) -> dict[str, object]:
-    """The choices with which an action does no more than the imported one; empty if it has them."""
-    return {key: plain for each, key, *patched, plain in _PATCHES if each == name and getattr(features, key) in patched}
+    """Return the choices to override so that the action does no more than its imported form."""
+    return {
+        key: plain
+        for action_name, key, *patched, plain in _PATCHES
+        if action_name == name and getattr(features, key) in patched
+    }
 
 
 def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
-    """The action as a model has it: if it does no more, the very one that custom code imports."""
+    """Return the action with its old keywords. If no feature extends it, this is the object that users import."""
     name = action.function.__name__
     if not _undoing(name, features):
         return as_imported(action, features.controller if name in ("begin_shutdown", "stop") else "")
-    is_other = name in ("leader_learns_isr", "leader_replays_partition")
-    return replace(action, function=takes(*(["positions"] if is_other else _KEYWORDS.get(name, ())))(action.function))
+    takes_positions = name in ("leader_learns_isr", "leader_replays_partition")
+    return replace(
+        action, function=takes(*(["positions"] if takes_positions else _KEYWORDS.get(name, ())))(action.function)
+    )
 
 
 @functools.cache
@@ -123,13 +132,13 @@ def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
     @functools.wraps(action.function)
     def imported(*arguments: Any, **parameters: Any) -> Any:
         features = selected()
-        other = _undoing(name, features) | (
+        overrides = _undoing(name, features) | (
             {} if controller in ("", features.controller) else {"controller": controller}
         )
-        with passing({SELECTED: features.changed(other)} if other else {}):
+        with passing({SELECTED: features.changed(overrides)} if overrides else {}):
             return action.function(*arguments, **parameters)
 
-    function = imported if controller or any(each[0] == name for each in _PATCHES) else action.function
+    function = imported if controller or any(patch[0] == name for patch in _PATCHES) else action.function
     return replace(action, function=takes(*_KEYWORDS.get(name, ()))(function))
 
 
@@ -137,16 +146,16 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
     """The marked function requests these rules too. It accepts any rule, and uses it in place of the model's."""
 
     def mark(function: Function) -> Function:
-        own = inspect.signature(function).parameters
+        parameters = inspect.signature(function).parameters
 
         def passes(*arguments: Any, **rules: Any) -> Any:
             draft = draft_of(function.__name__)
-            for name in rules.keys() - {*own, *keywords} - draft.mechanisms.keys():
+            for name in rules.keys() - {*parameters, *keywords} - draft.mechanisms.keys():
                 what, where = f"{function.__name__} takes no rule {name!r}", in_user_code(sys._getframe(1))
                 raise ModelError(what, where=where, instead=nearest(name, keywords))
             draft.allow_overwriting()
-            with passing({name: rule for name, rule in rules.items() if name not in own}):
-                result = function(*arguments, **{name: rule for name, rule in rules.items() if name in own})
+            with passing({name: rule for name, rule in rules.items() if name not in parameters}):
+                result = function(*arguments, **{name: rule for name, rule in rules.items() if name in parameters})
             draft.allow_overwriting()
             return result
 
@@ -171,7 +180,7 @@ def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Fun
 def requesting(function: Function, wrapper: Function, *rules: str) -> Function:
     """Make `wrapper` stand for `function`, and request these rules too."""
     signature = inspect.signature(function)
-    more = {name: inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY) for name in rules}
-    parameters = {**signature.parameters, **more, **signature.parameters}
+    rule_parameters = {name: inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY) for name in rules}
+    parameters = {**signature.parameters, **rule_parameters, **signature.parameters}
     vars(wrapper)["__signature__"] = signature.replace(parameters=list(parameters.values()))
     return functools.update_wrapper(wrapper, function, updated=())

@@ -1,4 +1,8 @@
-"""Notes where custom code is not connected to the model as it reads: a verdict would then be about something else."""
+"""Detects users' extensions that run without an error but do not do what they appear to.
+
+It finds parameters in the wrong order, handlers whose hook (an event such as `commit`) never occurs, and comparisons of
+a feature with a misspelt choice. In each case the verdict would be about a protocol that the user did not mean.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from tidegauge.model.user_code import definition
 
 
 class Wiring:
-    """`slips` has a warning for some lines. `reached` has the hooks that staging has come to."""
+    """Collects the findings. `slips` maps lines to warnings, and `reached` has the hooks that the model has fired."""
 
     def __init__(self) -> None:
         self.slips: dict[SourceLocation, str] = {}
@@ -25,20 +29,24 @@ class Wiring:
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
         """By hook and line, whether a custom handler has its event."""
-        custom = ((hook, each) for hook, listed in self.hooks.items() for each in listed if is_custom(each))
-        return {(hook, place): hook in self.reached for hook, each in custom if (place := definition(each))}
+        custom = (
+            (hook, handler) for hook, handlers in self.hooks.items() for handler in handlers if is_custom(handler)
+        )
+        return {(hook, place): hook in self.reached for hook, handler in custom if (place := definition(handler))}
 
     def check_order(self, function: Any, caller: str, passed: Sequence[str]) -> None:
         """Arguments go by position, so a parameter that is named after another one gets the wrong value."""
         if not is_custom(function) or not (code := getattr(inspect.unwrap(function), "__code__", None)):
             return
-        read = set(code.co_cellvars)
+        read_names = set(code.co_cellvars)
         passed = [name.lstrip("_") for name in passed]
-        for each in (each for each in dis.get_instructions(code) if "LOAD_FAST" in each.opname):
-            read.update(each.argval if isinstance(each.argval, tuple) else [each.argval])
-        for name, given in zip(code.co_varnames[: code.co_argcount], passed, strict=False):
-            if name != given and name in passed and name in read:
-                text = f"The parameter {name} of {function.__name__} receives {given} from {caller}."
+        for instruction in (
+            instruction for instruction in dis.get_instructions(code) if "LOAD_FAST" in instruction.opname
+        ):
+            read_names.update(instruction.argval if isinstance(instruction.argval, tuple) else [instruction.argval])
+        for name, passed_name in zip(code.co_varnames[: code.co_argcount], passed, strict=False):
+            if name != passed_name and name in passed and name in read_names:
+                text = f"The parameter {name} of {function.__name__} receives {passed_name} from {caller}."
                 place = SourceLocation(code.co_filename, code.co_firstlineno)
                 self.slips.setdefault(place, f"{text} Write the parameters in this order: {', '.join(passed)}.")
 
