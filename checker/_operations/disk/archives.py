@@ -30,7 +30,9 @@ class _Input:
     """tarfile reads an extended header of any size into memory, and takes a damaged header for the end."""
 
     def __init__(self, file: IO[bytes]) -> None:
-        self._file, self.seek, self.tell = file, file.seek, file.tell
+        self._file = file
+        self.seek = file.seek
+        self.tell = file.tell
         self.at_end_marker = False
 
     def read(self, size: int) -> bytes:
@@ -63,7 +65,8 @@ def unpack(archive: Path, folder: Path, limit: int = DEFAULT_LIMIT) -> None:
 
 
 def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> None:
-    written, made = 0, folder
+    written = 0
+    made = folder
     for count, member in enumerate(iter(tar.next, None), start=1):
         cast(Any, tar).members.clear()  # tarfile would keep every header
         name = PurePosixPath(member.name)
@@ -80,8 +83,10 @@ def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> N
                 instead="Create the archive from relative paths, with tar --dereference --hard-dereference",
             )
         target = folder / name
-        if (parent := target if member.isdir() else target.parent) != made:
-            (made := parent).mkdir(parents=True, exist_ok=True)
+        parent = target if member.isdir() else target.parent
+        if parent != made:
+            made = parent
+            parent.mkdir(parents=True, exist_ok=True)
         if is_used:
             with cast(IO[bytes], tar.extractfile(member)) as source, target.open("wb") as copy:
                 shutil.copyfileobj(source, copy, _CHUNK // 2)

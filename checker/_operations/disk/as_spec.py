@@ -36,13 +36,15 @@ INVARIANTS: Final = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 #: If no replica can lead, nothing is lost, and the result is vacuous.
 REACHABLE: Final = ("LeaderAtWork",)
 #: How many leader epochs may follow once every broker has been missed, and how many records.
-EPOCHS, RECORDS = 2, 1
+EPOCHS = 2
+RECORDS = 1
 _REPORT: Final = "The model has no such state; run without --spec"
 
 
 def disk_spec(diagnosis: Diagnosis) -> str:
     """The text of the spec. Raises `UsageError` for a partition of which too little is known."""
-    partition, rules = diagnosis.partition, diagnosis.rules
+    partition = diagnosis.partition
+    rules = diagnosis.rules
     if partition is None:
         raise _too_little(diagnosis, "it could not be analysed", "Run without --spec to see why")
     if rules is None:
@@ -163,7 +165,8 @@ def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     """Where records of the model begin and end. The first is what every broker still has; where all are the same, only
     high watermarks matter."""
     replicas = partition.replicas.values()
-    first, longest = max(each.start for each in replicas), max(each.log.end for each in replicas)
+    first = max(each.start for each in replicas)
+    longest = max(each.log.end for each in replicas)
     if min(each.log.end for each in replicas) < first:
         raise _too_little(diagnosis, "a log ends before another begins", _REPORT)
     if any(span.is_committed and span.start < first for span in diagnosis.spans):

@@ -23,7 +23,9 @@ _LARGE: Final = 2**12  # behind a batch of that size, reading only the next head
 _MAGIC: Final = 2
 _MAGIC_AT: Final = 16
 _SMALLEST: Final = HEADER.size - _PREFIX
-_CODEC, _CONTROL, _DELETE_HORIZON = 0x07, 0x20, 0x40
+_CODEC = 0x07
+_CONTROL = 0x20
+_DELETE_HORIZON = 0x40
 
 #: CRC32C of some bytes, going on from the value for those before them.
 Checksum = Callable[[bytes, int], int]
@@ -97,10 +99,12 @@ def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | No
     try:
         size = os.fstat(descriptor).st_size
         at = start = 0
-        window, wanted = b"", _WINDOW
+        window = b""
+        wanted = _WINDOW
         while at < size:
             if at - start + HEADER.size > len(window):
-                start, window = at, os.pread(descriptor, wanted, at)
+                start = at
+                window = os.pread(descriptor, wanted, at)
             try:
                 batch = tuple.__new__(Batch, HEADER.unpack_from(window, at - start))  # `_make`, without a Python call
             except struct.error:
@@ -119,7 +123,8 @@ def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | No
 
 def batches_behind(tail: Tail, offset: int) -> Iterator[Batch]:
     """The batches from `offset` on that follow the damage, found by their magic byte. Raises `OSError`."""
-    at, end = tail.position + 1, tail.position + tail.size
+    at = tail.position + 1
+    end = tail.position + tail.size
     with tail.file.open("rb") as file:
         while at + HEADER.size <= end:
             window = os.pread(file.fileno(), _WINDOW, at)
@@ -154,12 +159,15 @@ def _ending(batch: Batch | None, left: int) -> Ending | None:
 
 def _refuted(checksum: Checksum, descriptor: int, batch: Batch, at: int) -> Ending | None:
     """What the checksum says against a batch; read in pieces, as a batch may be large."""
-    crc, position, end = 0, at + _CHECKED, at + batch.size
+    crc = 0
+    position = at + _CHECKED
+    end = at + batch.size
     while position < end:
         piece = os.pread(descriptor, min(2**20, end - position), position)
         if not piece:
             return Ending.CUT_OFF
-        crc, position = checksum(piece, crc), position + len(piece)
+        crc = checksum(piece, crc)
+        position += len(piece)
     return None if crc == batch.crc else Ending.CHECKSUM
 
 
@@ -195,8 +203,10 @@ def records(batch: Batch, data: bytes) -> Iterator[Record]:
         length = decoder.varint()
         end = decoder.position + length
         decoder.number("b")  # attributes, unused
-        timestamp, offset = batch.base_timestamp + decoder.varint(), batch.base_offset + decoder.varint()
-        key, value = _bytes(decoder), _bytes(decoder)
+        timestamp = batch.base_timestamp + decoder.varint()
+        offset = batch.base_offset + decoder.varint()
+        key = _bytes(decoder)
+        value = _bytes(decoder)
         headers = tuple((_bytes(decoder) or b"", _bytes(decoder)) for _ in range(decoder.varint()))
         if decoder.position != end:
             raise Malformed(f"the record at offset {offset} has not the length that it says")

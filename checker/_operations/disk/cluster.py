@@ -16,8 +16,12 @@ from tidegauge.checker._operations.disk.metadata_records import LEADER_UNCHANGED
 
 ELR_FEATURE: Final = "eligible.leader.replicas.version"
 _METADATA_VERSION_4_0: Final = 25  # MetadataVersion.LATEST_PRODUCTION in 4.0.2
-_TOPIC, _BROKER = 2, 4
-_FENCED, _UNFENCED = 1, -1
+# The resource types of a ConfigRecord.
+_TOPIC = 2
+_BROKER = 4
+# The values of `fenced` in a BrokerRegistrationChangeRecord.
+_FENCED = 1
+_UNFENCED = -1
 
 
 @dataclass(frozen=True, slots=True)
@@ -193,7 +197,8 @@ _CHANGED: Final = {
 def merged(old: Registration, fields: Mapping[str, Any]) -> Registration:
     """A registration after a PartitionChange: a leader that is named begins an epoch, even if it is the same one."""
     changed = {ours: fields[name] for name, ours in _CHANGED.items() if fields.get(name) is not None}
-    leader, recovery = fields.get("leader", LEADER_UNCHANGED), fields.get("leader_recovery_state", -1)
+    leader = fields.get("leader", LEADER_UNCHANGED)
+    recovery = fields.get("leader_recovery_state", -1)
     is_named = leader != LEADER_UNCHANGED
     return dataclasses.replace(
         old,
@@ -223,7 +228,8 @@ def _clear_elr(cluster: Cluster, entry: Entry, topic: str) -> None:
 
 
 def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
-    broker, epoch = fields.get("broker_id", NO_LEADER), fields.get("broker_epoch", -1)
+    broker = fields.get("broker_id", NO_LEADER)
+    epoch = fields.get("broker_epoch", -1)
     known = cluster.brokers.get(broker)
     match entry.record.kind:
         case Kind.REGISTER_BROKER:

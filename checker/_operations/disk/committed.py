@@ -135,7 +135,8 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
         chosen.update({log.digest: at for at, log in logs.items() if log.epochs and log.digest not in saved}.values())
     for broker, start in partition.starts.items():
         # Another replica has deleted these offsets, but perhaps not these records.
-        first, end = partition.replicas[broker].start, min(start, logs[broker].end)
+        first = partition.replicas[broker].start
+        end = min(start, logs[broker].end)
         same = (partition.replicas[each] for each in chosen if _agree(partition, broker, each, end))
         if first < end and not any(each.holds(first, end) for each in same):
             chosen.add(broker)

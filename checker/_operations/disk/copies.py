@@ -52,7 +52,8 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     partition = found.partition
     if partition is None or found.rules is None or found.offline:
         return []
-    replicas, stakes = partition.replicas, stakes_of(found, partition)
+    replicas = partition.replicas
+    stakes = stakes_of(found, partition)
     sound = [at for at in replicas.keys() - brokers_with(found, *_UNFIT) if replicas[at].log.epochs]
     if not sound or len(replicas) < len(found.history[-1].registration.replicas):
         return []
@@ -69,7 +70,8 @@ def copies_for(found: Diagnosis) -> list[Copy]:
 
 
 def copy_of(name: str, source: Replica, target: Replica) -> Copy:
-    torn = (tail.file.name, tail.position) if (tail := source.log.tail) else None
+    tail = source.log.tail
+    torn = (tail.file.name, tail.position) if tail else None
     return Copy(name, source.broker, source.folder, target.broker, target.folder, target.is_absent, torn)
 
 

@@ -25,7 +25,8 @@ def diagnose(paths: Sequence[Path], question: Question, observer: Observer = SIL
     """Read the directories and tar archives, and judge what is in them. Raises `DirectoryError`, `UsageError`, and
     `ModelError` for an error in the user's policy."""
     with ExitStack() as cleanup:
-        folders, archives = [], {}
+        folders = []
+        archives = {}  # by temporary folder, so that `relocated` can put the archive back into paths
         for path in dict.fromkeys(paths):
             folder = path
             if os.path.isfile(path):  # noqa: PTH113  # never raises; an unreadable path is refused below
@@ -48,7 +49,8 @@ def _findings(inventory: Inventory, question: Question, observer: Observer) -> F
     every = inventory.names()
     names = _selected(every, question.topic)
     observer.phase("reading logs")
-    examiner, partitions = Examiner(inventory, question), []
+    examiner = Examiner(inventory, question)
+    partitions = []
     for count, name in enumerate(names, start=1):
         found = examiner.diagnosis(name)
         is_needed = question.details or len(names) == 1 or found.judgements or found.weight is not Weight.REMARK

@@ -48,11 +48,15 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
     if not (one.log.has_gaps or other.log.has_gaps or one.log.start != other.log.start):
         return found
     end = found.offset + 1 if found else min(one.log.end, other.log.end)
-    ours, theirs, clash = one.epochs, other.epochs, found.clash if found else None
+    ours = one.epochs
+    theirs = other.epochs
+    clash = found.clash if found else None
     since = None
     for offset in sorted({start for _, start in (*ours, *theirs) if start < end}):
-        a, b = epoch_at(ours, offset), epoch_at(theirs, offset)
-        since = (since or Parting(offset, (a, b), clash)) if a != b and min(a, b) >= 0 else None
+        a = epoch_at(ours, offset)
+        b = epoch_at(theirs, offset)
+        epochs_differ = a != b and min(a, b) >= 0  # -1 means unknown
+        since = (since or Parting(offset, (a, b), clash)) if epochs_differ else None
         if (highest := other.highest_epoch(offset)) < a:
             return since or Parting(offset, (a, highest), clash)
         if (highest := one.highest_epoch(offset)) < b:
@@ -62,11 +66,13 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
 
 def _side_by_side(one: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tuple[Batch, Batch]]:
     """The pairs of batches that overlap."""
-    a, b = next(one, None), next(other, None)
+    a = next(one, None)
+    b = next(other, None)
     while a is not None and b is not None:
         if a.end_offset > b.base_offset and b.end_offset > a.base_offset:
             yield a, b
-        a_end, b_end = a.end_offset, b.end_offset
+        a_end = a.end_offset
+        b_end = b.end_offset
         if a_end <= b_end:
             a = next(one, None)
         if b_end <= a_end:

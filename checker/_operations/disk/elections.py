@@ -135,7 +135,8 @@ class _Model:
 
     def state(self, quorum: Quorum, down: int | None, clean: bool) -> tuple[int, ...]:
         cells = dict(zip(self._paths, self.protocol.initial[0], strict=True))
-        cells["quorum", "leader"], cells["quorum", "last_leader"] = quorum.leader, quorum.last_leader
+        cells["quorum", "leader"] = quorum.leader
+        cells["quorum", "last_leader"] = quorum.last_leader
         for replica, name in enumerate(self._names):
             cells["quorum", "isr", name] = replica in quorum.isr
             cells["quorum", "eligible", name] = replica in quorum.elr

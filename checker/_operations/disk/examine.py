@@ -33,7 +33,9 @@ class Examiner:
     """Diagnoses the partitions of one cluster."""
 
     def __init__(self, inventory: Inventory, question: Question) -> None:
-        self._inventory, self._cluster, self._question = inventory, inventory.cluster, question
+        self._inventory = inventory
+        self._cluster = inventory.cluster
+        self._question = question
         self._settings: dict[str, TopicSettings] = {}
         self._broker_history: dict[frozenset[int], tuple[BrokerChange, ...]] = {}
 
@@ -59,7 +61,8 @@ class Examiner:
     def _judged(self, name: str, history: tuple[Change, ...], located: Located, cleanup: Cleanup) -> Diagnosis:
         """Raises `OSError`."""
         topic, number = parsed(name) or (name, 0)
-        now, settings = history[-1].registration if history else None, self._topic_settings(topic)
+        now = history[-1].registration if history else None
+        settings = self._topic_settings(topic)
         partition = compared(topic, number, located.replicas, cleanup)
         deleted = [each.current for each in located._moves]
         strays = tuple(_only_in_strays(located, cleanup)) if now else ()
@@ -126,7 +129,8 @@ class Examiner:
         )
 
     def _with_elections(self, found: Diagnosis, now: Registration, possible: Sequence[Rules]) -> Diagnosis:
-        cluster, brokers = self._cluster, frozenset(now.replicas)
+        cluster = self._cluster
+        brokers = frozenset(now.replicas)
         if len(now.replicas) > MAX_REPLICAS:
             kind = kinds.NOT_JUDGED if _leader_matters(found) else kinds.REMARK
             text = f"Elections are not predicted for more than {MAX_REPLICAS} replicas"
@@ -177,8 +181,9 @@ class Examiner:
         if text := outcomes_text(found):
             yield Judgement(kinds.SETTING, (), detail=text)
         for each in found.leaders([*found.starts, *(start for _, starts in found.alternatives for start in starts)]):
-            for offsets in () if each.loses else each.unconfirmed:
-                yield Judgement(kinds.UNCONFIRMED, (each.leader,), offsets=offsets)
+            if not each.loses:
+                for offsets in each.unconfirmed:
+                    yield Judgement(kinds.UNCONFIRMED, (each.leader,), offsets=offsets)
 
 
 def _leftover_elr(found: Diagnosis, now: Registration) -> Judgement | None:
@@ -246,8 +251,11 @@ def _placement(located: Located, now: Registration | None) -> Iterator[Judgement
 
 def _only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
     """A reassignment can remove the only replica that has a record. Raises `OSError`."""
-    for folder in located.spare if located.replicas else ():
-        log, kept = read_log(folder, recover_from=None, cleanup=cleanup), 0
+    if not located.replicas:
+        return
+    for folder in located.spare:
+        log = read_log(folder, recover_from=None, cleanup=cleanup)
+        kept = 0
         for replica in located.replicas:
             apart = parting(log, replica.log, cleanup)
             kept = max(kept, apart.offset if apart else replica.log.end, log.start)
@@ -259,7 +267,8 @@ def _only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
 
 def _only_behind_damage(partition: Partition, deleted: Sequence[Replica]) -> Iterator[Judgement]:
     """A power cut can lose a page and keep later ones, which Kafka cannot reach. Raises `OSError`."""
-    replicas, starts = partition.replicas.values(), partition.starts
+    replicas = partition.replicas.values()
+    starts = partition.starts
     for replica in (*replicas, *deleted):
         for tail in filter(None, (*replica.log.corrupt, replica.log.tail)):
             yield from _only_behind(tail, starts[replica.broker], replicas)
@@ -290,7 +299,8 @@ def _remote(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
 def _unclean_elections(history: Sequence[Change]) -> Iterator[tuple[Registration, Change]]:
     """Each with the registration before it. The last known leader counts as unclean."""
     for before, change in pairwise(history):
-        old, now = before.registration, change.registration
+        old = before.registration
+        now = change.registration
         if now.is_recovering and now.leader not in (*old.isr, *old.elr, NO_LEADER):
             yield old, change
 

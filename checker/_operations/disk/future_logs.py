@@ -28,7 +28,8 @@ class Move(NamedTuple):
 
     @property
     def judgement(self) -> Judgement:
-        brokers, files = (self.current.broker,), (self.future.folder, self.current.folder)
+        brokers = (self.current.broker,)
+        files = (self.future.folder, self.current.folder)
         if not self.lost:
             text = f"Broker {brokers[0]} will replace its log with {files[0]}, which has all its records"
             return Judgement(kinds.REMARK, brokers, files, detail=text)

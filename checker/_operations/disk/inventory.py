@@ -60,7 +60,8 @@ class Inventory:
         _require_one_cluster(directories)
         self.directories = tuple(directories)
         cluster, self.problems = _metadata(directories, checksum)
-        self.has_metadata, self.cluster = cluster is not None, cluster or Cluster()
+        self.has_metadata = cluster is not None
+        self.cluster = cluster or Cluster()
         self._is_unconfirmed = bool(self.problems) or self.cluster.last_change >= self.cluster.confirmed
         self.holding: dict[str, list[LogDirectory]] = {}
         self._set_aside: dict[str, list[Path]] = {}
@@ -116,7 +117,8 @@ class Inventory:
         changes = self.cluster.changes(topic, number)
         if not (changes and folder.name.endswith("-future")):
             return False
-        now, files = changes[-1].registration, SmallFiles(folder)
+        now = changes[-1].registration
+        files = SmallFiles(folder)
         is_ours = files.parse(TOPIC_ID, text_files.parse_topic_id, None) == self.cluster.topics[topic]
         assigned = dict(zip(now.replicas, now.directories, strict=False))
         is_assigned = assigned.get(directory.identity.node, "") == directory.identity.directory
@@ -127,7 +129,8 @@ class Inventory:
 
     def _is_stale(self, directory: LogDirectory) -> bool:
         """A broker deletes the shutdown marker when it loads its logs, so an old marker means that it has not."""
-        stop, registration = directory.clean_stop, self.cluster.brokers.get(directory.identity.node)
+        stop = directory.clean_stop
+        registration = self.cluster.brokers.get(directory.identity.node)
         epoch = stop.broker_epoch if stop else None
         return registration is not None and epoch is not None and 0 <= epoch < registration.active_epoch
 
@@ -148,7 +151,8 @@ class Inventory:
 
     def locate(self, name: str, now: Registration | None, checksum: Checksum | None, cleanup: Cleanup) -> Located:
         """Read the replicas that the brokers will have when they start. Raises `OSError`."""
-        found, topic_id = Located(), self.cluster.topics.get(name.rpartition("-")[0])
+        found = Located()
+        topic_id = self.cluster.topics.get(name.rpartition("-")[0])
         outdated = set()
         for directory in self.holding.get(name, ()):
             replica = read_replica(name, directory, checksum, cleanup)
@@ -181,7 +185,8 @@ class Inventory:
         """Kafka does so whether or not the current log is online."""
         node = future.broker
         if current := next((each for each in found.replicas if each.broker == node), None):
-            found._moves.append(move := move_of(current, future, cleanup))
+            move = move_of(current, future, cleanup)
+            found._moves.append(move)
             found.replicas[found.replicas.index(current)] = move.future
             found.judgements.append(move.judgement)
         else:
@@ -251,7 +256,8 @@ def _broker(given: Sequence[LogDirectory], registration: BrokerRegistration | No
 
 
 def _require_one_cluster(directories: Sequence[LogDirectory]) -> None:
-    first, seen = directories[0], dict[tuple[int, str], Path]()
+    first = directories[0]
+    seen = dict[tuple[int, str], Path]()
     for other in directories:
         identity = other.identity
         if identity.cluster != first.identity.cluster:
@@ -268,7 +274,8 @@ def _require_one_cluster(directories: Sequence[LogDirectory]) -> None:
 def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) -> tuple[Cluster | None, list[Judgement]]:
     """The metadata from the newest copy on a controller or, failing that, on a broker."""
     logs = [directory.metadata for directory in directories if directory.metadata]
-    voters, missing = metadata_log.voters_of(logs), metadata_log.missing_voters(logs)
+    voters = metadata_log.voters_of(logs)
+    missing = metadata_log.missing_voters(logs)
     usable = [log for log in logs if log.is_whole and log.end]
     log = metadata_log.longest([log for log in usable if log.node in voters and not missing] or usable)
     if log is None:
@@ -282,7 +289,8 @@ def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) ->
         is_behind = newest is not log and metadata_log.has_changes_from(newest, metadata_log.common_end(log, newest))
     except (OSError, Malformed) as error:
         return None, [inconclusive(f"The metadata log in {log.folder} cannot be read: {error}")]
-    cluster.confirmed, cluster.voters = metadata_log.confirmed_end(log, logs), voters
+    cluster.confirmed = metadata_log.confirmed_end(log, logs)
+    cluster.voters = voters
     damaged.update(tail.file for tail in tails if tail.file not in log.segments[-1:])
     problems = [
         replace(inconclusive(f"The metadata file {file} is damaged"), files=(file,)) for file in sorted(damaged)
@@ -291,7 +299,8 @@ def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) ->
         problems.append(
             inconclusive(f"Node {newest.node} has metadata changes that node {log.node} lacks; they were ignored")
         )
-    empty = {each.identity.node for each in directories}.intersection(voters) - {each.node for each in usable}
+    given_nodes = {directory.identity.node for directory in directories}
+    empty = given_nodes.intersection(voters) - {each.node for each in usable}
     if empty and not missing and cluster.last_change >= cluster.confirmed:
         which = listed([f"controller {node}" for node in sorted(empty)])
         advice = f"Back up {log.folder}, and start {which} only once the others have elected a leader"

@@ -39,7 +39,8 @@ def judged(
     """Everything that can be said of the replicas as they are."""
     for (one, other), apart in partition.partings.items():
         yield _apart(partition.replicas[one], partition.replicas[other], apart)
-    committed, starts = committed_end(partition, acknowledged), partition.starts
+    committed = committed_end(partition, acknowledged)
+    starts = partition.starts  # by broker, the offset below which records were removed on purpose
     for replica in partition.replicas.values():
         yield from _alone(replica)
         yield from _missing_offsets(partition, replica, starts[replica.broker], committed)
@@ -50,7 +51,8 @@ def judged(
 
 
 def _apart(one: Replica, other: Replica, apart: Parting) -> Judgement:
-    brokers, files = (one.broker, other.broker), (_file_at(one, apart.offset), _file_at(other, apart.offset))
+    brokers = (one.broker, other.broker)
+    files = (_file_at(one, apart.offset), _file_at(other, apart.offset))
     if apart.clash is not None:
         epoch = epoch_at(one.log.epochs, apart.clash)
         return Judgement(kinds.SAME_EPOCH, brokers, files, (apart.clash, apart.clash + 1), (epoch,))
@@ -68,7 +70,8 @@ def _file_at(replica: Replica, offset: int) -> Path:
 
 def _alone(replica: Replica) -> Iterator[Judgement]:
     """What is wrong with a replica by itself."""
-    log, brokers = replica.log, (replica.broker,)
+    log = replica.log
+    brokers = (replica.broker,)
     if replica.is_absent:
         yield Judgement(kinds.EMPTY, brokers, (replica.directory,))
     if (replica.high_watermark or 0) > log.end:
@@ -95,7 +98,8 @@ def _damage_text(tail: Tail) -> str:
 
 def _missing_offsets(partition: Partition, replica: Replica, start: int, committed: int) -> Iterator[Judgement]:
     """Offsets that the checkpoints, the epoch cache or another replica say the log should have."""
-    log, brokers = replica.log, (replica.broker,)
+    log = replica.log
+    brokers = (replica.broker,)
     others = [other for other in partition.replicas.values() if other is not replica]
     for first, end in ((start, log.start), *log.holes):
         if end > start:
@@ -117,7 +121,8 @@ def _missing_offsets(partition: Partition, replica: Replica, start: int, committ
 def _epoch_cache(replica: Replica) -> Iterator[Judgement]:
     """The first record whose epoch the cache has wrong. Entries without records are normal, and so are records before
     the first entry: DeleteRecords trims the cache at once, and the log start is checkpointed later."""
-    log, cache = replica.log, replica.epoch_cache
+    log = replica.log
+    cache = replica.epoch_cache
     first = max(replica.start, cache[0][1] if cache else 0)
     for (epoch, start), (_, end) in pairwise((*log.epochs, (-1, log.end))):
         for offset in (start,) if log.has_gaps else (max(start, first), end - 1):
@@ -130,7 +135,8 @@ def _epoch_cache(replica: Replica) -> Iterator[Judgement]:
 
 def _beside_controller(partition: Partition, registration: Registration, committed: int) -> Iterator[Judgement]:
     for replica in partition.replicas.values():
-        brokers, log = (replica.broker,), replica.log
+        brokers = (replica.broker,)
+        log = replica.log
         ahead = [entry for entry in log.epochs if entry[0] > registration.leader_epoch]
         if ahead:
             epoch, start = ahead[0]

@@ -105,7 +105,9 @@ def open_log(folder: Path, node: int) -> MetadataLog:
 
 
 def _voters(batch: Batch, data: bytes) -> tuple[int, ...]:
-    found = [each.value for each in records(batch, data) if each.key == _VOTERS_KEY] if batch.is_control else []
+    if not batch.is_control:
+        return ()
+    found = [each.value for each in records(batch, data) if each.key == _VOTERS_KEY]
     return voters_record(found[-1] or b"") if found else ()
 
 
@@ -121,7 +123,8 @@ def damaged_files(log: MetadataLog, checksum: Checksum | None) -> Iterator[Path]
     that is read here. Raises `OSError`."""
     newest = [file for _, file in _numbered(log.folder, _SNAPSHOT)[-1:]]
     snapshots = sorted({*newest, *filter(None, [log.snapshot])})
-    for file in (*snapshots, *(log.segments if checksum else ())):
+    segments = log.segments if checksum else ()
+    for file in (*snapshots, *segments):
         tails: list[Tail] = []
         deque(batches(file, tails, checksum), maxlen=0)
         if any(tail.ending is Ending.CHECKSUM for tail in tails) or (file in snapshots and not _has_footer(file)):
@@ -164,7 +167,8 @@ def confirmed_end(log: MetadataLog, others: Sequence[MetadataLog]) -> int:
 
 def missing_voters(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
     """The controllers without a usable copy, if they are a majority and so could have committed further changes."""
-    voters, given = voters_of(logs), {log.node for log in logs if log.is_whole and log.end}
+    voters = voters_of(logs)
+    given = {log.node for log in logs if log.is_whole and log.end}
     missing = tuple(voter for voter in voters if voter not in given)
     return missing if 2 * len(missing) > len(voters) else ()
 

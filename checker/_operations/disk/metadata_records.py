@@ -172,7 +172,9 @@ FIELDS: Final[Mapping[Kind, tuple[Field, ...]]] = {
 def metadata_record(value: bytes) -> MetadataRecord | None:
     """The record in the value of a log's record; none if it is of a kind that is not listed. Raises `Malformed`."""
     decoder = Decoder(value)
-    frame, key, version = decoder.uvarint(), decoder.uvarint(), decoder.uvarint()
+    frame = decoder.uvarint()
+    key = decoder.uvarint()
+    version = decoder.uvarint()
     if frame != _FRAME:
         raise Malformed(f"a metadata record is framed in version {frame}")
     if key not in _KEYS:

@@ -82,7 +82,8 @@ class Partition:
             if self.same_until(each, other) > start
             or (self.same_until(each, other) == start and not self.parting(each, other))
         )
-        apart = [found.offset for each in (other, *alike) if (found := self.parting(broker, each))]
+        partings = (self.parting(broker, each) for each in (other, *alike))
+        apart = [parting.offset for parting in partings if parting]
         highest = self.replicas[other].highest_epoch(start - 1)
         newer = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > highest]
         return min([start, *apart, *newer])

@@ -76,7 +76,9 @@ class _Drawer:
 
     def _marks(self, broker: int) -> tuple[Mark, ...]:
         known = self.partition.replicas[broker].high_watermark
-        return () if known is None else (Mark(self._position(known), "high watermark", "HW"),)
+        if known is None:
+            return ()
+        return (Mark(self._position(known), "high watermark", "HW"),)
 
     def _badges(self, broker: int) -> Iterator[Badge]:
         if self.diagnosis.history:

@@ -31,7 +31,8 @@ from tidegauge.checker._operations.disk.judgements import Weight
 from tidegauge.checker._operations.disk.metadata_records import NO_LEADER
 
 EXHAUSTIVE_UP_TO: Final = 5
-_PASSES, _PLACES = 3, 6
+_PASSES = 3
+_PLACES = 6
 
 #: Compared from left to right; see `_cost`.
 _Cost = tuple[int, ...]
@@ -63,14 +64,19 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
     origins = {found.name: {each.leader: each.leader for each in found.leading} for found in affected}
     for copy in copies:
         origins[copy.partition][copy.to_broker] = copy.from_broker
-    cases = {each.name: case for each in affected if (case := _case(each, origins[each.name]))}
+    all_cases = ((found.name, _case(found, origins[found.name])) for found in affected)
+    cases = {name: case for name, case in all_cases if case}
     order = _best_order(Counter(case for case in cases.values() if len(set(case.stakes)) > 1))
-    order += sorted({*brokers, *(broker for each in affected for broker in each.clean)} - set(order)) if cases else []
+    if cases:
+        order += sorted({*brokers, *(broker for found in affected for broker in found.clean)} - set(order))
     places = {broker: place for place, broker in enumerate(order)}
     elect: dict[int, list[str]] = {broker: [] for broker in order}
-    losses, rebuild, undecided = list[Loss](), list[tuple[int, Path]](), []
+    losses = list[Loss]()
+    rebuild = list[tuple[int, Path]]()
+    undecided = []
     for found in affected:
-        case, origin = cases.get(found.name), origins[found.name]
+        case = cases.get(found.name)
+        origin = origins[found.name]
         if case is None:
             undecided.append(found.name)
             continue
@@ -80,7 +86,8 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
         logs = {each.leader: each for each in found.leading}
         leaders = {at: logs[origin[at]] for at in logs if case.replicas.index(at) in choice.leaders}
         losses += (*_losses(found, leaders, is_committed=True), *_losses(found, leaders, is_committed=False))
-        wrong, leading = _wrong_followers(found, leaders, origin), list(leaders.values())
+        wrong = _wrong_followers(found, leaders, origin)
+        leading = list(leaders.values())
         keep_more = _keep_more(found, [origin[broker] for broker in wrong], leading)
         if NO_LEADER in choice.leaders or _is_open(found, leading, origin) or keep_more:
             undecided.append(found.name)
@@ -104,7 +111,8 @@ def repair_for(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: Pl
         return None
     affected = [each for each in partitions if each.weight is not Weight.REMARK]
     repaired = list(map(with_moves_finished, affected))
-    after, copies = [each for each, _ in repaired], [copy for _, some in repaired for copy in some]
+    after = [each for each, _ in repaired]
+    copies = [copy for _, some in repaired for copy in some]
     repair = plan_for(after, brokers, copies) if copies else plan
     # Stakes leave out the records that only a replaced log has.
     unsafe = {*plan.losses_by_partition, *plan.undecided}
@@ -129,7 +137,8 @@ def _case(found: Diagnosis, origin: Mapping[int, int]) -> _Case | None:
     """`origin` says, for each broker, whose log it will start with."""
     if found.rules is None or found.partition is None:
         return None
-    now, stakes = found.history[-1].registration, stakes_of(found, found.partition)
+    now = found.history[-1].registration
+    stakes = stakes_of(found, found.partition)
     if not (found.rules.elr or now.isr) and len(stakes) < len(now.replicas):
         # From a leftover ELR, an uncleanly stopped broker could be elected without records that an unseen one has.
         for broker in stakes.keys() & now.elr:
@@ -170,7 +179,8 @@ def _is_open(found: Diagnosis, leaders: Sequence[Leading], origin: Mapping[int, 
 
 def _wrong_followers(found: Diagnosis, leaders: Mapping[int, Leading], origin: Mapping[int, int]) -> dict[int, Path]:
     """The folders of followers that would rejoin the ISR with a log that differs from the leader's."""
-    partition, wrong = found.partition, {}
+    partition = found.partition
+    wrong = {}
     assert partition is not None
     for broker in partition.replicas.keys() - leaders.keys():
         own = origin[broker]

@@ -119,7 +119,10 @@ class Replica:
     @property
     def intended_start(self) -> int:
         """Offsets below this were deleted on purpose. Kafka trims the epoch cache whenever it moves the log start."""
-        trimmed = self.epoch_cache[0][1] if self.epoch_cache else 0 if self.log.epochs else self.log.start
+        if self.epoch_cache:
+            trimmed = self.epoch_cache[0][1]
+        else:
+            trimmed = 0 if self.log.epochs else self.log.start
         return max(min(self.log.start, trimmed), self.log_start or 0)
 
     def holds(self, start: int, end: int) -> bool:
@@ -169,7 +172,8 @@ def read_replica(
 def absent_replica(name: str, directory: LogDirectory, *, with_checkpoints: bool) -> Replica:
     """The empty replica that Kafka creates in place of a missing folder."""
     log = Log((), 0, 0, (), None, None, is_cut=False, has_gaps=False, digest=0)
-    node, path = directory.identity.node, directory.path
+    node = directory.identity.node
+    path = directory.path
     replica = Replica(node, path / name, path, log, (), None, None, None, None, directory.clean_stop, (), True)
     if not with_checkpoints:
         return replica
@@ -258,14 +262,16 @@ class _Scan:
                     self.before_epochs.append(self.last_batch_end)
             self.end = self.last_batch_end = batch.end_offset
             self.digest = hash((self.digest, batch))
-        self.after_damage, self.after_swap = bool(tails), file.name.endswith(".swap")
+        self.after_damage = bool(tails)
+        self.after_swap = file.name.endswith(".swap")
         return tails[0] if tails else None
 
     def _skip_to(self, offset: int) -> None:
         if offset > self.end:
             if self.after_damage or not (self.cleanup.compacted or offset <= self.cleanup.cleaned):
                 self.holes.append((self.end, offset))
-            self.end, self.has_gaps = offset, True
+            self.end = offset
+            self.has_gaps = True
 
 
 def _loaded_segments(folder: Path) -> list[tuple[int, Path]]:

@@ -52,8 +52,9 @@ def disk_lines(
     for section in sections(findings, full=verbose):
         yield from _summary_lines(section, width)
     everything = everything or if_leads is not None or len(findings.partitions) == 1
-    for diagnosis in worth_telling(findings, everything) if verbose or everything else ():
-        yield from _partition_lines(diagnosis, if_leads, width)
+    if verbose or everything:
+        for diagnosis in worth_telling(findings, everything):
+            yield from _partition_lines(diagnosis, if_leads, width)
     yield from wrapped(last_remark(verified), width, Style.FAINT)
     if not (verbose or everything):
         yield line("Details: --topic NAME, --verbose or --report DIR.", Style.FAINT)
@@ -112,7 +113,8 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
         timeline = timeline_of(diagnosis, diagnosis.partition, leaders)
         lanes = Lanes(timeline, width, full=True)
         for frame in timeline.frames:
-            yield from wrapped(frame.sentence, width) if frame.number else ()
+            if frame.number:
+                yield from wrapped(frame.sentence, width)
             yield from lanes(frame.number, _MARGIN)
             yield BLANK
     yield from _section("Metadata history", list(_history_lines(diagnosis, width)))

@@ -16,7 +16,8 @@ from tidegauge.checker._operations.disk.findings import Copy, Findings, Plan, St
 from tidegauge.checker._operations.disk.judgements import brokers_text
 
 #: Instructions that are not `full` name so many partitions or brokers, and so many folders.
-_NAMES, _FOLDERS = 4, 20
+_NAMES = 4
+_FOLDERS = 20
 _COLUMNS: Final = 73  # with the margin and a continuation mark, 80
 _SERVER: Final = "--bootstrap-server HOST:PORT"
 _DESCRIBE: Final = ("kafka-topics.sh", _SERVER, "--describe")
@@ -62,7 +63,8 @@ class Commands:
     """The instructions for one cluster. Unless `full`, long lists are abridged, and say so."""
 
     def __init__(self, findings: Findings, full: bool) -> None:
-        self._findings, self._full = findings, full
+        self._findings = findings
+        self._full = full
         self._plan = findings.repair or findings.plan
         self._nodes = {each.path: each.identity.node for each in findings.directories}
         self._unpacked = {each: Path(f"unpacked-{at}") for at, each in enumerate(findings.archives, start=1)}
@@ -97,7 +99,8 @@ class Commands:
                     for archive, folder in self._unpacked.items()
                 ],
             )
-        text, groups = "", [(at, list(some)) for at, some in groupby(folders, lambda each: each.parent)]
+        text = ""
+        groups = [(at, list(some)) for at, some in groupby(folders, lambda each: each.parent)]
         if not self._full and len(folders) > _FOLDERS:
             text = f"These log directories, or the {len(folders):,} folders in them that --verbose lists:"
             groups = [(directory, [directory]) for directory, _ in groups]
@@ -140,7 +143,10 @@ class Commands:
         staging = copy.target.with_name(STAGING)
         source, target, new = map(self._path, (copy.source, copy.target, staging))
         check = (f"test ! -e {target} &&",) if copy.is_new else ()
-        cut = (f"truncate -s {copy.torn[1]}", f"{self._path(staging / copy.torn[0])} &&") if copy.torn else ()
+        cut: Command = ()
+        if copy.torn:
+            segment, valid_size = copy.torn
+            cut = (f"truncate -s {valid_size}", f"{self._path(staging / segment)} &&")
         prepare = (f"mkdir {new} &&", f"cp -RLpT {source}", f"{new} &&", *cut, f"rm -f {new}/*index &&")
         aside = () if copy.is_new else (f"mv {target}", f"{self._new_folder('replaced', copy.to_broker)} &&")
         return (*check, *prepare, *aside, f"mv -T {new}", target)
@@ -148,7 +154,9 @@ class Commands:
     def _controllers(self, plan: Plan) -> Instruction:
         text = "Start only the controllers, unless they are running. From here on, use your own properties files,"
         text += " and for HOST:PORT the address of a started broker."
-        commands = [_start("controller")] if plan.has_own_controllers else []
+        commands = []
+        if plan.has_own_controllers:
+            commands.append(_start("controller"))
         if plan.combined:
             text += f" For each combined node ({listed([str(node) for node in plan.combined])}), use a copy of its"
             text += " properties with process.roles=controller and only the controller listener."

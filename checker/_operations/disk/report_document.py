@@ -12,7 +12,7 @@ from tidegauge.checker._operations.disk.controller import Start
 from tidegauge.checker._operations.disk.findings import Diagnosis, Findings, Loss, Plan
 from tidegauge.checker._operations.disk.judgements import Judgement
 from tidegauge.checker._operations.disk.metadata_records import NO_LEADER
-from tidegauge.checker._operations.disk.report_commands import Commands
+from tidegauge.checker._operations.disk.report_commands import Commands, Instruction
 from tidegauge.checker._operations.disk.wording import advice
 
 SCHEMA: Final = "tidegauge/disk/1"
@@ -40,8 +40,13 @@ def streamed_disk_document(findings: Findings, verified: bool) -> dict[str, Any]
 
 
 def _instructions(findings: Findings) -> list[dict[str, Any]]:
-    commands, plan = Commands(findings, full=True), findings.plan
-    every = (*(commands.backups() if plan.backups or plan.steps else ()), *(commands.steps() if plan.steps else ()))
+    commands = Commands(findings, full=True)
+    plan = findings.plan
+    every: list[Instruction] = []
+    if plan.backups or plan.steps:
+        every += commands.backups()
+    if plan.steps:
+        every += commands.steps()
     return [
         {"text": each.text or "Back up these folders.", "commands": list(map(" ".join, each.commands))}
         for each in every
@@ -83,13 +88,12 @@ def _loss(loss: Loss) -> dict[str, Any]:
 
 
 def _diagnosis(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
+    brokers = diagnosis.partition.replicas if diagnosis.partition else ()
     return {
         "partition": diagnosis.name,
         "weight": diagnosis.weight.value,
         "committed": diagnosis.committed,
-        "replicas": [
-            _replica(diagnosis, broker) for broker in (diagnosis.partition.replicas if diagnosis.partition else ())
-        ],
+        "replicas": [_replica(diagnosis, broker) for broker in brokers],
         "judgements": [_judgement(each) for each in diagnosis.judgements],
         "history": [
             {

@@ -18,7 +18,8 @@ from tidegauge.checker._operations.disk.report_commands import election_file as 
 from tidegauge.checker._operations.disk.wording import lacks_text, loss_text
 
 #: A summary that is not `full` has so many rows in a list, and partitions in a row.
-_ROWS, _NAMES = 8, 4
+_ROWS = 8
+_NAMES = 4
 
 
 class Item(NamedTuple):
@@ -70,7 +71,8 @@ def cause_of(found: Diagnosis) -> Cause:
     if worst and (not losing or worst.kind is kinds.HOLE):
         rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
         return Cause(rank, worst.kind.title, worst.text)
-    brokers, text = {each.leader for each in losing}, sentence(lacks_text(losing))
+    brokers = {election.leader for election in losing}
+    text = sentence(lacks_text(losing))
     for each in found.judgements:
         if each.kind is kinds.LEFTOVER_ELR and brokers.intersection(each.brokers):
             return Cause(6 + kinds.KINDS.index(each.kind), each.kind.title, f"{text} {each.text}")
@@ -124,7 +126,8 @@ def sections(findings: Findings, full: bool) -> Iterator[Section]:
     for (weight, title), group in groupby(worst_first(findings), lambda each: (each[1].weight, each[0].title)):
         rows = [(found.name, cause.text) for cause, found in group]
         label = "At risk" if weight is Weight.WORRY else "Inconclusive"
-        yield Section(f"{label} ({len(rows):,}): {title[0].lower()}{title[1:]}", _rows(rows, full), weight)
+        heading = f"{label} ({len(rows):,}): {title[0].lower()}{title[1:]}"
+        yield Section(heading, _rows(rows, full), weight)
     commands = Commands(findings, full)
     if findings.plan.backups or findings.plan.steps:
         yield Section("Back up before starting anything", _items(commands.backups()))
@@ -140,7 +143,9 @@ def _rows(rows: Sequence[tuple[str, str]], full: bool, most: int = _ROWS) -> lis
     """Partitions with the same text share a row."""
     grouped: dict[str, list[str]] = {}
     for name, text in rows:
-        grouped.setdefault(text, []).extend([name] if name else [])
+        grouped.setdefault(text, [])
+        if name:
+            grouped[text].append(name)
     if full:
         return [Item(text, tuple(names)) for text, names in grouped.items()]
     items = [Item(text, tuple(names[:_NAMES]), more=len(names[_NAMES:])) for text, names in grouped.items()]
@@ -153,7 +158,8 @@ def _items(instructions: Iterable[Instruction]) -> list[Item]:
 
 
 def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Section]:
-    plan, is_complete = findings.repair or findings.plan, heaviest(findings.judgements) is Weight.REMARK
+    plan = findings.repair or findings.plan  # a repair is a better plan that first copies folders
+    is_complete = heaviest(findings.judgements) is Weight.REMARK
     title = "Start plan" if is_complete and not plan.not_given else "Provisional start plan"
     if findings.left_out:
         title += f", ignoring {count_text(findings.left_out, 'other partitions')} (run without --topic)"
@@ -174,7 +180,10 @@ def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Sectio
         items.append(Item("Once the brokers are fenced, disk may find a better plan."))
     if not is_complete:
         items.append(Item("The input is incomplete, so other losses cannot be ruled out."))
-    weight = Weight.WORRY if plan.losses else Weight.INCONCLUSIVE if items[1:] else Weight.REMARK
+    if plan.losses:
+        weight = Weight.WORRY
+    else:
+        weight = Weight.INCONCLUSIVE if items[1:] else Weight.REMARK
     yield Section("This plan loses", items, weight)
     if findings.repair:
         saved = (each for each in (*findings.plan.losses, *findings.plan.unconfirmed) if not _also_loses(plan, each))

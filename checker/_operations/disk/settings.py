@@ -86,7 +86,8 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
     """`min_isr` replaces the static value only. Raises `UsageError` for an invalid value."""
     controllers = [file for file in files if file.is_controller]
     override = {} if min_isr is None else {MIN_ISR: Setting(MIN_ISR, str(min_isr))}
-    own, defaults = cluster.topic_settings(topic), cluster.node_settings(None)
+    own = cluster.topic_settings(topic)
+    defaults = cluster.node_settings(None)
 
     def resolved(name: str, nodes: Sequence[int], among: Sequence[StaticConfig]) -> list[Setting | None]:
         dynamic = [cluster.node_settings(node) for node in nodes] or [{}]
@@ -104,10 +105,12 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
     factor = max(len(first[-1].registration.replicas), 1) if first else 1
     found = resolved(UNCLEAN_ELECTION, cluster.voters, controllers or files)
     unclean = sorted((each is not None and each.boolean() for each in found), reverse=True)
-    unclean += [False, True] if is_unknown(found) else []
+    if is_unknown(found):
+        unclean += [False, True]
     found = resolved(MIN_ISR, cluster.voters, controllers or files)
     sizes = [configuration.effective_min_isr(each.integer() if each else 1, factor) for each in found]
-    sizes += range(1, factor + 1) if elr and not override and is_unknown(found) else []
+    if elr and not override and is_unknown(found):  # min ISR affects elections only through the ELR
+        sizes += range(1, factor + 1)
     policies = [each.choices(_POLICIES) for each in resolved(CLEANUP_POLICY, list(cluster.brokers), files) if each]
     return TopicSettings(
         tuple(dict.fromkeys(Rules(elr, *each) for each in product(unclean, sizes))),

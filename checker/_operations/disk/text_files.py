@@ -40,7 +40,8 @@ def text_of_file(file: Path) -> str:
 
 def content_of(file: Path | str) -> bytes:
     """The bytes of a small file. Raises `OSError`, `Malformed`."""
-    descriptor, content = os.open(file, os.O_RDONLY), b""  # a file object costs more than reading such a file
+    descriptor = os.open(file, os.O_RDONLY)  # a file object costs more than reading such a file
+    content = b""
     try:
         while len(content) <= _LARGEST and (piece := os.read(descriptor, _USUAL + len(content))):
             content += piece
@@ -155,11 +156,14 @@ class QuorumState:
 def quorum_state(file: Path) -> QuorumState:
     """Reads `quorum-state`, versions 0 and 1."""
     found = _json(text_of_file(file))
-    leader, epoch = found.get("leaderId"), found.get("leaderEpoch")
+    leader = found.get("leaderId")
+    epoch = found.get("leaderEpoch")
     if not isinstance(leader, int) or not isinstance(epoch, int):
         raise Malformed("it has no leaderId and leaderEpoch")
     voters = found.get("currentVoters")
-    ids = [voter.get("voterId") for voter in voters if isinstance(voter, dict)] if isinstance(voters, list) else []
+    if not isinstance(voters, list):
+        voters = []
+    ids = [voter.get("voterId") for voter in voters if isinstance(voter, dict)]
     return QuorumState(leader, epoch, tuple(each for each in ids if isinstance(each, int)))
 
 

@@ -68,10 +68,12 @@ def cut(policy: Policy, follower: Side, leader: Side) -> int:
     """The rank of the follower's log end once it has finished truncating. Most partitions look the same in ranks, so
     what was asked once is kept."""
     size = 1 + max(epoch for epoch, _ in ((0, 0), *follower.epochs, *leader.epochs))
-    epochs, offsets = Range(0, size), Range(0, _APART * max(follower.log_end, leader.log_end))
+    epochs = Range(0, size)
+    offsets = Range(0, _APART * max(follower.log_end, leader.log_end))
     assigned = epoch_cache.assigned(_cache(leader.epochs, epochs, offsets), size, leader.log_end * _APART)
     source = _state(assigned, offsets, leader.log_end, 0)
-    known, log_end = _cache(follower.epochs, epochs, offsets), follower.log_end
+    known = _cache(follower.epochs, epochs, offsets)
+    log_end = follower.log_end
     for _ in range(size + follower.log_end + 2):
         replica = _state(known, offsets, log_end, min(follower.high_watermark, log_end))
         if _value(policy.is_silent(replica)):
@@ -112,7 +114,8 @@ class _Log:
 
 def _state(cache_: MapValue, offsets: Range, log_end: int, high_watermark: int) -> ReplicaState:
     """As much of a replica's state as a policy is given."""
-    length, watermark = member(offsets, log_end * _APART), member(offsets, high_watermark * _APART)
+    length = member(offsets, log_end * _APART)
+    watermark = member(offsets, high_watermark * _APART)
     return cast(ReplicaState, SimpleNamespace(epoch_cache=cache_, log=_Log(length), high_watermark=watermark))
 
 

@@ -38,7 +38,10 @@ def start_text(diagnosis: Diagnosis, start: Start) -> str:
 
 def _settings(rules: Rules) -> list[str]:
     """min.insync.replicas affects elections only through the ELR."""
-    return [*([f"{MIN_ISR}={rules.min_isr}"] if rules.elr else []), f"{UNCLEAN_ELECTION}={str(rules.unclean).lower()}"]
+    settings = []
+    if rules.elr:
+        settings.append(f"{MIN_ISR}={rules.min_isr}")
+    return [*settings, f"{UNCLEAN_ELECTION}={str(rules.unclean).lower()}"]
 
 
 def settings_text(rules: Rules, others: Sequence[Rules]) -> str:
@@ -56,7 +59,9 @@ def rules_text(rules: Rules, others: Sequence[Rules] = ()) -> str:
 def outcomes_text(diagnosis: Diagnosis) -> str:
     """The outcome for each value of the unknown settings; empty if they all lose the same."""
     outcomes: dict[frozenset[object], tuple[Rules, list[Leading]]] = {}
-    for rules, starts in ((diagnosis.rules, diagnosis.starts), *diagnosis.alternatives) if diagnosis.rules else ():
+    if not diagnosis.rules:
+        return ""
+    for rules, starts in ((diagnosis.rules, diagnosis.starts), *diagnosis.alternatives):
         leaders = diagnosis.leaders(starts)
         outcomes.setdefault(frozenset(each.lost for each in leaders) or frozenset([()]), (rules, leaders))
     every = [rules for rules, _ in outcomes.values()]
