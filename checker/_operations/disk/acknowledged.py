@@ -1,4 +1,7 @@
-"""A text file of acknowledged offsets, `topic partition offset` a line."""
+"""Reads the file of `disk --acknowledged`, in which each line such as `orders 0 1234` names an acknowledged record.
+
+The high watermarks on disk lag behind, so a producer's own list can show that more was committed.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,7 @@ from tidegauge.model.text_files import read_text
 
 
 def read_acknowledged(file: Path) -> dict[str, list[int]]:
-    """The offsets by `topic-partition`, as listed; what follows a # is a comment. Raises `UsageError`."""
+    """Return the offsets by `topic-partition`, in the file's order. A # starts a comment. Raises `UsageError`."""
     lines = read_text(file).split("\n")
     offsets: dict[str, list[int]] = {}
     for number, line in enumerate(lines, start=1):

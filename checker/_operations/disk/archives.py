@@ -1,6 +1,7 @@
-"""Tar archives of log directories, unpacked into a private temporary folder.
+"""Unpacks tar archives of log directories into a private temporary folder, so that `diagnose` can read them.
 
-Only folders and regular files are created, only below that folder, and never with the archive's permissions.
+An archive is not trusted. Only folders and regular files are created, only below that folder, and never with the
+archive's permissions.
 """
 
 from __future__ import annotations
@@ -27,7 +28,9 @@ _CODECS: Final[Mapping[bytes, Callable[..., Any]]] = {b"\x1f\x8b": gzip.open, b"
 
 
 class _Input:
-    """tarfile reads an extended header of any size into memory, and takes a damaged header for the end."""
+    """Works around two faults of tarfile: it reads an extended header of any size into memory, and it takes a
+    damaged header for the end of the archive.
+    """
 
     def __init__(self, file: IO[bytes]) -> None:
         self._file = file
@@ -65,14 +68,14 @@ def unpack(archive: Path, folder: Path, limit: int = DEFAULT_LIMIT) -> None:
 
 
 def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> None:
-    written = 0
-    made = folder
+    bytes_written = 0
+    last_folder = folder
     for count, member in enumerate(iter(tar.next, None), start=1):
         cast(Any, tar).members.clear()  # tarfile would keep every header
         name = PurePosixPath(member.name)
         is_used = member.isreg() and not member.name.endswith(_UNUSED)
-        written += member.size if is_used else 0
-        if max(written, tar.offset) > limit or count > MAX_MEMBERS or len(name.parts) > _MAX_DEPTH:
+        bytes_written += member.size if is_used else 0
+        if max(bytes_written, tar.offset) > limit or count > MAX_MEMBERS or len(name.parts) > _MAX_DEPTH:
             raise DirectoryError(
                 f"{archive} exceeds the limit of {limit / 2**30:g} GiB, {MAX_MEMBERS:,} files or {_MAX_DEPTH} levels",
                 instead="Unpack it yourself and pass the folder",
@@ -84,8 +87,8 @@ def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> N
             )
         target = folder / name
         parent = target if member.isdir() else target.parent
-        if parent != made:
-            made = parent
+        if parent != last_folder:
+            last_folder = parent
             parent.mkdir(parents=True, exist_ok=True)
         if is_used:
             with cast(IO[bytes], tar.extractfile(member)) as source, target.open("wb") as copy:
@@ -93,7 +96,7 @@ def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> N
 
 
 def relocated(value: Any, archives: Mapping[str, str]) -> Any:
-    """A copy of a result in which paths start with the archive instead of the folder that it was unpacked into."""
+    """Return a copy of a result whose paths start with the archive, since the temporary folder will be gone."""
     if not archives or isinstance(value, int | None):
         return value
     if isinstance(value, str | Path):
@@ -102,11 +105,11 @@ def relocated(value: Any, archives: Mapping[str, str]) -> Any:
             text = text.replace(folder, archive)
         return type(value)(text)
     if type(value) is tuple:
-        return tuple(relocated(each, archives) for each in value)
+        return tuple(relocated(element, archives) for element in value)
     if type(value) is dict:
-        return {key: relocated(each, archives) for key, each in value.items()}
+        return {key: relocated(element, archives) for key, element in value.items()}
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
-        old = {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
-        new = relocated(old, archives)
-        return value if new == old else dataclasses.replace(value, **new)
+        old_fields = {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+        new_fields = relocated(old_fields, archives)
+        return value if new_fields == old_fields else dataclasses.replace(value, **new_fields)
     return value

@@ -1,8 +1,9 @@
-"""The data of stopped brokers as the initial state of a spec: `check` explores every order of restarts and elections
-from there.
+"""Writes the spec of `disk --spec`, whose initial state is one real partition as it was found on stopped brokers.
 
-What no rule and no replica can tell apart is one record of the model; the history that all logs share is one, too.
-Epochs and offsets become ranks, and replicas are A, B, C in the order of the assignment.
+`tidegauge check` can then explore every order of restarts and elections. To keep the model small, each block of offsets
+that no replication rule can tell apart becomes one record, as does the history that all logs share. Epochs and offsets
+become their ranks, so that offsets 0, 500 and 730 become 0, 1 and 2. The replicas become A, B and C in the order of the
+assignment. `Replica.vouched` is the stored high watermark, capped at the log's end.
 """
 
 from __future__ import annotations
@@ -35,42 +36,53 @@ from tidegauge.model.language.domains import individual_name
 INVARIANTS: Final = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 #: If no replica can lead, nothing is lost, and the result is vacuous.
 REACHABLE: Final = ("LeaderAtWork",)
-#: How many leader epochs may follow once every broker has been missed, and how many records.
+#: How many more leader epochs may follow once every broker has been fenced, and how many more records.
 EPOCHS = 2
 RECORDS = 1
 _REPORT: Final = "The model has no such state; run without --spec"
 
 
 def disk_spec(diagnosis: Diagnosis) -> str:
-    """The text of the spec. Raises `UsageError` for a partition of which too little is known."""
+    """Return the text of the spec. Raises `UsageError` if too little is known, or the model has no such state."""
     partition = diagnosis.partition
     rules = diagnosis.rules
     if partition is None:
         raise _too_little(diagnosis, "it could not be analysed", "Run without --spec to see why")
     if rules is None:
         raise _too_little(diagnosis, "its metadata is missing", "Add the controllers' directories")
-    now = diagnosis.history[-1].registration
-    if not {*now.isr, *now.elr, *now.last_known, now.leader} <= {*now.replicas, NO_LEADER}:
+    registration = diagnosis.history[-1].registration
+    if not {*registration.isr, *registration.elr, *registration.last_known, registration.leader} <= {
+        *registration.replicas,
+        NO_LEADER,
+    }:
         raise _too_little(diagnosis, "its metadata is inconsistent", "Add the controllers' directories")
-    if missing := tuple(broker for broker in now.replicas if broker not in partition.replicas):
+    if missing_brokers := tuple(broker for broker in registration.replicas if broker not in partition.replicas):
         raise _too_little(
-            diagnosis, f"no directory of {brokers_text(missing)} has it", "Add the directories of all its brokers"
+            diagnosis,
+            f"no directory of {brokers_text(missing_brokers)} has it",
+            "Add the directories of all its brokers",
         )
-    if max(partition.ranks.epochs, default=0) > now.leader_epoch:
+    if max(partition.ranks.epochs, default=0) > registration.leader_epoch:
         raise _too_little(diagnosis, "a log is ahead of the metadata", "Add the controllers' directories")
-    if any(not span.holders for span in diagnosis.spans) or all(each.is_absent for each in partition.replicas.values()):
+    if any(not span.holders for span in diagnosis.spans) or all(
+        replica.is_absent for replica in partition.replicas.values()
+    ):
         raise _too_little(diagnosis, "its records are already lost", _REPORT)
-    if diagnosis.offline or any(each.kind in (HOLE, CORRUPT) for each in diagnosis.judgements):
+    if diagnosis.offline or any(judgement.kind in (HOLE, CORRUPT) for judgement in diagnosis.judgements):
         raise _too_little(diagnosis, "a log has a hole, is corrupt or is offline", _REPORT)
-    if any(each.kind is LEFTOVER_ELR and each.brokers for each in diagnosis.judgements):
+    if any(judgement.kind is LEFTOVER_ELR and judgement.brokers for judgement in diagnosis.judgements):
         raise _too_little(diagnosis, "it still has an ELR, although ELR is off", _REPORT)
-    assigned = replace(partition, replicas={broker: partition.replicas[broker] for broker in now.replicas})
-    initial = _initial(diagnosis, assigned, now, rules)
+    assigned_partition = replace(
+        partition, replicas={broker: partition.replicas[broker] for broker in registration.replicas}
+    )
+    initial = _initial(diagnosis, assigned_partition, registration, rules)
     name, variant = _variant(rules)
     source = KafkaSource(name, variant, _bounds(initial, rules), initial=initial)
-    names = listed([f"{individual_name(number)} is broker {broker}" for number, broker in enumerate(now.replicas)])
+    names = listed(
+        [f"{individual_name(number)} is broker {broker}" for number, broker in enumerate(registration.replicas)]
+    )
     spec = Spec(diagnosis.name, source, invariants=INVARIANTS, reachable=REACHABLE)
-    assumed = settings_text(rules, [other for other, _ in diagnosis.alternatives])
+    assumed = settings_text(rules, [other_rules for other_rules, _ in diagnosis.alternatives])
     return spec_text(spec, f"{diagnosis.name} as it was found: {names}{assumed and f'; assuming {assumed}'}", {})
 
 
@@ -79,19 +91,19 @@ def _too_little(diagnosis: Diagnosis, why: str, instead: str) -> UsageError:
 
 
 def _variant(rules: Rules) -> tuple[str, Variant]:
-    """The model's rules under the topic's settings."""
+    """Return the name and the rules of the Kafka model under the topic's settings."""
     base = restart_variant(rules.elr)
     features, _ = split_settings({UNCLEAN_ELECTION: str(rules.unclean)}, {}, base)
     return merged_name(CURRENT.variant_name(rules.elr)), base.changed(features)
 
 
 def _bounds(initial: Initial, rules: Rules) -> Bounds:
-    missed = 0 if initial.leader is None else len(initial.replicas) - len(initial.fenced)
+    fencing_epochs = 0 if initial.leader is None else len(initial.replicas) - len(initial.fenced)
     return Bounds(
         replicas=len(initial.replicas),
         log_size=max(len(replica.log) for replica in initial.replicas) + RECORDS,
         records=len(initial.offsets) + RECORDS,
-        epochs=initial.leader_epoch + 1 + missed + EPOCHS,
+        epochs=initial.leader_epoch + 1 + fencing_epochs + EPOCHS,
         min_insync=rules.min_isr,
     )
 
@@ -103,12 +115,12 @@ def _initial(diagnosis: Diagnosis, partition: Partition, now: Registration, rule
     offsets = _offsets(diagnosis, partition)
     logs = {broker: partition.blocks(broker, Ranks(offsets, ())) for broker in partition.replicas}
     caches = {broker: _rounded(loaded_epochs(replica), offsets) for broker, replica in partition.replicas.items()}
-    known = {epoch for cache in caches.values() for epoch, _ in cache}
-    written = {block.epoch for log in logs.values() for block in log}
-    ranks = Ranks(offsets, tuple(sorted({now.leader_epoch, *known, *written})))
+    cached_epochs = {epoch for cache in caches.values() for epoch, _ in cache}
+    logged_epochs = {block.epoch for log in logs.values() for block in log}
+    ranks = Ranks(offsets, tuple(sorted({now.leader_epoch, *cached_epochs, *logged_epochs})))
     contents = sorted({_content(block) for log in logs.values() for block in log})
 
-    def replica(broker: int) -> InitialReplica:
+    def build_replica(broker: int) -> InitialReplica:
         return InitialReplica(
             log=tuple((contents.index(_content(block)), ranks.epoch(block.epoch)) for block in logs[broker]),
             high_watermark=ranks.offset(max(partition.replicas[broker].vouched, offsets[0])),
@@ -118,34 +130,34 @@ def _initial(diagnosis: Diagnosis, partition: Partition, now: Registration, rule
 
     return replace(
         _registered(diagnosis.unfenced, now, rules),
-        replicas=tuple(map(replica, now.replicas)),
+        replicas=tuple(map(build_replica, now.replicas)),
         leader_epoch=ranks.epoch(now.leader_epoch),
         committed=tuple(contents.index(content) for content in _committed(diagnosis, logs)),
     )
 
 
 def _registered(unfenced: Sequence[int], now: Registration, rules: Rules) -> Initial:
-    """What the controller knew, but for the epoch."""
-    leads = now.leader != NO_LEADER
-    last = now.last_known if rules.elr and not leads and len(now.last_known) == 1 else ()
-    place = {broker: number for number, broker in enumerate(now.replicas)}
+    """Return the controller's part of the state, except for the leader epoch."""
+    has_leader = now.leader != NO_LEADER
+    last_leaders = now.last_known if rules.elr and not has_leader and len(now.last_known) == 1 else ()
+    positions = {broker: number for number, broker in enumerate(now.replicas)}
     return Initial(
         replicas=(),
-        leader=place[now.leader] if leads else None,
-        isr=tuple(sorted(place[broker] for broker in now.isr)),
-        eligible=tuple(sorted(place[broker] for broker in now.elr)) if rules.elr else (),
-        last_leader=place[last[0]] if last else None,
-        fenced=tuple(number for broker, number in place.items() if broker not in unfenced),
+        leader=positions[now.leader] if has_leader else None,
+        isr=tuple(sorted(positions[broker] for broker in now.isr)),
+        eligible=tuple(sorted(positions[broker] for broker in now.elr)) if rules.elr else (),
+        last_leader=positions[last_leaders[0]] if last_leaders else None,
+        fenced=tuple(number for broker, number in positions.items() if broker not in unfenced),
     )
 
 
 def _content(block: Block) -> tuple[int, int]:
-    """What tells the records of two blocks apart."""
+    """Identify a block's records by their first offset and the lowest broker that has the same records."""
     return block.start, block.source
 
 
 def _committed(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> list[tuple[int, int]]:
-    """The committed records of every lineage."""
+    """List the committed records. Diverged logs can each have their own at the same offset."""
     return sorted(
         {
             _content(block)
@@ -158,36 +170,46 @@ def _committed(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> lis
     )
 
 
-# In as few records as will do
+# Reducing the logs to few records
 
 
 def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
-    """Where records of the model begin and end. The first is what every broker still has; where all are the same, only
-    high watermarks matter."""
+    """Return the offsets at which the model's records begin and end, starting at the highest log start offset.
+    Where all logs are equal, only a high watermark makes a boundary.
+    """
     replicas = partition.replicas.values()
-    first = max(each.start for each in replicas)
-    longest = max(each.log.end for each in replicas)
-    if min(each.log.end for each in replicas) < first:
+    common_start = max(replica.start for replica in replicas)
+    longest_end = max(replica.log.end for replica in replicas)
+    if min(replica.log.end for replica in replicas) < common_start:
         raise _too_little(diagnosis, "a log ends before another begins", _REPORT)
-    if any(span.is_committed and span.start < first for span in diagnosis.spans):
+    if any(span.is_committed and span.start < common_start for span in diagnosis.spans):
         raise _too_little(diagnosis, "its logs diverge below a log start offset", _REPORT)
-    same = _same_until(partition, first)
-    marks = {each.vouched for each in replicas}
-    every = {*partition.ranks.offsets, diagnosis.committed}
-    return (first, *sorted(at for at in every if first < at <= longest and (at >= same or at in marks)))
+    shared_end = _same_until(partition, common_start)
+    watermarks = {replica.vouched for replica in replicas}
+    candidates = {*partition.ranks.offsets, diagnosis.committed}
+    return (
+        common_start,
+        *sorted(
+            offset
+            for offset in candidates
+            if common_start < offset <= longest_end and (offset >= shared_end or offset in watermarks)
+        ),
+    )
 
 
-def _same_until(partition: Partition, first: int) -> int:
-    """Up to where all replicas have the same records, and know the same of epochs."""
+def _same_until(partition: Partition, common_start: int) -> int:
+    """Return the offset up to which all replicas have the same records and the same epoch entries."""
     brokers = partition.replicas
-    same = min(partition.same_until(one, other) for one in brokers for other in brokers)
-    known = [epochs for each in brokers.values() for epochs in (each.epochs, loaded_epochs(each))]
-    starts = (first, *(at for at in partition.ranks.offsets if at > first))
-    below = {_rounded([entry for entry in epochs if entry[1] < same], starts) for epochs in known}
-    return same if len(below) == 1 else first
+    shared_end = min(partition.same_until(broker, peer) for broker in brokers for peer in brokers)
+    epoch_lists = [epochs for replica in brokers.values() for epochs in (replica.epochs, loaded_epochs(replica))]
+    starts = (common_start, *(offset for offset in partition.ranks.offsets if offset > common_start))
+    distinct_prefixes = {
+        _rounded([entry for entry in epochs if entry[1] < shared_end], starts) for epochs in epoch_lists
+    }
+    return shared_end if len(distinct_prefixes) == 1 else common_start
 
 
 def _rounded(epochs: Sequence[tuple[int, int]], offsets: Sequence[int]) -> Epochs:
-    """The same epochs, each from the offset at or before its start; of several there, the last is in force."""
+    """Move each epoch's start down to a boundary in `offsets`. Of several epochs at one boundary, the last counts."""
     in_force = {offsets[max(bisect_right(offsets, start) - 1, 0)]: epoch for epoch, start in epochs}
     return tuple((epoch, start) for start, epoch in in_force.items())

@@ -1,6 +1,8 @@
-"""Segments: files of record batches (magic 2), read by their headers through a small window.
+"""Reads Kafka's segment files, which are sequences of record batches in format 2 ("magic 2").
 
-Source: Kafka's DefaultRecordBatch, DefaultRecord; unchanged from 0.11 to 4.4.
+`tidegauge disk` compares replicas by their batch headers alone, so `batches` skips the records and needs little memory.
+Records are decoded where their content matters, as in the metadata log. The format is that of Kafka's
+DefaultRecordBatch and DefaultRecord, unchanged from 0.11 to 4.4.
 """
 
 from __future__ import annotations
@@ -27,7 +29,7 @@ _CODEC = 0x07
 _CONTROL = 0x20
 _DELETE_HORIZON = 0x40
 
-#: CRC32C of some bytes, going on from the value for those before them.
+#: A function that returns the CRC32C of some bytes, continuing from the CRC of the bytes before them.
 Checksum = Callable[[bytes, int], int]
 
 
@@ -54,7 +56,7 @@ class Batch(NamedTuple):
 
     @property
     def end_offset(self) -> int:
-        """The offset past its last one, also after compaction."""
+        """The offset after the batch's last offset. Compaction does not change it."""
         return self.base_offset + self.last_offset_delta + 1
 
     @property
@@ -73,7 +75,7 @@ class Batch(NamedTuple):
 
 
 class Ending(enum.Enum):
-    """Why no whole batch stands where the next one should."""
+    """Why the valid batches of a file end before the file does."""
 
     CUT_OFF = "an incomplete batch"
     ZEROS = "zeros"
@@ -84,7 +86,7 @@ class Ending(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Tail:
-    """What stands behind the last whole batch of a file: `size` bytes from `position` on."""
+    """The invalid rest of a file after its last complete batch: `size` bytes from `position` on."""
 
     file: Path
     position: int
@@ -93,58 +95,61 @@ class Tail:
 
 
 def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | None = None) -> Iterator[Batch]:
-    """The whole batches of a segment, up to the size that it has now. If something else follows them, it is added to
-    `tails`. Raises `OSError`."""
+    """Yield the complete batches of a segment, and append any invalid rest to `tails`. Raises `OSError`."""
     descriptor = os.open(file, os.O_RDONLY | os.O_CLOEXEC)
     try:
         size = os.fstat(descriptor).st_size
-        at = start = 0
+        position = window_start = 0
         window = b""
-        wanted = _WINDOW
-        while at < size:
-            if at - start + HEADER.size > len(window):
-                start = at
-                window = os.pread(descriptor, wanted, at)
+        read_size = _WINDOW
+        while position < size:
+            if position - window_start + HEADER.size > len(window):
+                window_start = position
+                window = os.pread(descriptor, read_size, position)
             try:
-                batch = tuple.__new__(Batch, HEADER.unpack_from(window, at - start))  # `_make`, without a Python call
+                batch = tuple.__new__(
+                    Batch, HEADER.unpack_from(window, position - window_start)
+                )  # `_make`, without a Python call
             except struct.error:
                 batch = None
-            ending = _ending(batch, size - at) or (checksum and batch and _refuted(checksum, descriptor, batch, at))
+            ending = _ending(batch, size - position) or (
+                checksum and batch and _refuted(checksum, descriptor, batch, position)
+            )
             if batch is None or ending:
                 if tails is not None:
-                    tails.append(Tail(file, at, size - at, ending or Ending.CUT_OFF))
+                    tails.append(Tail(file, position, size - position, ending or Ending.CUT_OFF))
                 return
             yield batch
-            at += _PREFIX + batch.length
-            wanted = _WINDOW if batch.length < _LARGE else HEADER.size
+            position += _PREFIX + batch.length
+            read_size = _WINDOW if batch.length < _LARGE else HEADER.size
     finally:
         os.close(descriptor)
 
 
 def batches_behind(tail: Tail, offset: int) -> Iterator[Batch]:
-    """The batches from `offset` on that follow the damage, found by their magic byte. Raises `OSError`."""
-    at = tail.position + 1
+    """Yield the batches from `offset` on that follow the damage, found by their magic byte. Raises `OSError`."""
+    window_start = tail.position + 1
     end = tail.position + tail.size
     with tail.file.open("rb") as file:
-        while at + HEADER.size <= end:
-            window = os.pread(file.fileno(), _WINDOW, at)
-            last = len(window) - HEADER.size
-            if last < 0:
+        while window_start + HEADER.size <= end:
+            window = os.pread(file.fileno(), _WINDOW, window_start)
+            last_header_start = len(window) - HEADER.size
+            if last_header_start < 0:
                 return
-            found = 0
-            while (magic := window.find(_MAGIC, found + _MAGIC_AT, last + _MAGIC_AT + 1)) >= 0:
-                found = magic - _MAGIC_AT
-                batch = Batch._make(HEADER.unpack_from(window, found))
+            cursor = 0
+            while (magic := window.find(_MAGIC, cursor + _MAGIC_AT, last_header_start + _MAGIC_AT + 1)) >= 0:
+                cursor = magic - _MAGIC_AT
+                batch = Batch._make(HEADER.unpack_from(window, cursor))
                 is_near = 0 <= batch.base_offset - offset < 2**31  # as in any one segment
-                is_whole = is_near and batch.is_original and not _ending(batch, end - at - found)
-                if is_whole:
+                is_valid = is_near and batch.is_original and not _ending(batch, end - window_start - cursor)
+                if is_valid:
                     yield batch
-                found += batch.size if is_whole else 1
-            at += max(found, last + 1)
+                cursor += batch.size if is_valid else 1
+            window_start += max(cursor, last_header_start + 1)
 
 
 def _ending(batch: Batch | None, left: int) -> Ending | None:
-    """Why a header is that of no whole batch, if so; `left` bytes are there from its start on."""
+    """Return why the header starts no complete batch, or None if it does. `bytes_left` counts from its start."""
     if batch is None:
         return Ending.CUT_OFF
     if batch.magic == _MAGIC and _SMALLEST <= batch.length <= left - _PREFIX and batch.last_offset_delta >= 0:
@@ -158,7 +163,7 @@ def _ending(batch: Batch | None, left: int) -> Ending | None:
 
 
 def _refuted(checksum: Checksum, descriptor: int, batch: Batch, at: int) -> Ending | None:
-    """What the checksum says against a batch; read in pieces, as a batch may be large."""
+    """Return the fault that the checksum shows, if any. The batch is read in pieces, since it may be large."""
     crc = 0
     position = at + _CHECKED
     end = at + batch.size
@@ -171,7 +176,7 @@ def _refuted(checksum: Checksum, descriptor: int, batch: Batch, at: int) -> Endi
     return None if crc == batch.crc else Ending.CHECKSUM
 
 
-# Records, of uncompressed batches
+# The records of uncompressed batches
 
 
 class Record(NamedTuple):
@@ -185,17 +190,17 @@ class Record(NamedTuple):
 
 
 def with_records(file: Path, tails: list[Tail] | None = None) -> Iterator[tuple[Batch, bytes]]:
-    """The batches of a file that is small enough to read their records too, each with the bytes of them."""
-    with file.open("rb") as data:
-        at = 0
+    """Yield each batch with the bytes of its records. This reads the whole file, so it suits small files."""
+    with file.open("rb") as stream:
+        position = 0
         for batch in batches(file, tails):
-            data.seek(at + HEADER.size)
-            yield batch, data.read(batch.size - HEADER.size)
-            at += batch.size
+            stream.seek(position + HEADER.size)
+            yield batch, stream.read(batch.size - HEADER.size)
+            position += batch.size
 
 
 def records(batch: Batch, data: bytes) -> Iterator[Record]:
-    """The records of an uncompressed batch. Raises `Malformed`."""
+    """Decode the records of an uncompressed batch. Raises `Malformed`."""
     if batch.attributes & _CODEC:
         raise Malformed("a batch is compressed that never is")
     decoder = Decoder(data)

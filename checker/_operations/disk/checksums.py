@@ -1,4 +1,4 @@
-"""CRC32C, by a library that is an extra. The only importer of crc32c."""
+"""The checksum of Kafka's batches, for `disk --verify`. No other module imports the optional library crc32c."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from tidegauge.checker._operations.disk.batches import Checksum
 
 
 def crc32c() -> Checksum | None:
-    """The function, or none if the library is not installed."""
+    """Return the CRC32C function, or None if the library is not installed."""
     try:
         import crc32c as library
     except ImportError:

@@ -1,4 +1,4 @@
-"""`tidegauge disk`."""
+"""The command `tidegauge disk`. It collects its options in a `Question`, runs `diagnose` and writes the reports."""
 
 from __future__ import annotations
 
@@ -77,9 +77,9 @@ def command(
         checksum=checksum,
         wants_checksum=verify,
         configs=[read_static(file) for file in configs],
-        details=any(each is not None for each in (topic, if_leads, json_file)),
+        details=any(option is not None for option in (topic, if_leads, json_file)),
     )
-    for warning in (each for config in question.configs for each in config.warnings):
+    for warning in (text for config in question.configs for text in config.warnings):
         warn(warning)
     if acknowledged and not question.acknowledged:
         warn(f"{acknowledged} lists no acknowledged records.")
@@ -87,9 +87,11 @@ def command(
         findings = diagnose(directories, question, progress)
     findings = replace(findings, options=_options(question, configs, rule, acknowledged))
     if if_leads is not None:
+        # raises unless that broker has a replica
         want_replica(findings, if_leads)
     is_verified = checksum is not None
     if spec:
+        # raises unless there is exactly one partition
         write_text(spec, disk_spec(the_only_one(findings)))
     if report:
         write_folder(report, disk_pages(findings, is_verified, topic is not None), SIGN)
@@ -105,8 +107,8 @@ def command(
 def _options(
     question: Question, configs: tuple[Path, ...], rule: str, acknowledged: Path | None
 ) -> tuple[tuple[str, str], ...]:
-    """Those that affect the verdict, for the next run."""
-    given = [
+    """List the options that affect the verdict, so that the report can print a command to run `disk` again."""
+    flag_values = [
         *(("--config", file) for file in configs),
         ("--topic", question.topic),
         ("--min-insync", question.min_insync),
@@ -114,4 +116,4 @@ def _options(
         ("--acknowledged", acknowledged),
         ("--verify", "" if question.wants_checksum else None),
     ]
-    return tuple((flag, str(value)) for flag, value in given if value is not None)
+    return tuple((flag, str(value)) for flag, value in flag_values if value is not None)

@@ -1,6 +1,7 @@
-"""What the controller knew: brokers, topics, configurations and partitions, by replaying the metadata log.
+"""Rebuilds what the KRaft controller knew of brokers, topics, configurations and partitions from the metadata log.
 
-Source: Kafka's PartitionRegistration.merge, ClusterControlManager, ConfigurationControlManager.
+`inventory.py` calls `replayed`, and `tidegauge disk` predicts elections from the resulting `Cluster`. The records are
+applied as in Kafka's PartitionRegistration.merge, ClusterControlManager and ConfigurationControlManager.
 """
 
 from __future__ import annotations
@@ -83,9 +84,11 @@ class BrokerRegistration:
 
 @dataclass(slots=True)
 class Cluster:
-    """Everything as of the end of the log, and how partitions came to it. What was changed from offset `confirmed` on
-    is not known to be committed. `deleted` has the ids of deleted topics, and `once_compacted` the names of topics
-    that have been compacted at some time."""
+    """The metadata at the end of the log, with the history of each partition by topic id and number.
+
+    Changes from offset `confirmed` on are not known to be committed. `deleted` has the ids of deleted topics, and
+    `once_compacted` the names of topics that have ever been compacted.
+    """
 
     brokers: dict[int, BrokerRegistration] = field(default_factory=dict)
     topics: dict[str, str] = field(default_factory=dict)
@@ -108,24 +111,26 @@ class Cluster:
         return self._settings(_TOPIC, topic)
 
     def node_settings(self, node: int | None) -> dict[str, Setting]:
-        """The dynamic settings of a node, or the cluster defaults."""
+        """Return the dynamic settings of a node, or the cluster's defaults if `node` is None."""
         return self._settings(_BROKER, "" if node is None else str(node))
 
     def _settings(self, kind: int, resource: str) -> dict[str, Setting]:
         return {name: Setting(name, text) for name, text in self.configs.get((kind, resource), {}).items()}
 
     def changes(self, topic: str, partition: int) -> tuple[Change, ...]:
-        """The registrations of a partition, the oldest first."""
+        """Return the registrations of a partition, the oldest first."""
         return tuple(self.history.get((self.topics.get(topic, ""), partition), ()))
 
     def config(self, topic: str, name: str) -> str | None:
-        """A topic's setting, its own or that of all brokers; none if it is not in the metadata log."""
-        places = (_TOPIC, topic), (_BROKER, "")
-        return next((self.configs[place][name] for place in places if name in self.configs.get(place, {})), None)
+        """Return a topic's own setting, or else the cluster's default, or None if the metadata log has neither."""
+        resources = (_TOPIC, topic), (_BROKER, "")
+        return next(
+            (self.configs[resource][name] for resource in resources if name in self.configs.get(resource, {})), None
+        )
 
 
 def replayed(entries: Iterable[Entry]) -> Cluster:
-    """The cluster after these records; what `entries` raises is passed on."""
+    """Apply the records to an empty cluster and return it. Errors from reading `entries` are passed on."""
     cluster = Cluster()
     for entry in entries:
         _apply(cluster, entry, entry.record.fields)
@@ -147,8 +152,8 @@ def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
         case Kind.PARTITION:
             _register(cluster, entry, _registration(fields))
         case Kind.PARTITION_CHANGE:
-            if known := cluster.history.get((fields["topic_id"], fields["partition_id"])):
-                _register(cluster, entry, merged(known[-1].registration, fields))
+            if changes := cluster.history.get((fields["topic_id"], fields["partition_id"])):
+                _register(cluster, entry, merged(changes[-1].registration, fields))
         case Kind.CONFIG:
             _configure(cluster.configs.setdefault((fields["resource_type"], fields["resource_name"]), {}), fields)
             is_policy = (fields["resource_type"], fields["name"]) == (_TOPIC, CLEANUP_POLICY)
@@ -195,16 +200,16 @@ _CHANGED: Final = {
 
 
 def merged(old: Registration, fields: Mapping[str, Any]) -> Registration:
-    """A registration after a PartitionChange: a leader that is named begins an epoch, even if it is the same one."""
-    changed = {ours: fields[name] for name, ours in _CHANGED.items() if fields.get(name) is not None}
+    """Apply a PartitionChange record. A record that names a leader begins an epoch, even if the leader stays."""
+    new_values = {attribute: fields[name] for name, attribute in _CHANGED.items() if fields.get(name) is not None}
     leader = fields.get("leader", LEADER_UNCHANGED)
     recovery = fields.get("leader_recovery_state", -1)
-    is_named = leader != LEADER_UNCHANGED
+    names_leader = leader != LEADER_UNCHANGED
     return dataclasses.replace(
         old,
-        **changed,
-        leader=leader if is_named else old.leader,
-        leader_epoch=old.leader_epoch + is_named,
+        **new_values,
+        leader=leader if names_leader else old.leader,
+        leader_epoch=old.leader_epoch + names_leader,
         partition_epoch=old.partition_epoch + 1,
         is_recovering=old.is_recovering if recovery == -1 else bool(recovery),
     )
@@ -218,37 +223,41 @@ def _configure(settings: dict[str, str], fields: Mapping[str, Any]) -> None:
 
 
 def _clear_elr(cluster: Cluster, entry: Entry, topic: str) -> None:
-    """Of one topic, or of all if none is named."""
+    """Clear the eligible leader replicas of one topic, or of all topics if `topic` is empty."""
     ids = {cluster.topics.get(topic)} if topic else set(cluster.topics.values())
     for (topic_id, _), changes in cluster.history.items():
-        now = changes[-1].registration
-        if topic_id in ids and (now.elr or now.last_known):
-            cleared = dataclasses.replace(now, elr=(), last_known=(), partition_epoch=now.partition_epoch + 1)
+        registration = changes[-1].registration
+        if topic_id in ids and (registration.elr or registration.last_known):
+            cleared = dataclasses.replace(
+                registration, elr=(), last_known=(), partition_epoch=registration.partition_epoch + 1
+            )
             changes.append(Change(entry.offset, entry.timestamp, cleared))
 
 
 def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
     broker = fields.get("broker_id", NO_LEADER)
     epoch = fields.get("broker_epoch", -1)
-    known = cluster.brokers.get(broker)
+    registration = cluster.brokers.get(broker)
     match entry.record.kind:
         case Kind.REGISTER_BROKER:
-            active = known.active_epoch if known and fields["fenced"] else epoch
-            cluster.brokers[broker] = BrokerRegistration(epoch, fields["fenced"], fields.get("log_dirs") or (), active)
-            what = "registered"
+            active_epoch = registration.active_epoch if registration and fields["fenced"] else epoch
+            cluster.brokers[broker] = BrokerRegistration(
+                epoch, fields["fenced"], fields.get("log_dirs") or (), active_epoch
+            )
+            event = "registered"
         case Kind.UNREGISTER_BROKER:
             cluster.brokers.pop(broker, None)
-            what = "unregistered"
-        case Kind.FENCE_BROKER | Kind.UNFENCE_BROKER | Kind.BROKER_REGISTRATION_CHANGE if known:
-            known.directories = fields.get("log_dirs") or known.directories
+            event = "unregistered"
+        case Kind.FENCE_BROKER | Kind.UNFENCE_BROKER | Kind.BROKER_REGISTRATION_CHANGE if registration:
+            registration.directories = fields.get("log_dirs") or registration.directories
             fenced = {Kind.FENCE_BROKER: _FENCED, Kind.UNFENCE_BROKER: _UNFENCED}.get(entry.record.kind)
             change = fields.get("fenced", 0) if fenced is None else fenced
             if change not in (_FENCED, _UNFENCED):
                 return
-            known.is_fenced = change == _FENCED
-            known.active_epoch = known.active_epoch if known.is_fenced else known.epoch
-            what = "fenced" if known.is_fenced else "unfenced"
+            registration.is_fenced = change == _FENCED
+            registration.active_epoch = registration.active_epoch if registration.is_fenced else registration.epoch
+            event = "fenced" if registration.is_fenced else "unfenced"
         case _:
             return
     if entry.timestamp != NO_TIME:
-        cluster.broker_history.append(BrokerChange(entry.offset, entry.timestamp, broker, what))
+        cluster.broker_history.append(BrokerChange(entry.offset, entry.timestamp, broker, event))

@@ -1,7 +1,10 @@
-"""Which records were committed, and which brokers still have them.
+"""Works out which records of a partition were committed, and which brokers still have them.
 
-No single log is the truth: after an unclean election, two brokers have different committed records at one offset.
-Every high watermark vouches for its own broker's lineage, and the committed data is the union of these.
+No single log is the truth. After an unclean election, brokers 1 and 2 can have different records at offset 7, each
+below its own high watermark. Both versions then count as committed. `examine.py` calls `spans_of`, which cuts the
+offsets into ranges and returns each version of each range, and derives from them what each leader would lose.
+
+A `parting` is the first offset at which two logs differ. Below `partition.starts`, records were removed on purpose.
 """
 
 from __future__ import annotations
@@ -26,57 +29,68 @@ class Span(NamedTuple):
 
 
 def spans_of(partition: Partition, committed_end: int) -> tuple[Span, ...]:
-    """Everything that is in a log or was committed, unless it was deleted on purpose."""
+    """Return the spans of all that is in a log or was committed, unless it was deleted on purpose."""
     starts = partition.starts
-    first = min(starts.values())
-    edges = {*starts.values(), committed_end, *(apart.offset for apart in partition.partings.values())}
+    first_offset = min(starts.values())
+    edges = {*starts.values(), committed_end, *(divergence.offset for divergence in partition.partings.values())}
     for replica in partition.replicas.values():
         edges |= {replica.log.start, replica.log.end, replica.high_watermark or 0}
         edges.update(*replica.log.holes, (start for _, start in replica.epoch_cache))
-    ranges = pairwise(sorted(edge for edge in edges if edge >= first))
+    ranges = pairwise(sorted(edge for edge in edges if edge >= first_offset))
     return tuple(span for start, end in ranges for span in _versions(partition, start, end, committed_end, starts))
 
 
 def _versions(
     partition: Partition, start: int, end: int, committed_end: int, starts: Mapping[int, int]
 ) -> Iterator[Span]:
+    """Yield a span for each version of one range. A version is represented by the set of brokers that have it."""
     replicas = {broker: replica for broker, replica in partition.replicas.items() if starts[broker] <= start}
     holders = [broker for broker, replica in replicas.items() if replica.holds(start, end)]
     if len(holders) == len(starts) and not partition.partings:
         yield Span(start, end, frozenset(holders), end <= committed_end)
         return
-    versions = {frozenset(other for other in holders if _agree(partition, one, other, end)) for one in holders}
-    witnesses = [replica for replica in replicas.values() if (replica.high_watermark or 0) >= end]
-    claims = [{each for each in versions if _may_mean(partition, one, each, start, end)} for one in witnesses]
+    versions = {frozenset(peer for peer in holders if _agree(partition, broker, peer, end)) for broker in holders}
+    # Each high watermark above the range shows that some version was committed, though not always which.
+    committers = [replica for replica in replicas.values() if (replica.high_watermark or 0) >= end]
+    candidate_sets = [
+        {version for version in versions if _may_mean(partition, replica, version, start, end)}
+        for replica in committers
+    ]
     if max(replica.high_watermark or 0 for replica in partition.replicas.values()) < end <= committed_end:
-        claims = [versions]  # acknowledged, after the last checkpoint
-    identified = any(each.holds(start, end) or epoch_at(each.epoch_cache, start) >= 0 for each in witnesses)
-    newest = max(epoch_at(replica.epoch_cache, start) for replica in replicas.values())
+        candidate_sets = [versions]  # acknowledged, after the last checkpoint
+    is_identified = any(
+        replica.holds(start, end) or epoch_at(replica.epoch_cache, start) >= 0 for replica in committers
+    )
+    newest_epoch = max(epoch_at(replica.epoch_cache, start) for replica in replicas.values())
     for version in sorted(versions, key=sorted):
-        is_committed = any(version in claim for claim in claims)
-        is_sure = {version} in claims and (identified or epoch_at(replicas[min(version)].epochs, start) >= newest)
+        is_committed = any(version in candidates for candidates in candidate_sets)
+        is_sure = {version} in candidate_sets and (
+            is_identified or epoch_at(replicas[min(version)].epochs, start) >= newest_epoch
+        )
         yield Span(start, end, version, is_committed, is_committed and not is_sure)
-    if not all(claims):
+    # a committed version is in no log
+    if not all(candidate_sets):
         yield Span(start, end, frozenset(), is_committed=True)
 
 
-def _agree(partition: Partition, one: int, other: int, end: int) -> bool:
-    apart = partition.parting(one, other)
-    return apart is None or apart.offset >= end
+def _agree(partition: Partition, broker: int, other: int, end: int) -> bool:
+    divergence = partition.parting(broker, other)
+    return divergence is None or divergence.offset >= end
 
 
-def _may_mean(partition: Partition, witness: Replica, version: frozenset[int], start: int, end: int) -> bool:
-    """Whether a high watermark may refer to this version. The epoch cache is synced before records are appended, so it
-    still identifies records that the witness has lost."""
-    if witness.holds(start, end):
-        return witness.broker in version
+def _may_mean(partition: Partition, replica: Replica, version: frozenset[int], start: int, end: int) -> bool:
+    """Whether the replica's high watermark may refer to this version. The epoch cache is synced before records are
+    appended, so it still identifies records that the replica has lost.
+    """
+    if replica.holds(start, end):
+        return replica.broker in version
     holder = partition.replicas[min(version)]
-    same_epoch = epoch_at(witness.epoch_cache, start) in (-1, epoch_at(holder.epochs, start))
-    return same_epoch and _agree(partition, witness.broker, holder.broker, end)
+    same_epoch = epoch_at(replica.epoch_cache, start) in (-1, epoch_at(holder.epochs, start))
+    return same_epoch and _agree(partition, replica.broker, holder.broker, end)
 
 
 def ranges_of(spans: Iterable[Span | tuple[int, int]]) -> Ranges:
-    """Their offsets, in as few ranges as possible."""
+    """Merge the offsets of the spans into as few ranges as possible."""
     merged: list[tuple[int, int]] = []
     for start, end in sorted(span[:2] for span in spans):
         if merged and start <= merged[-1][1]:
@@ -91,18 +105,23 @@ def size(ranges: Ranges) -> int:
 
 
 def lacking(spans: Sequence[Span], broker: int) -> Ranges:
-    """The offsets of the committed records that a broker does not have."""
+    """Return the offsets of the committed records that a broker does not have."""
     return ranges_of(span for span in spans if span.is_committed and broker not in span.holders)
 
 
 def is_superseded(partition: Partition, broker: int, *, presumably: bool = False) -> bool:
-    """Whether a diverging log has committed records of a later epoch than any in this broker's log. `presumably`, all
-    of a log without a stored high watermark is committed."""
-    own = partition.replicas[broker]
-    for other in partition.replicas.values():
-        apart = partition.parting(broker, other.broker)
-        end = other.log.end if presumably and other.high_watermark is None else other.vouched
-        if apart and end > apart.offset and epoch_at(other.epochs, end - 1) > own.highest_epoch(own.log.end - 1):
+    """Whether a diverging log has committed records of a later epoch than any in this broker's log. With
+    `presumably`, all of a log without a stored high watermark counts as committed.
+    """
+    replica = partition.replicas[broker]
+    for peer in partition.replicas.values():
+        divergence = partition.parting(broker, peer.broker)
+        committed_end = peer.log.end if presumably and peer.high_watermark is None else peer.vouched
+        if (
+            divergence
+            and committed_end > divergence.offset
+            and epoch_at(peer.epochs, committed_end - 1) > replica.highest_epoch(replica.log.end - 1)
+        ):
             return True
     return False
 
@@ -122,22 +141,28 @@ def unconfirmed(
 
 
 def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ...]:
-    """Brokers whose logs together have every version of every record, since checkpoints understate what was committed.
-    Damaged logs are included: records may survive behind the damage."""
+    """Choose brokers whose logs together have every version of every record, since checkpoints understate what was
+    committed. Damaged logs are always chosen, because records may survive behind the damage.
+    """
     logs = {broker: replica.log for broker, replica in partition.replicas.items()}
-    chosen = {broker for broker, log in logs.items() if log.is_cut or log.corrupt}
+    backups = {broker for broker, log in logs.items() if log.is_cut or log.corrupt}
+    # After a loss, a possible hole or batches out of order, keep every log that has any data.
     if any(not span.holders for span in spans) or any(log.suspect or log.disorder for log in logs.values()):
-        chosen |= {broker for broker, log in logs.items() if log.epochs or log.tail}
-    while left := [span for span in spans if span.holders and not span.holders & chosen]:
-        chosen.add(max(logs, key=lambda broker: sum(broker in span.holders for span in left)))
+        backups |= {broker for broker, log in logs.items() if log.epochs or log.tail}
+    while uncovered_spans := [span for span in spans if span.holders and not span.holders & backups]:
+        backups.add(max(logs, key=lambda broker: sum(broker in span.holders for span in uncovered_spans)))
     if partition.cleanup.compacted or partition.cleanup.cleaned:  # a log that covers an offset may lack its record
-        saved = {logs[broker].digest for broker in chosen}
-        chosen.update({log.digest: at for at, log in logs.items() if log.epochs and log.digest not in saved}.values())
+        saved_digests = {logs[broker].digest for broker in backups}
+        backups.update(
+            {
+                log.digest: owner for owner, log in logs.items() if log.epochs and log.digest not in saved_digests
+            }.values()
+        )
     for broker, start in partition.starts.items():
         # Another replica has deleted these offsets, but perhaps not these records.
-        first = partition.replicas[broker].start
+        log_start = partition.replicas[broker].start
         end = min(start, logs[broker].end)
-        same = (partition.replicas[each] for each in chosen if _agree(partition, broker, each, end))
-        if first < end and not any(each.holds(first, end) for each in same):
-            chosen.add(broker)
-    return tuple(sorted(chosen))
+        agreeing_replicas = (partition.replicas[peer] for peer in backups if _agree(partition, broker, peer, end))
+        if log_start < end and not any(replica.holds(log_start, end) for replica in agreeing_replicas):
+            backups.add(broker)
+    return tuple(sorted(backups))

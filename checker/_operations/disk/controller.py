@@ -1,6 +1,8 @@
-"""Whom a KRaft controller elects when stopped brokers are started again, in every order.
+"""Predicts whom the KRaft controller elects for every order in which a partition's stopped brokers can be started.
 
-This maps broker ids to the replicas of the model; the election rules are the model's (`elections.py`).
+`examine.py` calls this for `tidegauge disk`. A result such as "after starting brokers 2 and 3, broker 2 leads" is a
+`Start`. `elections.py` computes each step with the Kafka model, which names a replica by its position in the
+assignment. A `Quorum` is the controller's state of the partition, and `how` is the rule that elected a leader, if any.
 """
 
 from __future__ import annotations
@@ -24,9 +26,11 @@ class Elected:
 
 @dataclass(frozen=True, slots=True)
 class Start:
-    """The outcome of starting all of `brokers`, and no fewer: one of `elected` leads, or no replica if it is empty.
+    """The outcome of starting all of `brokers`, and no fewer: one of `elected` leads, or no replica if that is empty.
+
     `last` is the broker to start last, if that matters. `elected` has several entries if the outcome depends on which
-    broker the controller missed first."""
+    stopped broker the controller fenced first.
+    """
 
     brokers: tuple[int, ...]
     last: int | None
@@ -36,61 +40,65 @@ class Start:
 def situation(
     now: Registration, unfenced: Iterable[int], clean: Mapping[int, bool], offline: Iterable[int] = ()
 ) -> Situation:
-    """The partition with positions in the assignment for broker ids, so that alike partitions share their results."""
-    places = {broker: place for place, broker in enumerate(now.replicas)}
+    """Describe the partition with positions in place of broker ids, so that similar partitions share cached results."""
+    position_of = {broker: position for position, broker in enumerate(now.replicas)}
 
     def positions(brokers: Iterable[int]) -> frozenset[int]:
-        return frozenset([places[broker] for broker in brokers if broker in places])
+        return frozenset([position_of[broker] for broker in brokers if broker in position_of])
 
-    leader = places.get(now.leader, NO_LEADER)
-    last = places.get(now.last_known[0], NO_LEADER) if len(now.last_known) == 1 else NO_LEADER
+    leader = position_of.get(now.leader, NO_LEADER)
+    last_leader = position_of.get(now.last_known[0], NO_LEADER) if len(now.last_known) == 1 else NO_LEADER
     unusable = positions(offline)
     active = (positions(unfenced) - unusable) | positions([now.leader])
-    quorum = Quorum(leader, positions(now.isr), positions(now.elr), last, active)
+    quorum = Quorum(leader, positions(now.isr), positions(now.elr), last_leader, active)
     return Situation(quorum, tuple(map(clean.get, now.replicas)), unusable)
 
 
 def start_orders(
     now: Registration, rules: Rules, unfenced: Iterable[int], clean: Mapping[int, bool], offline: Iterable[int] = ()
 ) -> tuple[Start, ...]:
-    """The fewest starts after which there is a leader, in every order; all brokers without one, if there may be none.
+    """Return the smallest sets of brokers whose start gives a leader, or all brokers if no leader is guaranteed.
 
-    All are down; the controller has not yet fenced the `unfenced`. Only those in `clean` are started, which says
-    whether they shut down cleanly. The `offline` replicas cannot lead.
+    All brokers are down, but the controller has not yet fenced the `unfenced`. Only the brokers in `clean` are started,
+    and `clean` says whether they shut down cleanly. The `offline` replicas cannot lead.
     """
     return named_starts(now.replicas, situation(now, unfenced, clean, offline), rules)
 
 
 @lru_cache(maxsize=4096)
 def named_starts(replicas: tuple[int, ...], found: Situation, rules: Rules) -> tuple[Start, ...]:
-    """`start_orders` for the situation of a partition that is assigned to `replicas`."""
+    """Compute `start_orders` for the situation `found`, and turn its positions into the broker ids in `replicas`."""
     elected: dict[frozenset[int], dict[int, tuple[Elected, ...]]] = {}
-    for (up, last), outcomes in _first_leaders(found, rules).items():
+    for (running, last_started), outcomes in _first_leaders(found, rules).items():
         leaders = {Elected(replicas[quorum.leader], how) for quorum, how in outcomes if how}
-        ordered = tuple(sorted(leaders, key=lambda each: (each.leader, each.how.value)))
-        elected.setdefault(frozenset(replicas[each] for each in up), {})[replicas[last]] = ordered
+        sorted_leaders = tuple(sorted(leaders, key=lambda election: (election.leader, election.how.value)))
+        elected.setdefault(frozenset(replicas[position] for position in running), {})[replicas[last_started]] = (
+            sorted_leaders
+        )
     return tuple(
         _shortest(start for brokers in sorted(elected, key=_size) for start in _starts(brokers, elected[brokers]))
     )
 
 
 @cache
-def _first_leaders(found: Situation, rules: Rules) -> dict[tuple[frozenset[int], int], set[Outcome]]:
-    """The outcomes by the replicas that were started, and the last of them."""
-    given = {replica for replica, clean in enumerate(found.clean) if clean is not None}
-    ended: dict[tuple[frozenset[int], int], set[Outcome]] = {}
-    waiting = {(frozenset[int](), all_fenced(found, rules))}
-    while waiting:
-        later = set()
-        for up, outcomes in waiting:
-            for replica in given - up:
-                after = started(found, rules, outcomes, replica)
-                if all(each.how for each in after) or up | {replica} == given:
-                    ended.setdefault((up | {replica}, replica), set()).update(after)
+def _first_leaders(stopped_state: Situation, rules: Rules) -> dict[tuple[frozenset[int], int], set[Outcome]]:
+    """Start replicas breadth first until a leader is certain or all are running. Return the outcomes by the set of
+    started replicas and the replica that started last.
+    """
+    startable = {replica for replica, clean in enumerate(stopped_state.clean) if clean is not None}
+    final_outcomes: dict[tuple[frozenset[int], int], set[Outcome]] = {}
+    frontier = {(frozenset[int](), all_fenced(stopped_state, rules))}
+    while frontier:
+        next_frontier = set()
+        for running, outcomes in frontier:
+            for replica in startable - running:
+                next_outcomes = started(stopped_state, rules, outcomes, replica)
+                if all(outcome.how for outcome in next_outcomes) or running | {replica} == startable:
+                    final_outcomes.setdefault((running | {replica}, replica), set()).update(next_outcomes)
                 else:
-                    later.add((up | {replica}, after))
-        waiting = later
-    return ended
+                    next_frontier.add((running | {replica}, next_outcomes))
+        frontier = next_frontier
+    return final_outcomes
 
 
 def _size(brokers: frozenset[int]) -> tuple[int, list[int]]:
@@ -98,18 +106,20 @@ def _size(brokers: frozenset[int]) -> tuple[int, list[int]]:
 
 
 def _starts(brokers: frozenset[int], by_last: Mapping[int, tuple[Elected, ...]]) -> Iterator[Start]:
-    """One for all orders if they come to the same."""
-    together = tuple(sorted(brokers))
+    """Yield one `Start` if the order does not matter, or else a `Start` for each broker that may come last."""
+    sorted_brokers = tuple(sorted(brokers))
     if by_last.keys() == brokers and len(set(by_last.values())) == 1:
-        yield Start(together, None, next(iter(by_last.values())))
+        yield Start(sorted_brokers, None, next(iter(by_last.values())))
     else:
-        yield from (Start(together, last, by_last[last]) for last in sorted(by_last))
+        yield from (Start(sorted_brokers, last_broker, by_last[last_broker]) for last_broker in sorted(by_last))
 
 
 def _shortest(starts: Iterable[Start]) -> Iterator[Start]:
-    """Without those that start more brokers than needed for the same."""
-    kept: list[Start] = []
+    """Drop each start that uses more brokers than another start with the same outcome."""
+    minimal_starts: list[Start] = []
     for start in starts:
-        if not any(set(one.brokers) < set(start.brokers) and one.elected == start.elected for one in kept):
-            kept.append(start)
+        if not any(
+            set(smaller.brokers) < set(start.brokers) and smaller.elected == start.elected for smaller in minimal_starts
+        ):
+            minimal_starts.append(start)
             yield start

@@ -1,4 +1,9 @@
-"""What each replica of a partition is worth as a leader, and which folders to replace with a better one."""
+"""Ranks a partition's replicas as leaders, and chooses which folders to overwrite with a copy of the best replica.
+
+`plan.py` uses the ranking to order the restart of a stopped cluster, and the copies where no order saves the records.
+`found` is the partition's `Diagnosis`. Its `judgements` are the faults found, its `spans` are ranges of records with
+the brokers that hold them, and its `leading` has the result of electing each broker.
+"""
 
 from __future__ import annotations
 
@@ -11,83 +16,97 @@ from tidegauge.checker._operations.disk.findings import Copy, Diagnosis
 from tidegauge.checker._operations.disk.partitions import Partition
 from tidegauge.checker._operations.disk.replicas import Replica
 
-#: Faults that a copy would spread.
+#: Faults that a copy would spread. `LASTING` is damage that replication does not repair.
 _UNFIT: Final = (*kinds.LASTING, kinds.CUT_LOG, kinds.CACHE, kinds.AHEAD, kinds.UNREADABLE, kinds.POSSIBLE_HOLE)
 
 
 class Stake(NamedTuple):
-    """What electing a replica costs, the worst first. `lost` counts only records that another replica has: the others
-    are gone under any leader. It `is_older` if a diverging log has a later epoch."""
+    """What electing a replica costs. Stakes compare as tuples, so the gravest cost comes first."""
 
+    # a diverging log has committed records of a later epoch
     is_superseded: bool = False
+    # committed records that only other replicas have; those in no log are gone under any leader
     lost: int = 0
+    # a diverging log has a later epoch
     is_older: bool = False
+    # missing records above the high watermark, which may have been acknowledged
     unconfirmed: int = 0
     possible_holes: int = 0
 
 
 def stakes_of(found: Diagnosis, partition: Partition) -> dict[int, Stake]:
-    gaps = [each for each in found.judgements if each.kind is kinds.POSSIBLE_HOLE]
-    surviving = [span for span in found.spans if span.is_committed and span.holders]
-    last = {broker: each.highest_epoch(each.log.end - 1) for broker, each in partition.replicas.items()}
+    gaps = [judgement for judgement in found.judgements if judgement.kind is kinds.POSSIBLE_HOLE]
+    surviving_spans = [span for span in found.spans if span.is_committed and span.holders]
+    last_epochs = {broker: replica.highest_epoch(replica.log.end - 1) for broker, replica in partition.replicas.items()}
     return {
-        each.leader: Stake(
-            is_superseded(partition, each.leader, presumably=True),
-            sum(span.end - span.start for span in surviving if each.leader not in span.holders),
-            any(partition.parting(each.leader, other) and last[other] > last[each.leader] for other in last),
-            size(each.unconfirmed),
-            sum(gap.end - gap.first for gap in gaps if each.leader in gap.brokers),
+        election.leader: Stake(
+            is_superseded(partition, election.leader, presumably=True),
+            sum(span.end - span.start for span in surviving_spans if election.leader not in span.holders),
+            any(
+                partition.parting(election.leader, peer) and last_epochs[peer] > last_epochs[election.leader]
+                for peer in last_epochs
+            ),
+            size(election.unconfirmed),
+            sum(gap.end - gap.first for gap in gaps if election.leader in gap.brokers),
         )
-        for each in found.leading
+        for election in found.leading
     }
 
 
 def brokers_with(found: Diagnosis, *wanted: kinds.Kind) -> set[int]:
-    return {broker for each in found.judgements if each.kind in wanted for broker in each.brokers}
+    return {broker for judgement in found.judgements if judgement.kind in wanted for broker in judgement.brokers}
 
 
 def copies_for(found: Diagnosis) -> list[Copy]:
-    """The best sound replica replaces the damaged ones and the worse ones that can be elected. Every replica must have
-    been seen, and none is replaced that has a committed record which the source lacks."""
+    """Copy the best sound replica over the damaged replicas, and over the worse replicas that can be elected.
+
+    Every replica must have been seen, and none is replaced that has a committed record which the source lacks.
+    """
     partition = found.partition
     if partition is None or found.rules is None or found.offline:
         return []
     replicas = partition.replicas
     stakes = stakes_of(found, partition)
-    sound = [at for at in replicas.keys() - brokers_with(found, *_UNFIT) if replicas[at].log.epochs]
-    if not sound or len(replicas) < len(found.history[-1].registration.replicas):
+    sound_brokers = [broker for broker in replicas.keys() - brokers_with(found, *_UNFIT) if replicas[broker].log.epochs]
+    if not sound_brokers or len(replicas) < len(found.history[-1].registration.replicas):
         return []
-    source = min(sound, key=lambda broker: (stakes[broker], broker))
-    starts = [*found.starts, *(start for _, others in found.alternatives for start in others)]
-    is_predicted = all(each.kind is not kinds.NOT_JUDGED for each in found.judgements)
-    electable = [each.leader for each in found.leaders(starts)] if is_predicted else replicas
-    wanted = {broker for broker in electable if stakes[broker] > stakes[source]} | brokers_with(found, *kinds.LASTING)
+    source = min(sound_brokers, key=lambda broker: (stakes[broker], broker))
+    starts = [*found.starts, *(start for _, other_starts in found.alternatives for start in other_starts)]
+    is_predicted = all(judgement.kind is not kinds.NOT_JUDGED for judgement in found.judgements)
+    electable = [election.leader for election in found.leaders(starts)] if is_predicted else replicas
+    targets = {broker for broker in electable if stakes[broker] > stakes[source]} | brokers_with(found, *kinds.LASTING)
     return [
         copy_of(found.name, replicas[source], replicas[target])
-        for target in sorted(wanted)
+        for target in sorted(targets)
         if _can_replace(found, partition, source, target)
     ]
 
 
 def copy_of(name: str, source: Replica, target: Replica) -> Copy:
     tail = source.log.tail
-    torn = (tail.file.name, tail.position) if tail else None
-    return Copy(name, source.broker, source.folder, target.broker, target.folder, target.is_absent, torn)
+    torn_segment = (tail.file.name, tail.position) if tail else None
+    return Copy(name, source.broker, source.folder, target.broker, target.folder, target.is_absent, torn_segment)
 
 
-def with_moves_finished(found: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
-    """The diagnosis on which a repair is planned, and its copies. A future log gets what its current log will have."""
-    own, after = found._finished or ((), found)
-    copies = {each.to_broker: each for each in copies_for(after)}
-    return after, [*copies.values(), *(replace(copies.get(at.to_broker, at), target=at.target) for at in own)]
+def with_moves_finished(diagnosis: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
+    """Return the diagnosis once moves between a broker's disks are finished, and all copies that the repair needs.
+    A move's destination, the future log, gets the same content as the current log will have.
+    """
+    move_copies, after_moves = diagnosis._finished or ((), diagnosis)
+    copies = {copy.to_broker: copy for copy in copies_for(after_moves)}
+    return after_moves, [
+        *copies.values(),
+        *(replace(copies.get(move.to_broker, move), target=move.target) for move in move_copies),
+    ]
 
 
-def _can_replace(found: Diagnosis, partition: Partition, source: int, target: int) -> bool:
-    """The target keeps its checkpoints, and Kafka deletes what is below its log start offset. A stray folder of the
-    same name would be in the way."""
+def _can_replace(diagnosis: Diagnosis, partition: Partition, source: int, target: int) -> bool:
+    """Whether the copy is safe. The target keeps its checkpoints, so Kafka would delete what is below its log start
+    offset. A stray folder of the same name would be in the way.
+    """
     start = partition.replicas[target].log_start or 0
     return (
-        not any(span.is_committed and target in span.holders and source not in span.holders for span in found.spans)
+        not any(span.is_committed and target in span.holders and source not in span.holders for span in diagnosis.spans)
         and start <= min(partition.starts[source], partition.replicas[source].log.end)
-        and target not in brokers_with(found, kinds.STRAY)
+        and target not in brokers_with(diagnosis, kinds.STRAY)
     )

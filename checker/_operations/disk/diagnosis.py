@@ -1,4 +1,8 @@
-"""From directories and archives to the findings for a whole cluster."""
+"""Runs the analysis of `tidegauge disk`, from log directories and archives to the findings for a whole cluster.
+
+`diagnose` reads the metadata, examines each partition and plans the restart. The `Question` holds the user's options. A
+`Judgement` is one finding, and the weight `REMARK` means that it is harmless.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +27,8 @@ from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 
 def diagnose(paths: Sequence[Path], question: Question, observer: Observer = SILENT) -> Findings:
     """Read the directories and tar archives, and judge what is in them. Raises `DirectoryError`, `UsageError`, and
-    `ModelError` for an error in the user's policy."""
+    `ModelError` for an error in the user's truncation policy.
+    """
     with ExitStack() as cleanup:
         folders = []
         archives = {}  # by temporary folder, so that `relocated` can put the archive back into paths
@@ -41,39 +46,45 @@ def diagnose(paths: Sequence[Path], question: Question, observer: Observer = SIL
         except TidegaugeError as error:
             error.what = relocated(error.what, archives)
             raise
-        found = cast(Findings, relocated(_findings(inventory, question, observer), archives))
-        return replace(found, given=tuple(dict.fromkeys(paths)), archives=tuple(map(Path, archives.values())))
+        findings = cast(Findings, relocated(_findings(inventory, question, observer), archives))
+        return replace(findings, given=tuple(dict.fromkeys(paths)), archives=tuple(map(Path, archives.values())))
 
 
 def _findings(inventory: Inventory, question: Question, observer: Observer) -> Findings:
-    every = inventory.names()
-    names = _selected(every, question.topic)
+    all_names = inventory.names()
+    names = _selected(all_names, question.topic)
     observer.phase("reading logs")
     examiner = Examiner(inventory, question)
     partitions = []
     for count, name in enumerate(names, start=1):
-        found = examiner.diagnosis(name)
-        is_needed = question.details or len(names) == 1 or found.judgements or found.weight is not Weight.REMARK
-        partitions.append(found if is_needed else Diagnosis(name, ()))
+        diagnosis = examiner.diagnosis(name)
+        is_needed = question.details or len(names) == 1 or diagnosis.judgements or diagnosis.weight is not Weight.REMARK
+        # dropping details saves memory
+        partitions.append(diagnosis if is_needed else Diagnosis(name, ()))
         observer.done(count, len(names), "partitions")
     observer.phase("planning the restart")
-    general = (*inventory.judgements(), *_unanswered(inventory, question, every))
+    cluster_judgements = (*inventory.judgements(), *_unanswered(inventory, question, all_names))
     cluster = inventory.cluster
     brokers = [node for node in inventory.brokers if node in cluster.brokers]
 
-    def placed(plan: Plan) -> Plan:
+    def add_node_facts(plan: Plan) -> Plan:
         return replace(
             plan,
             combined=tuple(node for node in cluster.voters if node in cluster.brokers),
             not_given=tuple(sorted(cluster.brokers.keys() - brokers)),
-            unfenced=tuple(sorted(node for node, each in cluster.brokers.items() if not each.is_fenced)),
+            unfenced=tuple(
+                sorted(node for node, registration in cluster.brokers.items() if not registration.is_fenced)
+            ),
             has_own_controllers=not cluster.voters or any(node not in cluster.brokers for node in cluster.voters),
         )
 
-    plan = placed(plan_for(partitions, brokers))
+    plan = add_node_facts(plan_for(partitions, brokers))
+    # a second plan, if copying folders saves more
     repair = repair_for(partitions, brokers, plan)
-    left_out = len(every) - len(names)
-    return Findings(inventory.directories, general, tuple(partitions), plan, left_out, repair and placed(repair))
+    left_out = len(all_names) - len(names)
+    return Findings(
+        inventory.directories, cluster_judgements, tuple(partitions), plan, left_out, repair and add_node_facts(repair)
+    )
 
 
 def _unanswered(inventory: Inventory, question: Question, names: Collection[str]) -> Iterator[Judgement]:
@@ -87,20 +98,20 @@ def _unanswered(inventory: Inventory, question: Question, names: Collection[str]
 
 
 def _selected(names: Collection[str], topic: str | None) -> list[str]:
-    """The partitions that are asked for, in order. A topic's name wins over a partition's."""
-    every = {name: parsed(name) or (name, 0) for name in names}
-    chosen = [name for name, (its_topic, _) in every.items() if topic in (None, its_topic)]
-    if topic is None or chosen:
-        return sorted(chosen, key=lambda name: (every[name], name))
-    if topic not in every:
-        known = nearest(topic, {its_topic for its_topic, _ in every.values()})
-        raise UsageError(f"there is no topic or partition {topic!r}", instead=known)
+    """Return the partitions that --topic selects, in order. A topic's name wins over a partition's."""
+    parsed_names = {name: parsed(name) or (name, 0) for name in names}
+    selected_names = [name for name, (topic_name, _) in parsed_names.items() if topic in (None, topic_name)]
+    if topic is None or selected_names:
+        return sorted(selected_names, key=lambda name: (parsed_names[name], name))
+    if topic not in parsed_names:
+        suggestion = nearest(topic, {topic_name for topic_name, _ in parsed_names.values()})
+        raise UsageError(f"there is no topic or partition {topic!r}", instead=suggestion)
     return [topic]
 
 
 def the_only_one(findings: Findings) -> Diagnosis:
-    """The partition that was asked for. Raises `UsageError` if there are several, or none."""
-    names = [each.name for each in findings.partitions]
+    """Return the single partition that --spec needs. Raises `UsageError` if there are several, or none."""
+    names = [diagnosis.name for diagnosis in findings.partitions]
     if len(names) != 1:
         raise UsageError(
             f"--spec needs one partition, and there are {len(names)}",
@@ -110,8 +121,10 @@ def the_only_one(findings: Findings) -> Diagnosis:
 
 
 def want_replica(findings: Findings, broker: int) -> None:
-    """Raise `UsageError` if a broker has no partition that was judged."""
-    holding = {leading.leader for each in findings.partitions for leading in each.leading}
-    if broker not in holding:
-        known = ", ".join(map(str, sorted(holding))) or "none"
-        raise UsageError(f"broker {broker} has no replica of these partitions", instead=f"Brokers with one: {known}")
+    """Raise `UsageError` unless the broker of --if-leads has a replica of an examined partition."""
+    brokers = {election.leader for diagnosis in findings.partitions for election in diagnosis.leading}
+    if broker not in brokers:
+        broker_list = ", ".join(map(str, sorted(brokers))) or "none"
+        raise UsageError(
+            f"broker {broker} has no replica of these partitions", instead=f"Brokers with one: {broker_list}"
+        )

@@ -1,6 +1,7 @@
-"""A broker's log directory: whose it is, how the broker stopped, its checkpoints, and the partitions that it holds.
+"""Finds a broker's log directories, and reads their owner, shutdown marker, checkpoints and partition folders.
 
-Source: Kafka's LogManager, LocalLog.parseTopicPartitionName.
+`diagnose` opens every directory before it reads any partition's log. A damaged checkpoint is recorded and not raised,
+since the rest is still useful. The layout follows Kafka's LogManager and LocalLog.parseTopicPartitionName.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ HIGH_WATERMARKS: Final = "replication-offset-checkpoint"
 RECOVERY_POINTS: Final = "recovery-point-offset-checkpoint"
 LOG_STARTS: Final = "log-start-offset-checkpoint"
 CLEANER_OFFSETS: Final = "cleaner-offset-checkpoint"
-#: Where the printed commands prepare a partition folder.
+#: The folder in which the repair commands of the report prepare the copy of a partition.
 STAGING: Final = "unfinished-copy"
 _MAX_DEPTH: Final = 8
 _IDENTITY: Final = "meta.properties"
@@ -51,7 +52,7 @@ class DirectoryError(TidegaugeError):
 
 @dataclass(frozen=True, slots=True)
 class Unreadable:
-    """A file that is there and says nothing: why is a clause."""
+    """A file that exists but cannot be used. `why` is the reason, as a clause for the report."""
 
     file: Path
     why: str
@@ -59,7 +60,7 @@ class Unreadable:
 
 @dataclass(frozen=True, slots=True)
 class CleanStop:
-    """A broker that stopped in order, with the epoch of its registration (none before Kafka 3.9)."""
+    """The marker of a clean shutdown, with the epoch of the broker's registration (None before Kafka 3.9)."""
 
     broker_epoch: int | None
 
@@ -101,12 +102,12 @@ class _Folders(Mapping[str, Path]):
 
 
 def all_directories(paths: Iterable[Path]) -> Iterator[Path]:
-    """The log directories at or below the paths, each once. A path without any is passed on, to be refused."""
-    found: dict[str, Path] = {}
+    """Yield each log directory at or below the paths once. A path without any is yielded too, to be refused later."""
+    by_real_path: dict[str, Path] = {}
     for path in paths:
-        for each in list(_below(path, _MAX_DEPTH, set())) or [path]:
-            found.setdefault(os.path.realpath(each), each)
-    return iter(found.values())
+        for directory in list(_below(path, _MAX_DEPTH, set())) or [path]:
+            by_real_path.setdefault(os.path.realpath(directory), directory)
+    return iter(by_real_path.values())
 
 
 def _below(path: Path, depth: int, seen: set[str]) -> Iterator[Path]:
@@ -160,7 +161,7 @@ def open_directory(path: Path) -> LogDirectory:
 
 
 def parsed(name: str) -> tuple[str, int] | None:
-    """`t-0` as topic and partition; none if a folder is called otherwise."""
+    """Split a folder name such as `orders-0` into topic and partition. Return None for any other name."""
     match = _PARTITION.fullmatch(name)
     return (match["topic"], int(match["partition"])) if match else None
 
@@ -173,7 +174,7 @@ class SmallFiles:
         self.unreadable: list[Unreadable] = []
 
     def read(self, name: str, reader: Callable[[Path], Value], otherwise: Any) -> Any:
-        """What the reader makes of the file, or `otherwise`."""
+        """Return what the reader makes of the file, or `otherwise` if the file is missing or unreadable."""
         return self._attempt(name, lambda: reader(self._folder / name), otherwise)
 
     def parse(self, name: str, parser: Callable[[bytes], Value], otherwise: Any) -> Any:

@@ -1,4 +1,8 @@
-"""Where two replicas' logs diverge: by their batches where both have them, and by epochs elsewhere."""
+"""Finds the first offset at which two replicas' logs diverge, for `partitions.py`.
+
+Batches are compared where both logs have them. Where compaction or retention has removed batches, only the leader
+epochs can be compared. `Cleanup` says whether the topic is compacted, and up to which offset it has been `cleaned`.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +15,10 @@ from tidegauge.checker._operations.disk.replicas import DELETE_ONLY, Cleanup, Lo
 
 @dataclass(frozen=True, slots=True)
 class Parting:
-    """Where two logs hold different records for the first time: `offset`, and the epoch that each has there. `clash` is
-    the first offset at which they do so in the same epoch; none if there is none."""
+    """The point of divergence: the first `offset` at which two logs differ, and the epoch that each log has there.
+    `clash` is the first offset at which they differ within the same epoch, if any. Truncation cannot detect a
+    clash.
+    """
 
     offset: int
     epochs: tuple[int, int]
@@ -20,21 +26,26 @@ class Parting:
 
 
 def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | None:
-    """Compare two logs where both have records; none if they agree there. Raises `OSError`."""
+    """Compare two logs where both have records, and return None if they agree there. Raises `OSError`."""
     if one.digest is not None and one.digest == other.digest:
         return None
-    first: Parting | None = None
-    for a, b in _side_by_side(log_batches(one), log_batches(other)):
-        if a == b or (a.epoch == b.epoch and _may_be_rewritten(a, b, cleanup)):
+    first_difference: Parting | None = None
+    for batch, other_batch in _side_by_side(log_batches(one), log_batches(other)):
+        if batch == other_batch or (
+            batch.epoch == other_batch.epoch and _may_be_rewritten(batch, other_batch, cleanup)
+        ):
             continue
-        clash = max(a.base_offset, b.base_offset) if a.epoch == b.epoch else None
-        first = first or Parting(max(a.base_offset, b.base_offset), (a.epoch, b.epoch), None)
+        clash = max(batch.base_offset, other_batch.base_offset) if batch.epoch == other_batch.epoch else None
+        first_difference = first_difference or Parting(
+            max(batch.base_offset, other_batch.base_offset), (batch.epoch, other_batch.epoch), None
+        )
         if clash is not None:
-            return Parting(first.offset, first.epochs, clash)
-    return first
+            return Parting(first_difference.offset, first_difference.epochs, clash)
+    return first_difference
 
 
 def _may_be_rewritten(a: Batch, b: Batch, cleanup: Cleanup) -> bool:
+    """Whether compaction can explain why two batches of one epoch differ."""
     return a.base_offset < cleanup.cleaned or (cleanup.compacted and not (a.is_original and b.is_original))
 
 
@@ -44,36 +55,35 @@ def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None
     Different epoch caches prove nothing: a follower that copies a compacted log starts each epoch at its first
     surviving batch. They only locate a divergence once one log has an epoch that the other cannot have had.
     """
-    found = parting(one.log, other.log, cleanup)
+    batch_difference = parting(one.log, other.log, cleanup)
     if not (one.log.has_gaps or other.log.has_gaps or one.log.start != other.log.start):
-        return found
-    end = found.offset + 1 if found else min(one.log.end, other.log.end)
-    ours = one.epochs
-    theirs = other.epochs
-    clash = found.clash if found else None
-    since = None
-    for offset in sorted({start for _, start in (*ours, *theirs) if start < end}):
-        a = epoch_at(ours, offset)
-        b = epoch_at(theirs, offset)
-        epochs_differ = a != b and min(a, b) >= 0  # -1 means unknown
-        since = (since or Parting(offset, (a, b), clash)) if epochs_differ else None
-        if (highest := other.highest_epoch(offset)) < a:
-            return since or Parting(offset, (a, highest), clash)
-        if (highest := one.highest_epoch(offset)) < b:
-            return since or Parting(offset, (highest, b), clash)
-    return found
+        return batch_difference
+    end = batch_difference.offset + 1 if batch_difference else min(one.log.end, other.log.end)
+    epochs = one.epochs
+    other_epochs = other.epochs
+    clash = batch_difference.clash if batch_difference else None
+    mismatch_start = None
+    for offset in sorted({start for _, start in (*epochs, *other_epochs) if start < end}):
+        epoch = epoch_at(epochs, offset)
+        other_epoch = epoch_at(other_epochs, offset)
+        epochs_differ = epoch != other_epoch and min(epoch, other_epoch) >= 0  # -1 means unknown
+        mismatch_start = (mismatch_start or Parting(offset, (epoch, other_epoch), clash)) if epochs_differ else None
+        if (epoch_bound := other.highest_epoch(offset)) < epoch:
+            return mismatch_start or Parting(offset, (epoch, epoch_bound), clash)
+        if (epoch_bound := one.highest_epoch(offset)) < other_epoch:
+            return mismatch_start or Parting(offset, (epoch_bound, other_epoch), clash)
+    return batch_difference
 
 
-def _side_by_side(one: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tuple[Batch, Batch]]:
-    """The pairs of batches that overlap."""
-    a = next(one, None)
-    b = next(other, None)
-    while a is not None and b is not None:
-        if a.end_offset > b.base_offset and b.end_offset > a.base_offset:
-            yield a, b
-        a_end = a.end_offset
-        b_end = b.end_offset
-        if a_end <= b_end:
-            a = next(one, None)
-        if b_end <= a_end:
-            b = next(other, None)
+def _side_by_side(batches: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tuple[Batch, Batch]]:
+    batch = next(batches, None)
+    other_batch = next(other, None)
+    while batch is not None and other_batch is not None:
+        if batch.end_offset > other_batch.base_offset and other_batch.end_offset > batch.base_offset:
+            yield batch, other_batch
+        end = batch.end_offset
+        other_end = other_batch.end_offset
+        if end <= other_end:
+            batch = next(batches, None)
+        if other_end <= end:
+            other_batch = next(other, None)

@@ -1,6 +1,8 @@
-"""Leader elections while stopped brokers restart, computed by taking the steps of the model's KRaft controller.
+"""Computes the leader elections that happen while a partition's stopped brokers restart.
 
-Replicas are positions in the assignment. The controller first fences every stopped broker, in an order that the
+`controller.py` and `plan.py` call this for `tidegauge disk`. It takes the steps of the KRaft controller in tidegauge's
+Kafka model, so that the election rules are not written twice. A replica is its position in the assignment, and `found`
+is the partition as it was found on disk. The controller first fences every stopped broker, in an order that the
 operator cannot control, so each question has a set of outcomes.
 """
 
@@ -67,7 +69,7 @@ class Outcome(NamedTuple):
 
 
 def restart_variant(elr: bool) -> Variant:
-    """The model's rules for restarting a real cluster. With separate messages, a search of them takes too long."""
+    """Return the model's rules for a restart. Messages are `MERGED` into atomic steps, or a search takes too long."""
     return CURRENT.variant(elr=elr).changed(
         {**MERGED, "election_order": "assignment", **({"restart": "as-stopped"} if elr else {})}
     )
@@ -75,56 +77,60 @@ def restart_variant(elr: bool) -> Variant:
 
 @cache
 def all_fenced(found: Situation, rules: Rules) -> frozenset[Outcome]:
-    """The states once every broker's session has expired."""
+    """Return the possible states once every broker's session has expired."""
     quorums = {found.quorum}
     for _ in found.quorum.unfenced:
-        quorums = {_after(found, rules, each, "fence", replica).quorum for each in quorums for replica in each.unfenced}
+        quorums = {
+            _after(found, rules, quorum, "fence", replica).quorum for quorum in quorums for replica in quorum.unfenced
+        }
     return frozenset(map(Outcome, quorums))
 
 
 def started(found: Situation, rules: Rules, outcomes: frozenset[Outcome], replica: int) -> frozenset[Outcome]:
-    """The states after a broker has registered and been unfenced. A leader, once elected, stays."""
+    """Return the states after a broker has registered and been unfenced. A leader, once elected, stays."""
     for event in ("register",) if replica in found.offline else ("register", "unfence"):
         outcomes = frozenset(
-            each if each.how else _after(found, rules, each.quorum, event, replica) for each in outcomes
+            outcome if outcome.how else _after(found, rules, outcome.quorum, event, replica) for outcome in outcomes
         )
     return outcomes
 
 
 def elected_uncleanly(found: Situation, rules: Rules, outcome: Outcome) -> Outcome:
-    """The state after an unclean election, which does nothing if there is a leader."""
+    """Return the state after an unclean election, which does nothing if there is a leader."""
     quorum = outcome.quorum
     if quorum.leader != NO_LEADER or not quorum.unfenced:
         return outcome
     return Outcome(_take(_model_for(found, rules), quorum, "elect_by_hand", min(quorum.unfenced), False), How.UNCLEAN)
 
 
-def _after(found: Situation, rules: Rules, before: Quorum, event: str, replica: int) -> Outcome:
-    quorum = _take(_model_for(found, rules), before, event, replica, event == "register" and bool(found.clean[replica]))
-    if before.elr and not rules.elr:
-        quorum = _with_leftover_elr(before, quorum, event, replica)
+def _after(situation: Situation, rules: Rules, old_quorum: Quorum, event: str, replica: int) -> Outcome:
+    quorum = _take(
+        _model_for(situation, rules), old_quorum, event, replica, event == "register" and bool(situation.clean[replica])
+    )
+    if old_quorum.elr and not rules.elr:
+        quorum = _with_leftover_elr(old_quorum, quorum, event, replica)
     if quorum.leader == NO_LEADER:
-        return elected_uncleanly(found, rules, Outcome(quorum)) if rules.unclean else Outcome(quorum)
-    if quorum.leader in before.isr:
+        return elected_uncleanly(situation, rules, Outcome(quorum)) if rules.unclean else Outcome(quorum)
+    if quorum.leader in old_quorum.isr:
         return Outcome(quorum, How.IN_SYNC)
-    return Outcome(quorum, How.ELIGIBLE if quorum.leader in before.elr else How.LAST_KNOWN)
+    return Outcome(quorum, How.ELIGIBLE if quorum.leader in old_quorum.elr else How.LAST_KNOWN)
 
 
-def _with_leftover_elr(before: Quorum, after: Quorum, event: str, replica: int) -> Quorum:
+def _with_leftover_elr(old_quorum: Quorum, new_quorum: Quorum, event: str, replica: int) -> Quorum:
     """Corrects a step of the model without ELR. Switching the feature off leaves the ELR in place, and an unclean
     restart no longer shrinks it. The next change of the partition can elect from it, and clears it in any case
     (PartitionChangeBuilder.isValidNewLeader and maybeUpdateRecordElr, 4.3.1, read and run)."""
-    is_changed = before.leader == NO_LEADER if event == "unfence" else replica in before.isr
+    is_changed = old_quorum.leader == NO_LEADER if event == "unfence" else replica in old_quorum.isr
     if not is_changed:
-        return after._replace(elr=before.elr)
-    staying = before.isr if event == "unfence" else before.isr - {replica}
-    if not staying and (eligible := before.elr & after.unfenced):
-        return after._replace(leader=min(eligible), isr=frozenset([min(eligible)]))
-    return after
+        return new_quorum._replace(elr=old_quorum.elr)
+    remaining_isr = old_quorum.isr if event == "unfence" else old_quorum.isr - {replica}
+    if not remaining_isr and (eligible := old_quorum.elr & new_quorum.unfenced):
+        return new_quorum._replace(leader=min(eligible), isr=frozenset([min(eligible)]))
+    return new_quorum
 
 
 class _Model:
-    """The staged protocol, with the conversion between its states and `Quorum`."""
+    """The Kafka model, with the conversion between `Quorum` and a model state, which has one integer per variable."""
 
     def __init__(self, replicas: int, elr: bool, min_isr: int) -> None:
         variant = restart_variant(elr).changed({"election_by_hand": "unclean"})
@@ -134,32 +140,40 @@ class _Model:
         self._paths = [tuple(cell.path.names) for cell in self.protocol.cells]
 
     def state(self, quorum: Quorum, down: int | None, clean: bool) -> tuple[int, ...]:
-        cells = dict(zip(self._paths, self.protocol.initial[0], strict=True))
-        cells["quorum", "leader"] = quorum.leader
-        cells["quorum", "last_leader"] = quorum.last_leader
+        values = dict(zip(self._paths, self.protocol.initial[0], strict=True))
+        values["quorum", "leader"] = quorum.leader
+        values["quorum", "last_leader"] = quorum.last_leader
         for replica, name in enumerate(self._names):
-            cells["quorum", "isr", name] = replica in quorum.isr
-            cells["quorum", "eligible", name] = replica in quorum.elr
-            cells["quorum", "fenced", name] = replica not in quorum.unfenced
-            cells["replicas", name, "up"] = replica != down
-            cells["replicas", name, "clean"] = clean and replica == down
-        return tuple(int(cells[path]) for path in self._paths)
+            values["quorum", "isr", name] = replica in quorum.isr
+            values["quorum", "eligible", name] = replica in quorum.elr
+            values["quorum", "fenced", name] = replica not in quorum.unfenced
+            values["replicas", name, "up"] = replica != down
+            values["replicas", name, "clean"] = clean and replica == down
+        return tuple(int(values[path]) for path in self._paths)
 
     def quorum(self, state: tuple[int, ...]) -> Quorum:
-        cells = dict(zip(self._paths, state, strict=True))
+        values = dict(zip(self._paths, state, strict=True))
 
-        def having(field: str, value: int) -> frozenset[int]:
-            return frozenset(at for at, name in enumerate(self._names) if cells.get(("quorum", field, name)) == value)
+        def replicas_with(field: str, value: int) -> frozenset[int]:
+            return frozenset(
+                replica for replica, name in enumerate(self._names) if values.get(("quorum", field, name)) == value
+            )
 
-        last = cells.get(("quorum", "last_leader"), NO_LEADER)
-        return Quorum(cells["quorum", "leader"], having("isr", 1), having("eligible", 1), last, having("fenced", 0))
+        last_leader = values.get(("quorum", "last_leader"), NO_LEADER)
+        return Quorum(
+            values["quorum", "leader"],
+            replicas_with("isr", 1),
+            replicas_with("eligible", 1),
+            last_leader,
+            replicas_with("fenced", 0),
+        )
 
 
 _model = cache(_Model)
 
 
-def _model_for(found: Situation, rules: Rules) -> _Model:
-    replicas = len(found.clean)
+def _model_for(situation: Situation, rules: Rules) -> _Model:
+    replicas = len(situation.clean)
     return _model(replicas, rules.elr, min(rules.min_isr, replicas) if rules.elr else 1)
 
 
@@ -172,7 +186,7 @@ def _take(model: _Model, quorum: Quorum, event: str, replica: int, clean: bool) 
     """The model splits an event into several actions, such as `fence` and `fence_leader`, of which one is enabled."""
     state = model.state(quorum, replica if event == "register" else None, clean)
     steps = (step for step in model.protocol.steps if step.action.startswith(event) and step.arguments[0] == replica)
-    after = {model.quorum(apply(model.protocol, step, state)) for step in steps if enabled(step, state)}
-    if len(after) != 1:
+    successors = {model.quorum(apply(model.protocol, step, state)) for step in steps if enabled(step, state)}
+    if len(successors) != 1:
         raise NoSuchState(event, replica, quorum)
-    return after.pop()
+    return successors.pop()

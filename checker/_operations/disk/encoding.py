@@ -1,4 +1,7 @@
-"""Kafka's binary encoding: fixed-width numbers, varints, compact strings and arrays, tagged fields."""
+"""Decodes Kafka's binary encoding: fixed-width numbers, varints, compact strings and arrays, and tagged fields.
+
+The readers of record batches and metadata records use it. A compact value starts with its length plus 1, or 0 for null.
+"""
 
 from __future__ import annotations
 
@@ -29,29 +32,29 @@ class Decoder:
         return self.position == len(self._data)
 
     def take(self, length: int) -> bytes:
-        """The next `length` bytes."""
-        taken = self._data[self.position : self.position + length]
-        if len(taken) != length:
+        """Read the next `length` bytes."""
+        chunk = self._data[self.position : self.position + length]
+        if len(chunk) != length:
             raise Malformed(f"{length} bytes are announced where {len(self._data) - self.position} are left")
         self.position += length
-        return taken
+        return chunk
 
     def number(self, code: str) -> int:
-        """A big-endian number; `code` is a letter of `struct`."""
-        form = _big_endian(code)
-        return int(form.unpack(self.take(form.size))[0])
+        """Read a big-endian number. `code` is a format letter of `struct`."""
+        layout = _big_endian(code)
+        return int(layout.unpack(self.take(layout.size))[0])
 
     def int32s(self) -> tuple[int, ...] | None:
-        """A compact array of them, which may be null."""
+        """Read a compact array of 32-bit integers, which may be null."""
         length = self.uvarint() - 1
         return None if length < 0 else _int32s(self.take(4 * length))
 
     def uvarint(self) -> int:
-        """An unsigned number in groups of 7 bits, the lowest first."""
-        at = self.position
-        if at < len(self._data) and self._data[at] < 0x80:  # nearly all have one byte
-            self.position = at + 1
-            return self._data[at]
+        """Read an unsigned number in groups of 7 bits, the lowest group first."""
+        position = self.position
+        if position < len(self._data) and self._data[position] < 0x80:  # nearly all have one byte
+            self.position = position + 1
+            return self._data[position]
         value = 0
         for group in range(_LONGEST_VARINT):
             byte = self.take(1)[0]
@@ -61,16 +64,16 @@ class Decoder:
         raise Malformed("a number does not end")
 
     def varint(self) -> int:
-        """A signed number, zig-zag: 0, -1, 1, -2, …"""
+        """Read a signed number in zig-zag encoding: 0, -1, 1, -2, …"""
         value = self.uvarint()
         return (value >> 1) ^ -(value & 1)
 
     def uuid(self) -> str:
-        """As Kafka writes it in text: base64 for addresses, without padding."""
+        """Read a UUID, and return it as Kafka prints it: in URL-safe base64, without padding."""
         return _uuid(self.take(16))
 
     def string(self) -> str | None:
-        """A compact string, which may be null."""
+        """Read a compact string, which may be null."""
         length = self.uvarint() - 1
         if length < 0:
             return None
@@ -80,12 +83,12 @@ class Decoder:
             raise Malformed("a string is not UTF-8") from error
 
     def array(self, item: Callable[[], Item]) -> tuple[Item, ...] | None:
-        """A compact array, which may be null."""
+        """Read a compact array, which may be null, by calling `item` for each element."""
         length = self.uvarint() - 1
         return None if length < 0 else tuple(item() for _ in range(length))
 
     def tagged(self) -> dict[int, bytes]:
-        """The tagged fields at the end of a message, not looked into."""
+        """Read the tagged fields at the end of a message, and return their raw bytes by tag."""
         return {self.uvarint(): self.take(self.uvarint()) for _ in range(self.uvarint())}
 
 
@@ -94,7 +97,7 @@ def _big_endian(code: str) -> struct.Struct:
     return struct.Struct(f">{code}")
 
 
-# Lists of brokers and ids of topics and directories recur, and sharing them saves memory as well.
+# Broker lists and the ids of topics and directories recur, so caching them saves both time and memory.
 
 
 @lru_cache(maxsize=4096)

@@ -1,4 +1,12 @@
-"""One partition's diagnosis: what its logs say, who can be elected, and what each leader loses."""
+"""Diagnoses one partition of a stopped cluster: what its logs hold, who can be elected, and what each leader loses.
+
+`diagnose` calls `Examiner.diagnosis` for each partition. The result lists judgements (findings), of which those with
+the weight `REMARK` are harmless. A `Leading` is the result of electing one broker. It `loses` if committed records go,
+and its `unconfirmed` offsets are missing records above the high watermark, which may have been acknowledged.
+
+`Located` has the replicas found on disk, their `spare` folders that Kafka will not use, and unfinished `_moves` between
+a broker's disks. A leftover ELR is a set of eligible leader replicas that remains after the feature was turned off.
+"""
 
 from __future__ import annotations
 
@@ -45,44 +53,47 @@ class Examiner:
         try:
             settings = self._topic_settings(topic)
             located, cleanup = self._read(name, history[-1].registration if history else None, settings)
-            found = self._judged(name, history, located, cleanup)
-            if not (found.partition and any(each.lost for each in located._moves)):
-                return found
-            copies = tuple(copy_of(name, each.current, each.future) for each in located._moves if each.is_to_finish)
-            moves = {each.future.broker: each.finished for each in located._moves}
-            replicas = [moves[each.broker].future if each.broker in moves else each for each in located.replicas]
-            after = replace(located, replicas=replicas, _moves=list(moves.values()))
-            return replace(found, _finished=(copies, self._judged(name, history, after, cleanup)))
+            diagnosis = self._judged(name, history, located, cleanup)
+            if not (diagnosis.partition and any(move.lost for move in located._moves)):
+                return diagnosis
+            # An unfinished move would lose records, so also diagnose the partition as if the moves were finished.
+            copies = tuple(copy_of(name, move.current, move.future) for move in located._moves if move.is_to_finish)
+            moves = {move.future.broker: move.finished for move in located._moves}
+            replicas = [
+                moves[replica.broker].future if replica.broker in moves else replica for replica in located.replicas
+            ]
+            after_moves = replace(located, replicas=replicas, _moves=list(moves.values()))
+            return replace(diagnosis, _finished=(copies, self._judged(name, history, after_moves, cleanup)))
         except OSError as error:
             return self._undecided(name, history, f"{error.filename} cannot be read: {error.strerror}")
         except UsageError as error:
             return self._undecided(name, history, f"In the metadata log, {error.what}")
 
     def _judged(self, name: str, history: tuple[Change, ...], located: Located, cleanup: Cleanup) -> Diagnosis:
-        """Raises `OSError`."""
+        """Judge the logs and elections, and choose folders to back up unless all is harmless. Raises `OSError`."""
         topic, number = parsed(name) or (name, 0)
-        now = history[-1].registration if history else None
+        registration = history[-1].registration if history else None
         settings = self._topic_settings(topic)
         partition = compared(topic, number, located.replicas, cleanup)
-        deleted = [each.current for each in located._moves]
-        strays = tuple(_only_in_strays(located, cleanup)) if now else ()
-        behind = tuple(_only_behind_damage(partition, deleted))
-        if why := _incomparable(located.replicas):
-            return self._undecided(name, history, why)
+        replaced_logs = [move.current for move in located._moves]
+        strays = tuple(_only_in_strays(located, cleanup)) if registration else ()
+        behind_damage = tuple(_only_behind_damage(partition, replaced_logs))
+        if reason := _incomparable(located.replicas):
+            return self._undecided(name, history, reason)
         notes = (*_past_elections(history), *_remote(located, settings))
-        judgements = (*_placement(located, now), *strays, *behind, *notes)
-        found = Diagnosis(name, judgements, history=history, offline=tuple(located.offline))
+        judgements = (*_placement(located, registration), *strays, *behind_damage, *notes)
+        diagnosis = Diagnosis(name, judgements, history=history, offline=tuple(located.offline))
         if not located.replicas:
-            return replace(found, backups=tuple(located.spare))
-        found = self._with_logs(found, partition, now, deleted)
-        if now:
-            found = self._with_elections(found, now, settings.rules)
-        if found.weight is Weight.REMARK:
-            return found
-        folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, found.spans))
-        damaged = (each.files[0].parent for each in behind)
-        spare = (*located.spare, *(each.folder for each in deleted))
-        return replace(found, backups=tuple(dict.fromkeys((*folders, *damaged, *spare))))
+            return replace(diagnosis, backups=tuple(located.spare))
+        diagnosis = self._with_logs(diagnosis, partition, registration, replaced_logs)
+        if registration:
+            diagnosis = self._with_elections(diagnosis, registration, settings.rules)
+        if diagnosis.weight is Weight.REMARK:
+            return diagnosis
+        folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, diagnosis.spans))
+        damaged_folders = (judgement.files[0].parent for judgement in behind_damage)
+        spare_folders = (*located.spare, *(replica.folder for replica in replaced_logs))
+        return replace(diagnosis, backups=tuple(dict.fromkeys((*folders, *damaged_folders, *spare_folders))))
 
     def _topic_settings(self, topic: str) -> TopicSettings:
         if topic not in self._settings:
@@ -94,104 +105,129 @@ class Examiner:
         if now is None:  # inconclusive in any case, so gaps are not counted as losses
             cleanup = Cleanup(compacted=True, tiered=True)
         else:
-            cleaned = self._inventory.cleaned(name)
-            compacted = cleaned > 0 if settings.compacted is None else settings.compacted
-            cleanup = Cleanup(compacted or (settings.was_compacted and not cleaned), settings.tiered, cleaned)
+            cleaned_offset = self._inventory.cleaned(name)
+            compacted = cleaned_offset > 0 if settings.compacted is None else settings.compacted
+            cleanup = Cleanup(
+                compacted or (settings.was_compacted and not cleaned_offset), settings.tiered, cleaned_offset
+            )
         return self._inventory.locate(name, now, self._question.checksum, cleanup), cleanup
 
     def _undecided(self, name: str, history: tuple[Change, ...], why: str) -> Diagnosis:
-        folders = tuple(each.partitions[name] for each in self._inventory.holding.get(name, ()))
+        """Return an inconclusive diagnosis that advises backing up every folder of the partition."""
+        folders = tuple(directory.partitions[name] for directory in self._inventory.holding.get(name, ()))
         return Diagnosis(
             name, (inconclusive(why),), history=history, backups=(*folders, *self._inventory.renamed(name))
         )
 
     def _with_logs(
-        self, found: Diagnosis, partition: Partition, now: Registration | None, deleted: Sequence[Replica]
+        self, diagnosis: Diagnosis, partition: Partition, now: Registration | None, replaced_logs: Sequence[Replica]
     ) -> Diagnosis:
-        acknowledged = self._question.acknowledged.get(found.name, ())
-        end = max([committed_end(partition, acknowledged), *(each.high_watermark or 0 for each in deleted)])
-        spans = tuple(spans_with(partition, deleted, end)) if deleted else committed.spans_of(partition, end)
-        acknowledged = [at for at in acknowledged if not any(each.holds(at, at + 1) for each in deleted)]
-        recent = committed.unconfirmed(partition, spans)
-        cuts = kept_by_leader(partition, self._question.policy)
+        acknowledged = self._question.acknowledged.get(diagnosis.name, ())
+        end = max([committed_end(partition, acknowledged), *(replica.high_watermark or 0 for replica in replaced_logs)])
+        spans = (
+            tuple(spans_with(partition, replaced_logs, end)) if replaced_logs else committed.spans_of(partition, end)
+        )
+        acknowledged = [
+            offset for offset in acknowledged if not any(replica.holds(offset, offset + 1) for replica in replaced_logs)
+        ]
+        unconfirmed_spans = committed.unconfirmed(partition, spans)
+        truncation_offsets = kept_by_leader(partition, self._question.policy)
 
-        def leading(broker: int) -> Leading:
-            lost = committed.lacking(spans, broker)
-            unconfirmed = committed.ranges_of(span for span in recent if broker not in span.holders)
-            return Leading(broker, lost[0][0] if lost else end, end, cuts[broker], lost, unconfirmed)
+        def predict_election(broker: int) -> Leading:
+            lost_ranges = committed.lacking(spans, broker)
+            unconfirmed = committed.ranges_of(span for span in unconfirmed_spans if broker not in span.holders)
+            return Leading(
+                broker,
+                lost_ranges[0][0] if lost_ranges else end,
+                end,
+                truncation_offsets[broker],
+                lost_ranges,
+                unconfirmed,
+            )
 
         return replace(
-            found,
-            judgements=(*judged(partition, now, acknowledged, spans), *found.judgements),
+            diagnosis,
+            judgements=(*judged(partition, now, acknowledged, spans), *diagnosis.judgements),
             partition=partition,
             spans=spans,
-            leading=tuple(map(leading, partition.replicas)),
+            leading=tuple(map(predict_election, partition.replicas)),
         )
 
-    def _with_elections(self, found: Diagnosis, now: Registration, possible: Sequence[Rules]) -> Diagnosis:
+    def _with_elections(self, diagnosis: Diagnosis, now: Registration, possible: Sequence[Rules]) -> Diagnosis:
+        """Predict the elections under each set of rules that the unknown settings allow, the likeliest first."""
         cluster = self._cluster
         brokers = frozenset(now.replicas)
         if len(now.replicas) > MAX_REPLICAS:
-            kind = kinds.NOT_JUDGED if _leader_matters(found) else kinds.REMARK
+            kind = kinds.NOT_JUDGED if _leader_matters(diagnosis) else kinds.REMARK
             text = f"Elections are not predicted for more than {MAX_REPLICAS} replicas"
-            return _adding(found, Judgement(kind, (), detail=text))
+            return _adding(diagnosis, Judgement(kind, (), detail=text))
         unfenced = tuple(
-            each for each in now.replicas if each in cluster.brokers and not cluster.brokers[each].is_fenced
+            broker for broker in now.replicas if broker in cluster.brokers and not cluster.brokers[broker].is_fenced
         )
-        clean = {each.leader: self._inventory.brokers[each.leader].is_clean for each in found.leading}
-        clean |= dict.fromkeys(found.offline, False)
+        clean = {election.leader: self._inventory.brokers[election.leader].is_clean for election in diagnosis.leading}
+        clean |= dict.fromkeys(diagnosis.offline, False)
         # A member of a leftover ELR can be back before the session of the last in-sync replica has expired.
-        early = now.elr if len(now.isr) == 1 and now.leader in unfenced and not possible[0].elr else ()
-        stopped = situation(now, (*unfenced, *early), clean, found.offline)
+        early_starters = now.elr if len(now.isr) == 1 and now.leader in unfenced and not possible[0].elr else ()
+        stopped_state = situation(now, (*unfenced, *early_starters), clean, diagnosis.offline)
         try:
-            (rules, starts), *others = ((each, named_starts(now.replicas, stopped, each)) for each in possible)
+            (rules, starts), *alternatives = (
+                (candidate, named_starts(now.replicas, stopped_state, candidate)) for candidate in possible
+            )
         except NoSuchState:
             return _adding(
-                found, inconclusive("Its leader, ISR and ELR are inconsistent, so elections cannot be predicted")
+                diagnosis, inconclusive("Its leader, ISR and ELR are inconsistent, so elections cannot be predicted")
             )
         if brokers not in self._broker_history:
-            self._broker_history[brokers] = tuple(each for each in cluster.broker_history if each.broker in brokers)
-        found = replace(
-            found,
+            self._broker_history[brokers] = tuple(
+                change for change in cluster.broker_history if change.broker in brokers
+            )
+        diagnosis = replace(
+            diagnosis,
             broker_history=self._broker_history[brokers],
             starts=starts,
             rules=rules,
             unfenced=unfenced,
             clean=clean,
-            alternatives=tuple(others),
+            alternatives=tuple(alternatives),
         )
-        return _adding(found, *self._election_unknowns(found, now))
+        return _adding(diagnosis, *self._election_unknowns(diagnosis, now))
 
-    def _election_unknowns(self, found: Diagnosis, now: Registration) -> Iterator[Judgement]:
-        if leftover := _leftover_elr(found, now):
+    def _election_unknowns(self, diagnosis: Diagnosis, now: Registration) -> Iterator[Judgement]:
+        if leftover := _leftover_elr(diagnosis, now):
             yield leftover
-        elif len(found.leading) == len(now.replicas) and not found.leaders(found.starts):
+        elif len(diagnosis.leading) == len(now.replicas) and not diagnosis.leaders(diagnosis.starts):
             yield inconclusive("No replica can be elected without an unclean election")
-        confirmed = [each.registration.replicas for each in found.history if each.offset < self._cluster.confirmed]
-        if found.committed and not self._inventory.problems and confirmed[-1:] != [now.replicas]:
+        confirmed_assignments = [
+            change.registration.replicas for change in diagnosis.history if change.offset < self._cluster.confirmed
+        ]
+        if diagnosis.committed and not self._inventory.problems and confirmed_assignments[-1:] != [now.replicas]:
             yield inconclusive(
                 "No majority of the controllers confirms its assignment, so brokers may drop it as a stray"
             )
-        if not _leader_matters(found):
+        if not _leader_matters(diagnosis):
             return
         if self._inventory._is_unconfirmed:
             yield inconclusive("Its replicas differ, and no majority of the controllers confirms the latest metadata")
-        if found.rules and found.rules.elr and self._cluster.may_be_before_4_1:
+        if diagnosis.rules and diagnosis.rules.elr and self._cluster.may_be_before_4_1:
             yield inconclusive("Its replicas differ, and Kafka 4.0 with ELR can elect a fenced broker (KAFKA-19522)")
-        if text := outcomes_text(found):
+        if text := outcomes_text(diagnosis):
             yield Judgement(kinds.SETTING, (), detail=text)
-        for each in found.leaders([*found.starts, *(start for _, starts in found.alternatives for start in starts)]):
-            if not each.loses:
-                for offsets in each.unconfirmed:
-                    yield Judgement(kinds.UNCONFIRMED, (each.leader,), offsets=offsets)
+        for election in diagnosis.leaders(
+            [*diagnosis.starts, *(start for _, starts in diagnosis.alternatives for start in starts)]
+        ):
+            if not election.loses:
+                for offsets in election.unconfirmed:
+                    yield Judgement(kinds.UNCONFIRMED, (election.leader,), offsets=offsets)
 
 
-def _leftover_elr(found: Diagnosis, now: Registration) -> Judgement | None:
-    """With several in-sync replicas, fencing the first of them clears the ELR."""
-    if found.rules is None or found.rules.elr:
+def _leftover_elr(diagnosis: Diagnosis, now: Registration) -> Judgement | None:
+    """Warn if turning ELR off affects the election. With several in-sync replicas, fencing the first clears the ELR."""
+    if diagnosis.rules is None or diagnosis.rules.elr:
         return None
     members = tuple(sorted(now.elr)) if len(now.isr) <= 1 else ()
-    is_behind = any(each.loses or each.unconfirmed for each in found.leading if each.leader in members)
+    is_behind = any(
+        election.loses or election.unconfirmed for election in diagnosis.leading if election.leader in members
+    )
     if members and (not now.isr or is_behind):
         text = f"ELR is off, but {brokers_text(members)} can still be elected from it, even after an unclean shutdown"
         if now.isr:
@@ -205,12 +241,12 @@ def _leftover_elr(found: Diagnosis, now: Registration) -> Judgement | None:
     return Judgement(kinds.LEFTOVER_ELR, members, detail=text)
 
 
-def _leader_matters(found: Diagnosis) -> bool:
-    return any(each.loses or each.unconfirmed for each in found.leading)
+def _leader_matters(diagnosis: Diagnosis) -> bool:
+    return any(election.loses or election.unconfirmed for election in diagnosis.leading)
 
 
-def _adding(found: Diagnosis, *judgements: Judgement) -> Diagnosis:
-    return replace(found, judgements=(*found.judgements, *judgements)) if judgements else found
+def _adding(diagnosis: Diagnosis, *judgements: Judgement) -> Diagnosis:
+    return replace(diagnosis, judgements=(*diagnosis.judgements, *judgements)) if judgements else diagnosis
 
 
 def _incomparable(replicas: Sequence[Replica]) -> str:
@@ -255,61 +291,73 @@ def _only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
         return
     for folder in located.spare:
         log = read_log(folder, recover_from=None, cleanup=cleanup)
-        kept = 0
+        covered_end = 0
         for replica in located.replicas:
-            apart = parting(log, replica.log, cleanup)
-            kept = max(kept, apart.offset if apart else replica.log.end, log.start)
-        if kept < log.end:
-            yield Judgement(kinds.ONLY_IN_STRAY, (), (folder,), (kept, log.end))
+            divergence = parting(log, replica.log, cleanup)
+            covered_end = max(covered_end, divergence.offset if divergence else replica.log.end, log.start)
+        if covered_end < log.end:
+            yield Judgement(kinds.ONLY_IN_STRAY, (), (folder,), (covered_end, log.end))
         for tail in log.corrupt:
-            yield from _only_behind(tail, max(each.intended_start for each in located.replicas), located.replicas)
+            yield from _only_behind(tail, max(replica.intended_start for replica in located.replicas), located.replicas)
 
 
-def _only_behind_damage(partition: Partition, deleted: Sequence[Replica]) -> Iterator[Judgement]:
+def _only_behind_damage(partition: Partition, replaced_logs: Sequence[Replica]) -> Iterator[Judgement]:
     """A power cut can lose a page and keep later ones, which Kafka cannot reach. Raises `OSError`."""
     replicas = partition.replicas.values()
     starts = partition.starts
-    for replica in (*replicas, *deleted):
+    for replica in (*replicas, *replaced_logs):
         for tail in filter(None, (*replica.log.corrupt, replica.log.tail)):
             yield from _only_behind(tail, starts[replica.broker], replicas)
 
 
 def _only_behind(tail: Tail, start: int, replicas: Collection[Replica]) -> Iterator[Judgement]:
-    unique = (
+    unique_ranges = (
         (batch.base_offset, batch.end_offset)
         for batch in batches_behind(tail, max(int(tail.file.name[:20]), start))
         if not any(
-            each.holds(batch.base_offset, batch.end_offset) and epoch_at(each.epochs, batch.base_offset) == batch.epoch
-            for each in replicas
+            replica.holds(batch.base_offset, batch.end_offset)
+            and epoch_at(replica.epochs, batch.base_offset) == batch.epoch
+            for replica in replicas
         )
     )
-    for offsets in committed.ranges_of(unique):
+    for offsets in committed.ranges_of(unique_ranges):
         yield Judgement(kinds.BEHIND_DAMAGE, (), (tail.file,), offsets)
 
 
 def _remote(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
-    if not settings.tiered or not any(each.start > each.intended_start for each in located.replicas):
+    if not settings.tiered or not any(replica.start > replica.intended_start for replica in located.replicas):
         return
-    if settings.uploads_disabled and len({each.start for each in located.replicas}) > 1:
+    if settings.uploads_disabled and len({replica.start for replica in located.replicas}) > 1:
         yield inconclusive("Its local logs start at different offsets, and uploads to remote storage are disabled")
     else:
         yield Judgement(kinds.REMARK, (), detail="Records below the local logs are assumed to be in remote storage")
 
 
 def _unclean_elections(history: Sequence[Change]) -> Iterator[tuple[Registration, Change]]:
-    """Each with the registration before it. The last known leader counts as unclean."""
-    for before, change in pairwise(history):
-        old = before.registration
-        now = change.registration
-        if now.is_recovering and now.leader not in (*old.isr, *old.elr, NO_LEADER):
-            yield old, change
+    """Yield each unclean election with the registration before it. Electing the last known leader counts too."""
+    for previous_change, change in pairwise(history):
+        old_registration = previous_change.registration
+        registration = change.registration
+        if registration.is_recovering and registration.leader not in (
+            *old_registration.isr,
+            *old_registration.elr,
+            NO_LEADER,
+        ):
+            yield old_registration, change
 
 
 def _past_elections(history: Sequence[Change]) -> Iterator[Judgement]:
-    for old, change in _unclean_elections(history):
-        now = change.registration
-        if now.leader in old.last_known:
-            text = f"Broker {now.leader} was elected earlier as the last known leader, after an unclean shutdown"
-            yield Judgement(kinds.REMARK, (now.leader,), detail=text)
+    for old_registration, change in _unclean_elections(history):
+        registration = change.registration
+        if registration.leader in old_registration.last_known:
+            text = (
+                f"Broker {registration.leader} was elected earlier as the last known leader, after an unclean shutdown"
+            )
+            yield Judgement(kinds.REMARK, (registration.leader,), detail=text)
         else:
-            yield Judgement(kinds.PAST_ELECTION, (now.leader,), epochs=(now.leader_epoch,), detail=f"{change.offset:,}")
+            yield Judgement(
+                kinds.PAST_ELECTION,
+                (registration.leader,),
+                epochs=(registration.leader_epoch,),
+                detail=f"{change.offset:,}",
+            )

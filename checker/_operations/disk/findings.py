@@ -1,4 +1,8 @@
-"""The input and the results of `diagnose`."""
+"""The input and the results of `diagnose`, which predicts what restarting a stopped Kafka cluster loses.
+
+A `Question` goes in. `Findings` come out, with a `Diagnosis` of each partition and a `Plan` for the restart, and the
+reports print them. A `Judgement` is a single finding, whose weight is a risk (`WORRY`), inconclusive or a remark.
+"""
 
 from __future__ import annotations
 
@@ -23,11 +27,13 @@ from tidegauge.model.errors import ExitCode
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """What to look at, and what else is known. `acknowledged` has offsets by `topic-partition`; no topic means all.
-    Without `details`, only the name of a partition without findings is kept, which saves most of the memory."""
+    """The user's options. `acknowledged` has offsets by `topic-partition`, and no `topic` means all topics. Without
+    `details`, only the name of a partition without findings is kept, which saves most of the memory.
+    """
 
     topic: str | None = None
     min_insync: int | None = None
+    # how followers truncate
     policy: Policy = field(default_factory=lambda: policy_named(DEFAULT))
     acknowledged: Mapping[str, Sequence[int]] = field(default_factory=dict)
     checksum: Checksum | None = None
@@ -38,14 +44,18 @@ class Question:
 
 @dataclass(frozen=True, slots=True)
 class Leading:
-    """The result of electing `leader`: of the offsets below `committed`, it loses `lost`, starting at `keeps`.
-    It also lacks the `unconfirmed` ones, which may have been acknowledged. Followers truncate to `cuts`."""
+    """The result of electing the broker `leader`."""
 
     leader: int
+    # the first lost offset, or `committed` if nothing is lost
     keeps: int
+    # offsets below this are known to be committed
     committed: int
+    # the offset to which each follower truncates
     cuts: Mapping[int, int]
+    # the committed offsets that the leader lacks
     lost: Ranges = ()
+    # further offsets that it lacks, which may have been acknowledged
     unconfirmed: Ranges = ()
 
     @property
@@ -56,31 +66,36 @@ class Leading:
 
 @dataclass(frozen=True, slots=True)
 class Diagnosis:
-    """All that is known of a partition. Without `partition` it could not be judged, and the judgements say why. Of its
-    brokers, the controller has not yet fenced the `unfenced`, and will accept the shutdown of the `clean`.
-    `alternatives` has the starts under the other rules that unknown settings allow."""
+    """All that is known of a partition. If `partition` is None, its logs were not judged, or were not worth keeping."""
 
     name: str
     judgements: tuple[Judgement, ...]
     partition: Partition | None = None
     history: tuple[Change, ...] = ()
     broker_history: tuple[BrokerChange, ...] = ()
+    # an entry for each broker with a replica
     leading: tuple[Leading, ...] = ()
+    # who is elected after starting which brokers
     starts: tuple[Start, ...] = ()
+    # the likeliest election settings
     rules: Rules | None = None
+    # stopped brokers that the controller has not yet fenced
     unfenced: tuple[int, ...] = ()
+    # whether a broker's shutdown will count as clean
     clean: Mapping[int, bool] = field(default_factory=dict)
+    # for other values of unknown settings
     alternatives: tuple[tuple[Rules, tuple[Start, ...]], ...] = ()
     offline: tuple[int, ...] = ()
+    # ranges of records, with the brokers that hold them
     spans: tuple[Span, ...] = ()
     backups: tuple[Path, ...] = ()
     #: The copies that finish moves between log directories, and the diagnosis after them.
     _finished: tuple[tuple[Copy, ...], Diagnosis] | None = None
 
     def leaders(self, starts: Sequence[Start]) -> list[Leading]:
-        """The brokers that may be elected after these starts."""
-        elected = {each.leader for start in starts for each in start.elected}
-        return [each for each in self.leading if each.leader in elected]
+        """Return the entry of each broker that may be elected after these starts."""
+        elected = {winner.leader for start in starts for winner in start.elected}
+        return [election for election in self.leading if election.leader in elected]
 
     @property
     def committed(self) -> int:
@@ -90,19 +105,19 @@ class Diagnosis:
     @property
     def whole(self) -> tuple[int, ...]:
         """The brokers whose logs have everything that is known to be committed."""
-        return tuple(each.leader for each in self.leading if not each.loses)
+        return tuple(election.leader for election in self.leading if not election.loses)
 
     @property
     def losing_starts(self) -> tuple[Start, ...]:
         """The starts after which a broker may lead that loses something."""
-        losing = {each.leader for each in self.leading if each.loses}
-        if not losing:
+        losing_brokers = {election.leader for election in self.leading if election.loses}
+        if not losing_brokers:
             return ()
-        return tuple(start for start in self.starts if any(each.leader in losing for each in start.elected))
+        return tuple(start for start in self.starts if any(winner.leader in losing_brokers for winner in start.elected))
 
     @property
     def weight(self) -> Weight:
-        """The gravest that was found."""
+        """The weight of the gravest finding."""
         if self.losing_starts:
             return Weight.WORRY
         return heaviest(self.judgements)
@@ -145,18 +160,22 @@ class Copy:
 
 @dataclass(frozen=True)
 class Plan:
-    """How to restart the cluster. `rebuild` has replicas that replication will not repair, with their brokers.
-    `undecided` partitions may lose more than `losses` says. `combined` nodes are both controller and broker, and
-    `not_given` brokers are left out of the steps. It also discards the `unconfirmed` records, which may have been
-    acknowledged. The `copies` are made first, and the steps begin once the `unfenced` brokers have been fenced."""
+    """How to restart the cluster: make the `backups` and the `copies`, wait until the `unfenced` brokers have been
+    fenced, and then follow the `steps`.
+    """
 
     backups: tuple[Path, ...] = ()
     steps: tuple[Step, ...] = ()
     losses: tuple[Loss, ...] = ()
+    # the brokers and folders that replication will not repair
     rebuild: tuple[tuple[int, Path], ...] = ()
+    # partitions that may lose more than `losses` says
     undecided: tuple[str, ...] = ()
+    # nodes that are both controller and broker
     combined: tuple[int, ...] = ()
+    # brokers whose directories were not given, which the steps leave out
     not_given: tuple[int, ...] = ()
+    # discarded records that may have been acknowledged
     unconfirmed: tuple[Loss, ...] = ()
     copies: tuple[Copy, ...] = ()
     unfenced: tuple[int, ...] = ()
@@ -169,17 +188,19 @@ class Plan:
 
     @cached_property
     def losses_by_partition(self) -> dict[str, list[Loss]]:
-        found: dict[str, list[Loss]] = {}
+        losses: dict[str, list[Loss]] = {}
         for loss in (*self.losses, *self.unconfirmed):
-            found.setdefault(loss.partition, []).append(loss)
-        return found
+            losses.setdefault(loss.partition, []).append(loss)
+        return losses
 
 
 @dataclass(frozen=True, slots=True)
 class Findings:
-    """All partitions, and what concerns all of them. The question excluded `left_out` more. `plan` changes no file;
-    `repair` copies folders, and is there if it keeps more. To run `disk` again, pass the `given` paths, of which some
-    are `archives`, and the `options`."""
+    """The result for the whole cluster. `judgements` concern all partitions. `left_out` counts those not selected.
+
+    `plan` changes no file. `repair` is a plan that copies folders, and exists only if it saves more. To run `disk`
+    again, pass the `given` paths, of which some are `archives`, and the `options`.
+    """
 
     directories: tuple[LogDirectory, ...]
     judgements: tuple[Judgement, ...]
@@ -194,13 +215,13 @@ class Findings:
     @property
     def exit_code(self) -> ExitCode:
         """A known risk takes precedence over an unknown."""
-        weights = {heaviest(self.judgements), *(each.weight for each in self.partitions)}
+        weights = {heaviest(self.judgements), *(diagnosis.weight for diagnosis in self.partitions)}
         if Weight.WORRY in weights:
             return ExitCode.FAILED
         return ExitCode.INCONCLUSIVE if Weight.INCONCLUSIVE in weights else ExitCode.PASSED
 
 
 def heaviest(judgements: Sequence[Judgement]) -> Weight:
-    """The gravest weight among some judgements."""
-    weights = {each.kind.weight for each in judgements}
+    """Return the gravest weight among the judgements."""
+    weights = {judgement.kind.weight for judgement in judgements}
     return next((weight for weight in (Weight.WORRY, Weight.INCONCLUSIVE) if weight in weights), Weight.REMARK)

@@ -1,7 +1,9 @@
-"""Unfinished moves between the log directories of one broker.
+"""Finds the records that an unfinished move between two log directories of one broker would lose.
 
-If the controller has the directory of the `-future` folder, a starting broker makes that its replica and deletes the
-current log, without comparing them (LogManager.recoverAbandonedFutureLogs; 3.9.2 and 4.3.1, read and run).
+Kafka moves a replica by filling a `-future` folder. If the controller already lists that folder's directory, a starting
+broker makes the folder its replica and deletes the current log, without comparing them
+(LogManager.recoverAbandonedFutureLogs, read and run in 3.9.2 and 4.3.1). `inventory.py` calls `compare_move` for each
+such folder. A `Span` is a range of records with the brokers that hold them.
 """
 
 from __future__ import annotations
@@ -18,8 +20,9 @@ from tidegauge.checker._operations.disk.replicas import Cleanup, Ranges, Replica
 
 
 class Move(NamedTuple):
-    """The broker starts with `future`, which lacks the offsets `lost` of `current`. The move `is_to_finish` by copying
-    unless the future log is the better one all the same."""
+    """The broker will start with `future`, which lacks the offsets `lost` of `current`. `should_finish` advises
+    copying the current log over the future log. It is false if nothing is lost, or the future log is still better.
+    """
 
     current: Replica
     future: Replica
@@ -38,31 +41,35 @@ class Move(NamedTuple):
 
     @property
     def finished(self) -> Move:
-        """Once the current log has been copied over the future log, which is then the one that is given up."""
+        """The move after the advised copy, in which the old future log is the log that is given up."""
         copied = replace(self.current, directory=self.future.directory)
         return Move(self.future, copied, ()) if self.is_to_finish else self
 
 
 def move_of(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
-    """The current log's high watermark also vouches for what the two share. Raises `OSError`."""
-    old = _apart(current)
-    both = compared("", 0, [old, future], cleanup)
-    spans = spans_of(both, max(current.high_watermark or 0, future.high_watermark or 0))
-    lost = ranges_of(span for span in spans if span.holders == {old.broker})
-    own, other = ((is_superseded(both, at), size(lacking(spans, at))) for at in (old.broker, future.broker))
-    shared = min(current.vouched, both.same_until(old.broker, future.broker))
-    is_higher = shared > (future.high_watermark or 0)
-    future = replace(future, high_watermark=shared) if is_higher else future
-    return Move(current, future, lost, bool(lost) and own <= other)
+    """Compare the two logs. The current log's high watermark also covers the records they share. Raises `OSError`."""
+    old_log = _apart(current)
+    log_pair = compared("", 0, [old_log, future], cleanup)
+    spans = spans_of(log_pair, max(current.high_watermark or 0, future.high_watermark or 0))
+    lost_ranges = ranges_of(span for span in spans if span.holders == {old_log.broker})
+    current_cost, future_cost = (
+        (is_superseded(log_pair, broker), size(lacking(spans, broker))) for broker in (old_log.broker, future.broker)
+    )
+    shared_committed_end = min(current.vouched, log_pair.same_until(old_log.broker, future.broker))
+    is_higher = shared_committed_end > (future.high_watermark or 0)
+    future = replace(future, high_watermark=shared_committed_end) if is_higher else future
+    return Move(current, future, lost_ranges, bool(lost_ranges) and current_cost <= future_cost)
 
 
 def spans_with(partition: Partition, deleted: Sequence[Replica], committed_end: int) -> Iterator[Span]:
-    """Logs that will be `deleted` show what was written and committed, but no leader has them. Raises `OSError`."""
-    every = [*partition.replicas.values(), *map(_apart, deleted)]
-    for span in spans_of(compared(partition.topic, partition.number, every, partition.cleanup), committed_end):
+    """Yield the partition's spans. Logs that will be `deleted` show what was written and committed, but do not
+    count as holders, since no leader will have them. Raises `OSError`.
+    """
+    all_logs = [*partition.replicas.values(), *map(_apart, deleted)]
+    for span in spans_of(compared(partition.topic, partition.number, all_logs, partition.cleanup), committed_end):
         yield span._replace(holders=span.holders.intersection(partition.replicas))
 
 
 def _apart(replica: Replica) -> Replica:
-    """With an id that no broker has."""
+    """Give the replica an id that no broker has, so that two logs of one broker can be compared."""
     return replace(replica, broker=-1 - replica.broker)

@@ -1,6 +1,11 @@
-"""The given directories matched with the metadata: which replicas are present, empty, stray, offline or not given.
+"""Matches the log directories given to `tidegauge disk` with the cluster's metadata.
 
-Source: LogManager.isStrayKraftReplica and readBrokerEpochFromCleanShutdownFiles, DirectoryId.isOnline (3.9, read).
+`examine.py` asks `Inventory.locate` which replicas a partition will have when its brokers start: each is present,
+empty, stray, offline or not given. Whatever is doubtful becomes a `Judgement` (a finding for the report).
+
+A folder is set aside if its name ends in -stray, -delete or -future. A future log is the destination of a move between
+disks, and is promoted if the starting broker will use it as its replica. The rules were read in Kafka 3.9:
+LogManager.isStrayKraftReplica, readBrokerEpochFromCleanShutdownFiles and DirectoryId.isOnline.
 """
 
 from __future__ import annotations
@@ -28,7 +33,9 @@ _ANY_DIRECTORY: Final = ("AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAQ")
 
 @dataclass(frozen=True, slots=True)
 class Broker:
-    """A broker's given log directories. `new` ones are not `registered`: they are taken to replace `missing` ones."""
+    """A broker's given log directories. `registered` has the directory ids that the controller knows, and `missing`
+    those that were not given. The `new` directories are not registered, and are taken to replace the missing.
+    """
 
     directories: tuple[LogDirectory, ...]
     registered: frozenset[str]
@@ -62,7 +69,9 @@ class Inventory:
         cluster, self.problems = _metadata(directories, checksum)
         self.has_metadata = cluster is not None
         self.cluster = cluster or Cluster()
+        # Whether the metadata is faulty, or no majority of the controllers is known to have its last change.
         self._is_unconfirmed = bool(self.problems) or self.cluster.last_change >= self.cluster.confirmed
+        # the directories that have each partition
         self.holding: dict[str, list[LogDirectory]] = {}
         self._set_aside: dict[str, list[Path]] = {}
         by_node: dict[int, list[LogDirectory]] = {}
@@ -72,19 +81,30 @@ class Inventory:
                 self.holding.setdefault(name, []).append(directory)
             for folder in directory.set_aside:
                 self._set_aside.setdefault(folder.name.rpartition(".")[0], []).append(folder)
-        now = (changes[-1].registration for changes in self.cluster.history.values())
-        assigned = {each for registration in now for each in registration.directories}
-        brokers = {node: _broker(given, self.cluster.brokers.get(node), assigned) for node, given in by_node.items()}
+        registrations = (changes[-1].registration for changes in self.cluster.history.values())
+        assigned_ids = {directory_id for registration in registrations for directory_id in registration.directories}
+        brokers = {
+            node: _broker(node_directories, self.cluster.brokers.get(node), assigned_ids)
+            for node, node_directories in by_node.items()
+        }
         self.brokers = {node: broker for node, broker in sorted(brokers.items()) if broker.directories}
-        self._promoted = {at: each for each in directories for at in each.set_aside if self._is_promoted(at, each)}
+        self._promoted = {
+            folder: directory
+            for directory in directories
+            for folder in directory.set_aside
+            if self._is_promoted(folder, directory)
+        }
 
     def names(self) -> set[str]:
-        """Every partition that is on a disk or in the metadata."""
+        """Return the name of every partition that is on a disk or in the metadata."""
         topics = {topic_id: name for name, topic_id in self.cluster.topics.items()}
-        return {*self.holding, *(f"{topics[each]}-{number}" for each, number in self.cluster.history if each in topics)}
+        return {
+            *self.holding,
+            *(f"{topics[topic_id]}-{number}" for topic_id, number in self.cluster.history if topic_id in topics),
+        }
 
     def judgements(self) -> Iterator[Judgement]:
-        """The findings that concern the whole cluster."""
+        """Yield the findings that concern the whole cluster."""
         yield from self.problems
         for node, broker in self.brokers.items():
             if not broker.is_complete:
@@ -101,15 +121,15 @@ class Inventory:
             if self._is_stale(directory):
                 text = f"{directory.path} was shut down before its broker last ran; it may be an old copy"
                 yield Judgement(kinds.REMARK, brokers, (directory.path,), detail=text)
-            if (staging := directory.path / STAGING).exists():
-                text = f"Kafka does not start with {staging}, which an interrupted copy left"
-                yield replace(inconclusive(f"{text}. Delete it, and run disk again"), files=(staging,))
-            for each in directory.unreadable:
-                yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
+            if (partial_copy := directory.path / STAGING).exists():
+                text = f"Kafka does not start with {partial_copy}, which an interrupted copy left"
+                yield replace(inconclusive(f"{text}. Delete it, and run disk again"), files=(partial_copy,))
+            for unreadable in directory.unreadable:
+                yield Judgement(kinds.UNREADABLE, brokers, (unreadable.file,), detail=unreadable.why)
             for folder in directory.set_aside:
                 if folder not in self._promoted and not self._may_be_promoted(folder):
-                    what = SET_ASIDE[folder.name.rpartition("-")[2]]
-                    yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and is not a replica")
+                    status = SET_ASIDE[folder.name.rpartition("-")[2]]
+                    yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {status}, and is not a replica")
 
     def _is_promoted(self, folder: Path, directory: LogDirectory) -> bool:
         """Whether this is a future log in the directory that the controller has for its replica."""
@@ -117,107 +137,115 @@ class Inventory:
         changes = self.cluster.changes(topic, number)
         if not (changes and folder.name.endswith("-future")):
             return False
-        now = changes[-1].registration
+        registration = changes[-1].registration
         files = SmallFiles(folder)
-        is_ours = files.parse(TOPIC_ID, text_files.parse_topic_id, None) == self.cluster.topics[topic]
-        assigned = dict(zip(now.replicas, now.directories, strict=False))
-        is_assigned = assigned.get(directory.identity.node, "") == directory.identity.directory
-        return is_assigned and (is_ours or bool(files.unreadable))
+        has_topic_id = files.parse(TOPIC_ID, text_files.parse_topic_id, None) == self.cluster.topics[topic]
+        directory_ids = dict(zip(registration.replicas, registration.directories, strict=False))
+        is_assigned = directory_ids.get(directory.identity.node, "") == directory.identity.directory
+        return is_assigned and (has_topic_id or bool(files.unreadable))
 
     def _may_be_promoted(self, folder: Path) -> bool:
         return self._is_unconfirmed and folder.name.endswith("-future")
 
     def _is_stale(self, directory: LogDirectory) -> bool:
-        """A broker deletes the shutdown marker when it loads its logs, so an old marker means that it has not."""
-        stop = directory.clean_stop
+        """Whether the directory is an old copy: its broker has run since, yet has not deleted the shutdown marker."""
+        marker = directory.clean_stop
         registration = self.cluster.brokers.get(directory.identity.node)
-        epoch = stop.broker_epoch if stop else None
+        epoch = marker.broker_epoch if marker else None
         return registration is not None and epoch is not None and 0 <= epoch < registration.active_epoch
 
     def cleaned(self, name: str) -> int:
-        """How far any replica has been compacted. All count, as a follower copies what its leader has compacted."""
-        current = self.cluster.topics.get(name.rpartition("-")[0])
+        """Return how far any replica is compacted. All count, since a follower copies what its leader has compacted."""
+        topic_id = self.cluster.topics.get(name.rpartition("-")[0])
         offsets = (
-            each.cleaner_offsets[name]
-            for each in self.holding.get(name, ())
-            if name in each.cleaner_offsets and _topic_id(each.partitions[name]) == current
+            directory.cleaner_offsets[name]
+            for directory in self.holding.get(name, ())
+            if name in directory.cleaner_offsets and _topic_id(directory.partitions[name]) == topic_id
         )
         return max(offsets, default=0)
 
     def renamed(self, name: str) -> list[Path]:
-        """The partition's -stray, -delete and -future folders, unless they are known to be of an older topic."""
-        current = self.cluster.topics.get(name.rpartition("-")[0])
-        return [each for each in self._set_aside.get(name, ()) if not current or _topic_id(each) in (None, current)]
+        """Return the partition's -stray, -delete and -future folders, except those known to be of an older topic."""
+        topic_id = self.cluster.topics.get(name.rpartition("-")[0])
+        return [
+            folder for folder in self._set_aside.get(name, ()) if not topic_id or _topic_id(folder) in (None, topic_id)
+        ]
 
     def locate(self, name: str, now: Registration | None, checksum: Checksum | None, cleanup: Cleanup) -> Located:
-        """Read the replicas that the brokers will have when they start. Raises `OSError`."""
-        found = Located()
+        """Read the replicas that the brokers will start with. `now` is the latest registration. Raises `OSError`."""
+        located = Located()
         topic_id = self.cluster.topics.get(name.rpartition("-")[0])
-        outdated = set()
+        old_topic_dirs = set()
         for directory in self.holding.get(name, ()):
             replica = read_replica(name, directory, checksum, cleanup)
             is_old = replica.topic_id not in (None, topic_id) if now else replica.topic_id in self.cluster.deleted
-            why = "belongs to a deleted topic" if is_old else _why_stray(replica, now)
-            if not why:
-                found.replicas.append(replace(replica, is_stale=True) if self._is_stale(directory) else replica)
+            stray_reason = "belongs to a deleted topic" if is_old else _why_stray(replica, now)
+            if not stray_reason:
+                located.replicas.append(replace(replica, is_stale=True) if self._is_stale(directory) else replica)
                 continue
-            found.judgements.append(Judgement(kinds.STRAY, (replica.broker,), (replica.folder,), detail=why))
+            located.judgements.append(Judgement(kinds.STRAY, (replica.broker,), (replica.folder,), detail=stray_reason))
             if is_old:
-                outdated.add(directory.path)
+                old_topic_dirs.add(directory.path)
             elif replica.log.epochs:
-                found.spare.append(replica.folder)
+                located.spare.append(replica.folder)
         for folder in self.renamed(name):
             if self._may_be_promoted(folder):
                 text = f"Whether {folder} replaces its broker's log depends on metadata that no majority of the"
-                found.judgements.append(replace(inconclusive(f"{text} controllers confirms"), files=(folder,)))
-            if home := self._promoted.get(folder):
-                future = read_replica(name, replace(home, partitions={name: folder}), checksum, cleanup)
-                self._promote(found, replace(future, is_stale=self._is_stale(home)), cleanup)
+                located.judgements.append(replace(inconclusive(f"{text} controllers confirms"), files=(folder,)))
+            if future_directory := self._promoted.get(folder):
+                future = read_replica(name, replace(future_directory, partitions={name: folder}), checksum, cleanup)
+                self._promote(located, replace(future, is_stale=self._is_stale(future_directory)), cleanup)
             else:
-                found.spare.append(folder)
+                located.spare.append(folder)
         if now:
-            assigned = dict(zip(now.replicas, now.directories, strict=False))
+            directory_ids = dict(zip(now.replicas, now.directories, strict=False))
             for node in now.replicas:
-                self._complete(found, name, node, assigned.get(node, _ANY_DIRECTORY[0]), outdated)
-        return found
+                self._complete(located, name, node, directory_ids.get(node, _ANY_DIRECTORY[0]), old_topic_dirs)
+        return located
 
-    def _promote(self, found: Located, future: Replica, cleanup: Cleanup) -> None:
-        """Kafka does so whether or not the current log is online."""
+    def _promote(self, located: Located, future: Replica, cleanup: Cleanup) -> None:
+        """Replace the broker's replica with its future log, as Kafka does even if the current log is offline."""
         node = future.broker
-        if current := next((each for each in found.replicas if each.broker == node), None):
+        if current := next((replica for replica in located.replicas if replica.broker == node), None):
             move = move_of(current, future, cleanup)
-            found._moves.append(move)
-            found.replicas[found.replicas.index(current)] = move.future
-            found.judgements.append(move.judgement)
+            located._moves.append(move)
+            located.replicas[located.replicas.index(current)] = move.future
+            located.judgements.append(move.judgement)
         else:
-            found.replicas.append(future)
+            located.replicas.append(future)
             text = f"Broker {node} will start with {future.folder}, a copy of a missing log that may have been longer"
-            found.judgements.append(replace(inconclusive(text), files=(future.folder,)))
+            located.judgements.append(replace(inconclusive(text), files=(future.folder,)))
 
-    def _complete(self, found: Located, name: str, node: int, assigned: str, outdated: set[Path]) -> None:
+    def _complete(self, located: Located, name: str, node: int, directory_id: str, old_topic_dirs: set[Path]) -> None:
         """Account for an assigned replica that has no folder, or has it in a failed directory."""
         broker = self.brokers.get(node)
         if broker is None:
-            found.not_given.append(node)
+            located.not_given.append(node)
             return
-        has_failed = bool(broker.registered) and assigned not in broker.registered and assigned not in _ANY_DIRECTORY
-        own = [each for each in broker.directories if each.identity.directory == assigned]
-        present = next((each for each in found.replicas if each.broker == node), None)
-        if present:
-            online = (each.path for each in broker.directories if each.identity.directory in broker.registered)
-            if has_failed and present.folder in self._promoted:
-                text = f"The directory of {present.folder} has failed; broker {node} is assumed to start with it"
-                found.judgements.append(inconclusive(text))
-            elif has_failed and present.directory not in online:
-                found.offline.append(node)
+        has_failed = (
+            bool(broker.registered) and directory_id not in broker.registered and directory_id not in _ANY_DIRECTORY
+        )
+        assigned_dirs = [log_dir for log_dir in broker.directories if log_dir.identity.directory == directory_id]
+        existing_replica = next((replica for replica in located.replicas if replica.broker == node), None)
+        if existing_replica:
+            online = (log_dir.path for log_dir in broker.directories if log_dir.identity.directory in broker.registered)
+            if has_failed and existing_replica.folder in self._promoted:
+                text = (
+                    f"The directory of {existing_replica.folder} has failed; broker {node} is assumed to start with it"
+                )
+                located.judgements.append(inconclusive(text))
+            elif has_failed and existing_replica.directory not in online:
+                located.offline.append(node)
         elif has_failed and not broker.new:
-            found.offline.append(node)
-        elif own or broker.is_complete:
-            listing = [each for each in broker.directories if name in each.high_watermarks]
-            directory = (own or listing or broker.new or broker.directories)[0]
-            found.replicas.append(absent_replica(name, directory, with_checkpoints=directory.path not in outdated))
+            located.offline.append(node)
+        elif assigned_dirs or broker.is_complete:
+            checkpointed_dirs = [log_dir for log_dir in broker.directories if name in log_dir.high_watermarks]
+            directory = (assigned_dirs or checkpointed_dirs or broker.new or broker.directories)[0]
+            located.replicas.append(
+                absent_replica(name, directory, with_checkpoints=directory.path not in old_topic_dirs)
+            )
         else:
-            found.not_given.append(node)
+            located.not_given.append(node)
 
 
 def _topic_id(folder: Path) -> str | None:
@@ -227,7 +255,11 @@ def _topic_id(folder: Path) -> str | None:
 def _why_stray(replica: Replica, now: Registration | None) -> str:
     if now and replica.broker not in now.replicas:
         return "is not assigned to that broker"
-    if now and replica.topic_id is None and not any(each.file.name == TOPIC_ID for each in replica.unreadable):
+    if (
+        now
+        and replica.topic_id is None
+        and not any(unreadable.file.name == TOPIC_ID for unreadable in replica.unreadable)
+    ):
         return f"has no {TOPIC_ID}"
     return ""
 
@@ -237,55 +269,67 @@ def _has_metadata(directory: LogDirectory) -> bool:
     return directory.metadata is not None and directory.metadata.end > 0
 
 
-def _broker(given: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned: set[str]) -> Broker:
+def _broker(given: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned_ids: set[str]) -> Broker:
     registered = frozenset(registration.directories if registration else ())
     # A separate metadata.log.dir is not a log directory, and never has a shutdown marker.
     directories = tuple(
-        each
-        for each in given
-        if each.identity.directory in registered or each.partitions or each.high_watermarks or not _has_metadata(each)
+        directory
+        for directory in given
+        if directory.identity.directory in registered
+        or directory.partitions
+        or directory.high_watermarks
+        or not _has_metadata(directory)
     )
-    ids = {each.identity.directory for each in directories}
-    missing = frozenset(each for each in registered if each not in ids)
+    ids = {directory.identity.directory for directory in directories}
+    missing = frozenset(directory_id for directory_id in registered if directory_id not in ids)
     # Folders that were copied to a new disk have no checkpoints.
-    unused = (each for each in directories if not (each.partitions and (each.high_watermarks or each.recovery_points)))
-    new = tuple(each for each in unused if each.identity.directory not in registered | assigned)
-    epochs = {each.clean_stop.broker_epoch if each.clean_stop else None for each in directories}
+    unused = (
+        directory
+        for directory in directories
+        if not (directory.partitions and (directory.high_watermarks or directory.recovery_points))
+    )
+    new_dirs = tuple(directory for directory in unused if directory.identity.directory not in registered | assigned_ids)
+    epochs = {directory.clean_stop.broker_epoch if directory.clean_stop else None for directory in directories}
     is_clean = registration is not None and epochs == {registration.epoch} and not missing
-    return Broker(directories, registered, missing, new, is_clean)
+    return Broker(directories, registered, missing, new_dirs, is_clean)
 
 
 def _require_one_cluster(directories: Sequence[LogDirectory]) -> None:
-    first = directories[0]
-    seen = dict[tuple[int, str], Path]()
-    for other in directories:
-        identity = other.identity
-        if identity.cluster != first.identity.cluster:
+    reference = directories[0]
+    paths_by_id = dict[tuple[int, str], Path]()
+    for directory in directories:
+        identity = directory.identity
+        if identity.cluster != reference.identity.cluster:
             raise UsageError(
-                f"{first.path} and {other.path} belong to different clusters, {first.identity.cluster} and"
+                f"{reference.path} and {directory.path} belong to different clusters, {reference.identity.cluster} and"
                 f" {identity.cluster}",
                 instead="Pass the directories of one cluster",
             )
-        if identity.directory and seen.setdefault((identity.node, identity.directory), other.path) != other.path:
-            twin = seen[identity.node, identity.directory]
-            raise UsageError(f"{twin} and {other.path} are copies of one directory", instead="Pass only one of them")
+        if (
+            identity.directory
+            and paths_by_id.setdefault((identity.node, identity.directory), directory.path) != directory.path
+        ):
+            duplicate = paths_by_id[identity.node, identity.directory]
+            raise UsageError(
+                f"{duplicate} and {directory.path} are copies of one directory", instead="Pass only one of them"
+            )
 
 
 def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) -> tuple[Cluster | None, list[Judgement]]:
-    """The metadata from the newest copy on a controller or, failing that, on a broker."""
+    """Replay the newest metadata log of a controller or, failing that, of a broker. Also return its problems."""
     logs = [directory.metadata for directory in directories if directory.metadata]
     voters = metadata_log.voters_of(logs)
-    missing = metadata_log.missing_voters(logs)
-    usable = [log for log in logs if log.is_whole and log.end]
-    log = metadata_log.longest([log for log in usable if log.node in voters and not missing] or usable)
+    missing_voters = metadata_log.missing_voters(logs)
+    usable_logs = [log for log in logs if log.is_whole and log.end]
+    log = metadata_log.longest([log for log in usable_logs if log.node in voters and not missing_voters] or usable_logs)
     if log is None:
         return None, [inconclusive("No directory has a complete metadata log, so elections cannot be predicted")]
     tails: list[Tail] = []
-    newest = max(logs, key=lambda each: (each.last_epoch, each.end))
+    newest = max(logs, key=lambda copy: (copy.last_epoch, copy.end))
     try:
         cluster = replayed(metadata_log.entries(log, tails))
-        used = [each for each in logs if each is log or each.node in voters]
-        damaged = {file for each in used for file in metadata_log.damaged_files(each, checksum)}
+        used_logs = [copy for copy in logs if copy is log or copy.node in voters]
+        damaged = {file for copy in used_logs for file in metadata_log.damaged_files(copy, checksum)}
         is_behind = newest is not log and metadata_log.has_changes_from(newest, metadata_log.common_end(log, newest))
     except (OSError, Malformed) as error:
         return None, [inconclusive(f"The metadata log in {log.folder} cannot be read: {error}")]
@@ -300,14 +344,14 @@ def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) ->
             inconclusive(f"Node {newest.node} has metadata changes that node {log.node} lacks; they were ignored")
         )
     given_nodes = {directory.identity.node for directory in directories}
-    empty = given_nodes.intersection(voters) - {each.node for each in usable}
-    if empty and not missing and cluster.last_change >= cluster.confirmed:
-        which = listed([f"controller {node}" for node in sorted(empty)])
-        advice = f"Back up {log.folder}, and start {which} only once the others have elected a leader"
+    empty_voters = given_nodes.intersection(voters) - {copy.node for copy in usable_logs}
+    if empty_voters and not missing_voters and cluster.last_change >= cluster.confirmed:
+        controllers = listed([f"controller {node}" for node in sorted(empty_voters)])
+        advice = f"Back up {log.folder}, and start {controllers} only once the others have elected a leader"
         problems.append(inconclusive(f"Controllers that lack the latest metadata can form a majority. {advice}"))
-    if missing or not voters:
-        which = listed([f"controller {node}" for node in missing]) or "the controllers"
+    if missing_voters or not voters:
+        controllers = listed([f"controller {node}" for node in missing_voters]) or "the controllers"
         problems.append(
-            inconclusive(f"The latest metadata may be missing: no complete metadata log of {which} was given")
+            inconclusive(f"The latest metadata may be missing: no complete metadata log of {controllers} was given")
         )
     return cluster, problems

@@ -1,4 +1,8 @@
-"""The judgements on one partition, each from the facts that it needs."""
+"""Finds what is wrong with one partition's logs on disk: divergence, damage, holes and missing committed records.
+
+`examine.py` calls `judged`, which yields a `Judgement` (a finding for the report) for each fault. A `Parting` is the
+point where two logs diverge, and a `Tail` is the invalid rest of a segment. Elections are not considered here.
+"""
 
 from __future__ import annotations
 
@@ -20,13 +24,13 @@ _DAMAGE = {Ending.CUT_OFF: "an incomplete batch", Ending.NONSENSE: "an invalid b
 
 
 def committed_end(partition: Partition, acknowledged: Sequence[int]) -> int:
-    """Offsets below this were committed, as far as is known: a lower bound, as checkpoints are some seconds old."""
-    known = [replica.high_watermark or 0 for replica in partition.replicas.values()]
-    return max(*known, *(offset + 1 for offset in acknowledged), 0)
+    """Return the end of what is known to be committed. It is a lower bound, since checkpoints are some seconds old."""
+    watermarks = [replica.high_watermark or 0 for replica in partition.replicas.values()]
+    return max(*watermarks, *(offset + 1 for offset in acknowledged), 0)
 
 
 def best_witness(partition: Partition) -> Replica:
-    """The replica whose log has the most committed offsets. Others may have committed records that it lacks."""
+    """Return the replica whose log has the most committed offsets. Others may have committed records that it lacks."""
     return max(partition.replicas.values(), key=lambda replica: (replica.vouched, -replica.broker))
 
 
@@ -36,9 +40,9 @@ def judged(
     acknowledged: Sequence[int],
     spans: Sequence[Span] | None = None,
 ) -> Iterator[Judgement]:
-    """Everything that can be said of the replicas as they are."""
-    for (one, other), apart in partition.partings.items():
-        yield _apart(partition.replicas[one], partition.replicas[other], apart)
+    """Yield the findings on each pair of replicas, on each replica alone, and on the partition as a whole."""
+    for (broker, peer), divergence in partition.partings.items():
+        yield _apart(partition.replicas[broker], partition.replicas[peer], divergence)
     committed = committed_end(partition, acknowledged)
     starts = partition.starts  # by broker, the offset below which records were removed on purpose
     for replica in partition.replicas.values():
@@ -50,26 +54,26 @@ def judged(
     yield from _unknown(partition, committed, spans_of(partition, committed) if spans is None else spans)
 
 
-def _apart(one: Replica, other: Replica, apart: Parting) -> Judgement:
-    brokers = (one.broker, other.broker)
-    files = (_file_at(one, apart.offset), _file_at(other, apart.offset))
-    if apart.clash is not None:
-        epoch = epoch_at(one.log.epochs, apart.clash)
-        return Judgement(kinds.SAME_EPOCH, brokers, files, (apart.clash, apart.clash + 1), (epoch,))
-    end = min(one.log.end, other.log.end)
-    is_below = apart.offset < min(one.high_watermark or 0, other.high_watermark or 0)
-    kind = kinds.DIVERGED_BELOW if is_below else kinds.DIVERGED
-    return Judgement(kind, brokers, files, (apart.offset, end), apart.epochs)
+def _apart(replica: Replica, other: Replica, divergence: Parting) -> Judgement:
+    brokers = (replica.broker, other.broker)
+    files = (_file_at(replica, divergence.offset), _file_at(other, divergence.offset))
+    # the logs differ within one epoch
+    if divergence.clash is not None:
+        epoch = epoch_at(replica.log.epochs, divergence.clash)
+        return Judgement(kinds.SAME_EPOCH, brokers, files, (divergence.clash, divergence.clash + 1), (epoch,))
+    end = min(replica.log.end, other.log.end)
+    is_below_watermarks = divergence.offset < min(replica.high_watermark or 0, other.high_watermark or 0)
+    kind = kinds.DIVERGED_BELOW if is_below_watermarks else kinds.DIVERGED
+    return Judgement(kind, brokers, files, (divergence.offset, end), divergence.epochs)
 
 
 def _file_at(replica: Replica, offset: int) -> Path:
-    """The segment with that offset: segments are called by the first one of theirs."""
-    before = [file for file in replica.log.segments if int(file.name[:20]) <= offset]
-    return before[-1] if before else replica.folder
+    """Return the segment that holds the offset. A segment is named after its first offset."""
+    earlier_segments = [file for file in replica.log.segments if int(file.name[:20]) <= offset]
+    return earlier_segments[-1] if earlier_segments else replica.folder
 
 
 def _alone(replica: Replica) -> Iterator[Judgement]:
-    """What is wrong with a replica by itself."""
     log = replica.log
     brokers = (replica.broker,)
     if replica.is_absent:
@@ -78,17 +82,17 @@ def _alone(replica: Replica) -> Iterator[Judgement]:
         files = (replica.directory / HIGH_WATERMARKS, _file_at(replica, log.end))
         yield Judgement(kinds.MISSING, brokers, files, (log.end, replica.high_watermark or 0))
     if log.disorder:
-        at = log.disorder
-        epochs = at.epoch_before, at.epoch
-        yield Judgement(kinds.DISORDER, brokers, (at.file,), (at.offset, at.offset + 1), epochs)
+        disorder = log.disorder
+        epochs = disorder.epoch_before, disorder.epoch
+        yield Judgement(kinds.DISORDER, brokers, (disorder.file,), (disorder.offset, disorder.offset + 1), epochs)
     if log.tail and log.tail.ending is not Ending.OLD_FORMAT:
         kind = kinds.CUT_LOG if log.is_cut else kinds.TAIL
         yield Judgement(kind, brokers, (log.tail.file,), (log.end, log.end), detail=_damage_text(log.tail))
     for tail in log.corrupt:
         yield Judgement(kinds.CORRUPT, brokers, (tail.file,), detail=_damage_text(tail))
-    for each in replica.unreadable:
-        yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
-    if not any(each.file.name == EPOCH_CACHE for each in replica.unreadable):
+    for unreadable in replica.unreadable:
+        yield Judgement(kinds.UNREADABLE, brokers, (unreadable.file,), detail=unreadable.why)
+    if not any(unreadable.file.name == EPOCH_CACHE for unreadable in replica.unreadable):
         yield from _epoch_cache(replica)
 
 
@@ -97,25 +101,27 @@ def _damage_text(tail: Tail) -> str:
 
 
 def _missing_offsets(partition: Partition, replica: Replica, start: int, committed: int) -> Iterator[Judgement]:
-    """Offsets that the checkpoints, the epoch cache or another replica say the log should have."""
+    """Find missing offsets that the checkpoints, the epoch cache or another replica say the log should have."""
     log = replica.log
     brokers = (replica.broker,)
-    others = [other for other in partition.replicas.values() if other is not replica]
-    for first, end in ((start, log.start), *log.holes):
+    peers = [peer for peer in partition.replicas.values() if peer is not replica]
+    for first_offset, end in ((start, log.start), *log.holes):
         if end > start:
-            yield Judgement(kinds.HOLE, brokers, (_file_at(replica, first),), (max(first, start), end))
-    for first, end in log.suspect:
-        is_shared = others and all((first, end) in other.log.suspect for other in others)
-        # The cleaner's checkpoint does not move with a replica, so the log itself may be the only sign of compaction.
+            yield Judgement(kinds.HOLE, brokers, (_file_at(replica, first_offset),), (max(first_offset, start), end))
+    # gaps that only an unfinished compaction could explain
+    for first_offset, end in log.suspect:
+        is_shared = peers and all((first_offset, end) in peer.log.suspect for peer in peers)
+        # The cleaner's checkpoint does not move with a replica, so the only sign of compaction may be a gap within a
+        # segment. The last such gap ends at `thinned`.
         is_compacted = log.thinned and (is_shared or (log.thinned > end and not partition.cleanup.cleaned))
         if end > start and not is_compacted:
-            yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_file_at(replica, first),), (first, end))
+            yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_file_at(replica, first_offset),), (first_offset, end))
     if (replica.recovery_point or 0) > max(log.end, committed):
         flushed = offsets_text(log.end, replica.recovery_point or 0)
         yield inconclusive(f"Broker {replica.broker} has lost the flushed {flushed}, which may have been committed")
     if not partition.cleanup.tiered and replica.start < min(start, log.end):
-        older = f"Broker {replica.broker} still has {offsets_text(replica.start, min(start, log.end))}"
-        yield Judgement(kinds.REMARK, brokers, detail=f"{older}, below another replica's log start offset")
+        text = f"Broker {replica.broker} still has {offsets_text(replica.start, min(start, log.end))}"
+        yield Judgement(kinds.REMARK, brokers, detail=f"{text}, below another replica's log start offset")
 
 
 def _epoch_cache(replica: Replica) -> Iterator[Judgement]:
@@ -123,11 +129,11 @@ def _epoch_cache(replica: Replica) -> Iterator[Judgement]:
     the first entry: DeleteRecords trims the cache at once, and the log start is checkpointed later."""
     log = replica.log
     cache = replica.epoch_cache
-    first = max(replica.start, cache[0][1] if cache else 0)
+    first_offset = max(replica.start, cache[0][1] if cache else 0)
     for (epoch, start), (_, end) in pairwise((*log.epochs, (-1, log.end))):
-        for offset in (start,) if log.has_gaps else (max(start, first), end - 1):
-            if first <= offset < end and (cached := epoch_at(cache, offset)) != epoch:
-                detail = f"its epoch cache has {'none' if cached < 0 else cached}"
+        for offset in (start,) if log.has_gaps else (max(start, first_offset), end - 1):
+            if first_offset <= offset < end and (cached_epoch := epoch_at(cache, offset)) != epoch:
+                detail = f"its epoch cache has {'none' if cached_epoch < 0 else cached_epoch}"
                 files = (replica.folder / EPOCH_CACHE, _file_at(replica, offset))
                 yield Judgement(kinds.CACHE, (replica.broker,), files, (offset, offset + 1), (epoch,), detail)
                 return
@@ -137,9 +143,9 @@ def _beside_controller(partition: Partition, registration: Registration, committ
     for replica in partition.replicas.values():
         brokers = (replica.broker,)
         log = replica.log
-        ahead = [entry for entry in log.epochs if entry[0] > registration.leader_epoch]
-        if ahead:
-            epoch, start = ahead[0]
+        newer_epochs = [entry for entry in log.epochs if entry[0] > registration.leader_epoch]
+        if newer_epochs:
+            epoch, start = newer_epochs[0]
             epochs = (epoch, registration.leader_epoch)
             yield Judgement(kinds.AHEAD, brokers, (_file_at(replica, start),), (start, log.end), epochs)
         if replica.broker in registration.isr and log.end < committed:
@@ -148,16 +154,20 @@ def _beside_controller(partition: Partition, registration: Registration, committ
 
 def _nowhere(partition: Partition, acknowledged: Sequence[int]) -> Iterator[Judgement]:
     replicas = partition.replicas.values()
-    lost = ((at, at + 1) for at in acknowledged if not any(replica.holds(at, at + 1) for replica in replicas))
-    for offsets in ranges_of(lost):
+    lost_ranges = (
+        (offset, offset + 1)
+        for offset in acknowledged
+        if not any(replica.holds(offset, offset + 1) for replica in replicas)
+    )
+    for offsets in ranges_of(lost_ranges):
         yield Judgement(kinds.NOWHERE, tuple(partition.replicas), offsets=offsets)
 
 
 def _unknown(partition: Partition, committed: int, spans: Sequence[Span]) -> Iterator[Judgement]:
-    """What the high watermarks leave open: whether anything was committed, or which version."""
+    """Report what the high watermarks leave open: whether anything was committed, or which of the diverged records."""
     if not committed and any(replica.log.end for replica in partition.replicas.values()):
         yield Judgement(kinds.NO_MARK, tuple(partition.replicas))
-    presumed = [span for span in spans if span.is_presumed]
-    brokers = tuple(sorted({broker for span in presumed for broker in span.holders}))
-    for offsets in ranges_of(presumed):
+    uncertain_spans = [span for span in spans if span.is_presumed]
+    brokers = tuple(sorted({broker for span in uncertain_spans for broker in span.holders}))
+    for offsets in ranges_of(uncertain_spans):
         yield Judgement(kinds.EITHER, brokers, offsets=offsets)

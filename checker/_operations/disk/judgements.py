@@ -1,4 +1,8 @@
-"""What can be said of a partition's replicas: values with the brokers, offsets, epochs and files that they rest on."""
+"""The findings that `tidegauge disk` can report about a stopped cluster's logs, and their wording.
+
+The analysis creates a `Judgement` for each finding, with the brokers, offsets, epochs and files that it rests on. Its
+`Kind`, one of the constants below, gives the severity and the sentence that the reports print.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from tidegauge.checker._base.text import agreeing, listed
 
 
 class Weight(enum.Enum):
-    """What a judgement means for the operator."""
+    """The severity of a judgement."""
 
     WORRY = "worry"  # a loss or a divergence is there, or will come
     INCONCLUSIVE = "doubt"  # something could not be judged
@@ -40,7 +44,7 @@ class Kind:
 
 @dataclass(frozen=True, slots=True)
 class Judgement:
-    """`offsets` are the first one and the one past the last; `detail` says what no field can hold."""
+    """One finding. `offsets` is a half-open range, and `detail` is free text for the kind's sentence."""
 
     kind: Kind
     brokers: tuple[int, ...]
@@ -51,7 +55,7 @@ class Judgement:
 
     @property
     def text(self) -> str:
-        """The whole of it as a sentence, without the files."""
+        """The finding as a sentence."""
         return self.kind.sentence(self)
 
     @property
@@ -64,52 +68,54 @@ class Judgement:
 
 
 def offsets_text(first: int, end: int) -> str:
-    """`offset 3`, `offsets 3–4`; `end` is past the last one."""
+    """Format a half-open range, as in `offset 3` or `offsets 3–4`."""
     return ranges_text([(first, end)])
 
 
 def ranges_text(ranges: Sequence[tuple[int, int]]) -> str:
-    """`offset 3`, `offsets 3–4 and 9`."""
-    parts = [f"{first:,}" if end == first + 1 else f"{first:,}–{end - 1:,}" for first, end in ranges]
-    return f"{'offset' if sum(end - first for first, end in ranges) == 1 else 'offsets'} {listed(parts)}"
+    """Format half-open ranges, as in `offsets 3–4 and 9`."""
+    parts = [f"{start:,}" if end == start + 1 else f"{start:,}–{end - 1:,}" for start, end in ranges]
+    return f"{'offset' if sum(end - start for start, end in ranges) == 1 else 'offsets'} {listed(parts)}"
 
 
 def with_verb(first: int, end: int, verb: str) -> str:
-    """`offset 3 is`, `offsets 3–4 are`; the verb is given in the plural."""
+    """Format a range with a verb that is given in the plural, as in `offset 3 is` or `offsets 3–4 are`."""
     return f"{offsets_text(first, end)} {agreeing(end - first, verb)}"
 
 
 def brokers_text(brokers: tuple[int, ...]) -> str:
-    """`broker 1`, `brokers 1 and 2`."""
+    """Format broker ids, as in `broker 1` or `brokers 1 and 2`."""
     return f"{'broker' if len(brokers) == 1 else 'brokers'} {listed([str(broker) for broker in brokers])}"
 
 
 def sentence(text: str) -> str:
-    """A clause with a capital letter and a full stop."""
+    """Give a clause a capital letter and a full stop."""
     return f"{text[:1].upper()}{text[1:]}."
 
 
 def inconclusive(text: str) -> Judgement:
-    """Something that could not be determined, as a sentence without its full stop."""
+    """Return a finding that something could not be determined. `text` is a sentence without its full stop."""
     return Judgement(NOT_JUDGED, (), detail=text)
 
 
 def _kind(name: str, weight: Weight, title: str, template: str, certainty: Certainty = Certainty.CERTAIN) -> Kind:
-    def text(found: Judgement) -> str:
-        held = [f"epoch {epoch} on {broker}" for epoch, broker in zip(found.epochs, found.brokers, strict=False)]
-        filled = template.format(
-            brokers=brokers_text(found.brokers),
-            offsets=offsets_text(found.first, found.end),
-            first=f"{found.first:,}",
-            end=f"{found.end:,}",
-            epochs=found.epochs,
-            held=listed(held),
-            file=found.files[0] if found.files else "",
-            detail=found.detail,
+    def format_sentence(judgement: Judgement) -> str:
+        epoch_phrases = [
+            f"epoch {epoch} on {broker}" for epoch, broker in zip(judgement.epochs, judgement.brokers, strict=False)
+        ]
+        clause = template.format(
+            brokers=brokers_text(judgement.brokers),
+            offsets=offsets_text(judgement.first, judgement.end),
+            first=f"{judgement.first:,}",
+            end=f"{judgement.end:,}",
+            epochs=judgement.epochs,
+            held=listed(epoch_phrases),
+            file=judgement.files[0] if judgement.files else "",
+            detail=judgement.detail,
         )
-        return f"{filled}." if template.startswith(("{file", "{detail")) else sentence(filled)
+        return f"{clause}." if template.startswith(("{file", "{detail")) else sentence(clause)
 
-    return Kind(name, weight, certainty, text, title)
+    return Kind(name, weight, certainty, format_sentence, title)
 
 
 NO_FOLDER: Final = _kind(
@@ -277,7 +283,7 @@ REMARK: Final = _kind("remark", Weight.REMARK, "Other notes", "{detail}")
 LASTING: Final = (HOLE, CORRUPT, DISORDER)
 #: Unknowns that the choice of a leader settles.
 OF_ELECTIONS: Final = (SETTING, UNCONFIRMED, LEFTOVER_ELR)
-#: The worst first.
+#: All kinds, the worst first.
 KINDS: Final = (
     *(NO_FOLDER, NOWHERE, FUTURE_LOG, DIVERGED_BELOW, SAME_EPOCH, HOLE, CORRUPT, MISSING),
     *(BEHIND, CUT_LOG, DIVERGED, CACHE, AHEAD, DISORDER),

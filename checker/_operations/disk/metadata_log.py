@@ -1,6 +1,8 @@
-"""The metadata log, `__cluster_metadata-0`, which every node has: its records in order, from a snapshot on if need be.
+"""Reads the KRaft metadata log, `__cluster_metadata-0`, of which every node has a copy.
 
-Source: Kafka's KafkaRaftClient, Snapshots, RecordsSnapshotReader.
+`directories.py` opens each copy. `inventory.py` then picks the most recent copy, replays its `entries`, and asks how
+much of it a majority of the voters (the controllers) has. A `Tail` is the invalid rest of a file. The format follows
+Kafka's KafkaRaftClient, Snapshots and RecordsSnapshotReader.
 """
 
 from __future__ import annotations
@@ -37,8 +39,10 @@ class Entry(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class MetadataLog:
-    """The copy of `node`: `snapshot` stands for what is before `start`; none if nothing is missing there.
-    `epoch_ends` has the end offset of each epoch, and `voters` the controllers, if known."""
+    """One node's copy of the log. `snapshot` stands in for the records that the segments lack, and is None if no
+    snapshot is needed or usable. `epoch_ends` has the end offset of each epoch, and `voters` the controllers, if
+    known.
+    """
 
     node: int
     folder: Path
@@ -54,18 +58,18 @@ class MetadataLog:
 
     @property
     def is_whole(self) -> bool:
-        """Whether its state is known from the start."""
+        """Whether the snapshot and the segments together cover every offset from 0."""
         return (self.start == 0 or self.snapshot is not None) and not self.has_holes
 
 
 def segments_of(folder: Path) -> tuple[tuple[int, Path], ...]:
-    """The segments in a partition's folder, each with its base offset, in order."""
+    """Return the segments in a partition's folder, each with its base offset, in order."""
     return _numbered(folder, _SEGMENT)
 
 
 def _numbered(folder: Path, pattern: re.Pattern[str]) -> tuple[tuple[int, Path], ...]:
-    named = ((pattern.fullmatch(path.name), path) for path in folder.iterdir())
-    return tuple(sorted((int(match[1]), path) for match, path in named if match))
+    matches = ((pattern.fullmatch(path.name), path) for path in folder.iterdir())
+    return tuple(sorted((int(match[1]), path) for match, path in matches if match))
 
 
 def open_log(folder: Path, node: int) -> MetadataLog:
@@ -80,14 +84,17 @@ def open_log(folder: Path, node: int) -> MetadataLog:
                 complete_from = batch.base_offset
             end = epoch_ends[batch.epoch] = batch.end_offset
             voters = _voters(batch, data) or voters
-    usable = [(offset, file) for offset, file in _numbered(folder, _SNAPSHOT) if offset >= complete_from]
-    snapshot = usable[0][1] if usable and complete_from else None  # the oldest leaves the most history
-    if usable and usable[-1][0] >= end and (usable[-1][0] > end or not epoch_ends):
-        end, snapshot = usable[-1]
+    # A snapshot is usable only if the segments continue from it without a gap.
+    snapshots = [(offset, file) for offset, file in _numbered(folder, _SNAPSHOT) if offset >= complete_from]
+    snapshot = snapshots[0][1] if snapshots and complete_from else None  # the oldest leaves the most history
+    if snapshots and snapshots[-1][0] >= end and (snapshots[-1][0] > end or not epoch_ends):
+        # the newest snapshot supersedes the segments
+        end, snapshot = snapshots[-1]
+        # the file is named OFFSET-EPOCH.checkpoint
         epoch_ends[int(snapshot.name[21:31])] = end
-    if usable and not voters:
-        head = takewhile(lambda each: each[0].is_control, with_records(usable[-1][1]))
-        voters = tuple(voter for batch, data in head for voter in _voters(batch, data))
+    if snapshots and not voters:
+        control_batches = takewhile(lambda pair: pair[0].is_control, with_records(snapshots[-1][1]))
+        voters = tuple(voter for batch, data in control_batches for voter in _voters(batch, data))
     quorum = _quorum(folder / "quorum-state")
     return MetadataLog(
         node,
@@ -107,81 +114,89 @@ def open_log(folder: Path, node: int) -> MetadataLog:
 def _voters(batch: Batch, data: bytes) -> tuple[int, ...]:
     if not batch.is_control:
         return ()
-    found = [each.value for each in records(batch, data) if each.key == _VOTERS_KEY]
-    return voters_record(found[-1] or b"") if found else ()
+    values = [record.value for record in records(batch, data) if record.key == _VOTERS_KEY]
+    return voters_record(values[-1] or b"") if values else ()
 
 
 def _quorum(file: Path) -> QuorumState | None:
     try:
         return quorum_state(file)
     except (OSError, Malformed):
-        return None  # it only says how certain the log's end is
+        return None  # the file is only needed to tell how much of the log is committed
 
 
 def damaged_files(log: MetadataLog, checksum: Checksum | None) -> Iterator[Path]:
-    """Incomplete snapshots, and files with a wrong checksum. Kafka loads the newest snapshot, which need not be the one
-    that is read here. Raises `OSError`."""
+    """Yield the incomplete snapshots and the files with a wrong checksum. The newest snapshot is checked even if it
+    is not used here, since Kafka loads it. Raises `OSError`.
+    """
     newest = [file for _, file in _numbered(log.folder, _SNAPSHOT)[-1:]]
     snapshots = sorted({*newest, *filter(None, [log.snapshot])})
     segments = log.segments if checksum else ()
     for file in (*snapshots, *segments):
         tails: list[Tail] = []
+        # read to the end, to fill `tails`
         deque(batches(file, tails, checksum), maxlen=0)
         if any(tail.ending is Ending.CHECKSUM for tail in tails) or (file in snapshots and not _has_footer(file)):
             yield file
 
 
 def _has_footer(snapshot: Path) -> bool:
-    last = deque(with_records(snapshot), maxlen=1)
+    last_batch = deque(with_records(snapshot), maxlen=1)
     try:
-        return any(each.key == _FOOTER_KEY for batch, data in last if batch.is_control for each in records(batch, data))
+        return any(
+            record.key == _FOOTER_KEY
+            for batch, data in last_batch
+            if batch.is_control
+            for record in records(batch, data)
+        )
     except Malformed:
         return False
 
 
 def longest(logs: Sequence[MetadataLog]) -> MetadataLog | None:
-    """The copy that knows most: as in elections of KRaft, the last epoch counts first."""
+    """Return the most recent copy, preferring complete copies. As in KRaft's elections, the last epoch beats length."""
     return max(logs, key=lambda log: (log.is_whole, log.last_epoch, log.end), default=None)
 
 
 def voters_of(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
-    """The controllers, according to the newest copy that names any."""
+    """Return the controllers, according to the newest copy that names any."""
     newest = longest([log for log in logs if log.voters])
     return tuple(sorted(newest.voters)) if newest else ()
 
 
 def common_end(log: MetadataLog, other: MetadataLog) -> int:
-    """The offset up to which two copies are known to be equal."""
+    """Return the offset up to which two copies are known to be equal."""
     ends = dict(other.epoch_ends)
     return max((min(end, ends[epoch]) for epoch, end in log.epoch_ends if epoch in ends), default=0)
 
 
 def confirmed_end(log: MetadataLog, others: Sequence[MetadataLog]) -> int:
-    """The offset up to which a majority of the voters has this log. Brokers are observers and do not count."""
+    """Return the offset up to which a majority of the voters has this log. Brokers are observers and do not count."""
     voters = voters_of([log, *others])
-    ends = sorted({each.node: common_end(log, each) for each in (*others, log) if each.node in voters}.values())
+    ends = sorted({copy.node: common_end(log, copy) for copy in (*others, log) if copy.node in voters}.values())
     majority = len(voters) // 2 + 1
     in_snapshot = int(log.snapshot.name[:20]) if log.snapshot else 0
     return max(in_snapshot, ends[-majority] if len(ends) >= majority else 0)
 
 
 def missing_voters(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
-    """The controllers without a usable copy, if they are a majority and so could have committed further changes."""
+    """Return the controllers without a usable copy, if they are a majority and so could have committed more."""
     voters = voters_of(logs)
-    given = {log.node for log in logs if log.is_whole and log.end}
-    missing = tuple(voter for voter in voters if voter not in given)
+    nodes_with_copy = {log.node for log in logs if log.is_whole and log.end}
+    missing = tuple(voter for voter in voters if voter not in nodes_with_copy)
     return missing if 2 * len(missing) > len(voters) else ()
 
 
 def has_changes_from(log: MetadataLog, offset: int) -> bool:
     """Whether anything but no-op records follows the offset. Raises `OSError`, `Malformed`."""
-    found = (entry for file in log.segments for entry in _entries_of(file, [], offset))
-    return log.end > offset and (log.start > offset or any(each.record.kind is not Kind.NO_OP for each in found))
+    later_entries = (entry for file in log.segments for entry in _entries_of(file, [], offset))
+    return log.end > offset and (
+        log.start > offset or any(entry.record.kind is not Kind.NO_OP for entry in later_entries)
+    )
 
 
 def entries(log: MetadataLog, tails: list[Tail]) -> Iterator[Entry]:
-    """The records that are listed in `Kind`, those of transactions once these have ended. Raises `OSError`,
-    `Malformed`."""
+    """Yield the records of the known kinds, holding back a transaction until it ends. Raises `OSError`, `Malformed`."""
     pending: list[Entry] | None = None
     for entry in _all_entries(log, tails):
         match entry.record.kind:
@@ -202,7 +217,7 @@ def _all_entries(log: MetadataLog, tails: list[Tail]) -> Iterator[Entry]:
     start = 0
     if log.snapshot is not None:
         start = int(log.snapshot.name[:20])
-        yield from (Entry(start - 1, NO_TIME, each.record) for each in _entries_of(log.snapshot, tails, 0))
+        yield from (Entry(start - 1, NO_TIME, entry.record) for entry in _entries_of(log.snapshot, tails, 0))
     for file in log.segments:
         yield from _entries_of(file, tails, start)
 
@@ -212,6 +227,6 @@ def _entries_of(file: Path, tails: list[Tail], start: int) -> Iterator[Entry]:
         if batch.is_control or batch.end_offset <= start:
             continue
         for record in records(batch, data):
-            found = metadata_record(record.value or b"")
-            if found is not None and record.offset >= start:
-                yield Entry(record.offset, batch.max_timestamp, found)
+            decoded_record = metadata_record(record.value or b"")
+            if decoded_record is not None and record.offset >= start:
+                yield Entry(record.offset, batch.max_timestamp, decoded_record)

@@ -1,6 +1,6 @@
-"""The records of the metadata log that concern partitions and brokers, as fields by name.
+"""Decodes the records of the KRaft metadata log that concern partitions and brokers, for `metadata_log.py`.
 
-Names are those of Kafka's schemas (metadata/src/main/resources/common/metadata), versions those of 3.9 to 4.4. Records
+`FIELDS` restates Kafka's schemas (metadata/src/main/resources/common/metadata) for the versions of 3.9 to 4.4. Records
 and tagged fields that are not listed are skipped.
 """
 
@@ -80,7 +80,7 @@ def _uuids(decoder: Decoder) -> tuple[str, ...] | None:
 
 
 def _structures(*fields: Field) -> Read:
-    """An array of structures, each with tagged fields at its end."""
+    """Return a reader for an array of structures, each with tagged fields at its end."""
 
     def structure(decoder: Decoder) -> dict[str, Any]:
         values = {field.name: field.read(decoder) for field in fields}
@@ -170,7 +170,7 @@ FIELDS: Final[Mapping[Kind, tuple[Field, ...]]] = {
 
 
 def metadata_record(value: bytes) -> MetadataRecord | None:
-    """The record in the value of a log's record; none if it is of a kind that is not listed. Raises `Malformed`."""
+    """Decode the value of a log record. Return None if its kind is not listed. Raises `Malformed`."""
     decoder = Decoder(value)
     frame = decoder.uvarint()
     key = decoder.uvarint()
@@ -180,23 +180,26 @@ def metadata_record(value: bytes) -> MetadataRecord | None:
     if key not in _KEYS:
         return None
     kind = Kind(key)
-    known = [field for field in FIELDS[kind] if version >= field.since]
-    fields = {field.name: field.read(decoder) for field in known if field.tag is None}
+    schema = [field for field in FIELDS[kind] if version >= field.since]
+    fields = {field.name: field.read(decoder) for field in schema if field.tag is None}
     tagged = decoder.tagged()
-    fields |= {field.name: field.read(Decoder(tagged[field.tag])) for field in known if field.tag in tagged}
+    fields |= {field.name: field.read(Decoder(tagged[field.tag])) for field in schema if field.tag in tagged}
     if not decoder.is_at_end:
         raise Malformed(f"a {kind.name} record is longer than its fields")
     return MetadataRecord(kind, version, fields)
 
 
 def voters_record(value: bytes) -> tuple[int, ...]:
-    """The node ids in the control record that lists a dynamic quorum (KIP-853). Raises `Malformed`."""
+    """Return the node ids in the control record that lists a dynamic quorum (KIP-853). Raises `Malformed`."""
     decoder = Decoder(value)
     endpoints = _structures(Field("name", _text), Field("host", _text), Field("port", _number("H")))
-    versions = Field("kraft_versions", lambda each: (each.take(4), each.tagged()))
-    voters = _structures(Field("id", _int32), Field("directory", Decoder.uuid), Field("endpoints", endpoints), versions)
+    versions = Field("kraft_versions", lambda reader: (reader.take(4), reader.tagged()))
+    read_voters = _structures(
+        Field("id", _int32), Field("directory", Decoder.uuid), Field("endpoints", endpoints), versions
+    )
+    # skip the version
     decoder.number("h")
-    return tuple(voter["id"] for voter in voters(decoder) or ())
+    return tuple(voter["id"] for voter in read_voters(decoder) or ())
 
 
 _KEYS: Final = {kind.value for kind in Kind}

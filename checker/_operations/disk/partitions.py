@@ -1,8 +1,9 @@
-"""One partition on several brokers, as a value: its replicas, where their logs part, and the same in small numbers.
+"""One partition as `tidegauge disk` found it: its replicas, and the points (`partings`) at which their logs diverge.
 
-Epochs and offsets of real logs are large, and rules of replication only compare them. So they are ranked: what lies
-between two neighbouring offsets of `Ranks.offsets` is one block, which no rule and no replica can tell apart. This is
-what the truncation policies of the model are asked with, and what an initial state of the model would be made of.
+Real epochs and offsets are large, but the rules of replication only compare them. So they can be replaced by their
+ranks: if the only offsets that matter are 0, 500 and 730, these become 0, 1 and 2. The offsets between two neighbours
+form one block. `truncation.py` and `as_spec.py` pass these small numbers to the Kafka model, and `pictures.py` draws
+the blocks. `Replica.vouched` is the stored high watermark, capped at the log's end.
 """
 
 from __future__ import annotations
@@ -18,8 +19,9 @@ from tidegauge.checker._operations.disk.replicas import DELETE_ONLY, Cleanup, Ep
 
 @dataclass(frozen=True, slots=True)
 class Block:
-    """Offsets `start` up to `end` of a log, the last of them of this `epoch`. Two replicas hold the same there if and
-    only if their `source` is the same: the lowest id of the brokers that do."""
+    """The offsets from `start` up to `end` of a log, the last of which has this `epoch`. `source` is the lowest id
+    of the brokers with the same records there, so two replicas agree on a block exactly if its `source` is equal.
+    """
 
     start: int
     end: int
@@ -29,7 +31,7 @@ class Block:
 
 @dataclass(frozen=True, slots=True)
 class Side:
-    """What a truncation policy sees of a broker that has started, in ranks; the high watermark is within the log."""
+    """A started leader or follower as a truncation policy sees it, in ranks. The high watermark is within the log."""
 
     epochs: Epochs
     log_end: int
@@ -44,17 +46,19 @@ class Ranks:
     epochs: tuple[int, ...]
 
     def offset(self, offset: int) -> int:
-        """The rank of an offset that matters."""
+        """Return the rank of one of the `offsets`."""
         return bisect_left(self.offsets, offset)
 
     def epoch(self, epoch: int) -> int:
-        """The rank of an epoch that matters."""
+        """Return the rank of one of the `epochs`."""
         return bisect_left(self.epochs, epoch)
 
 
 @dataclass(frozen=True, slots=True)
 class Partition:
-    """A partition's replicas by broker, and where the logs of each two brokers part (the lower id first)."""
+    """A partition's replicas by broker, and the divergence of each pair of brokers (the lower id first) that has
+    any.
+    """
 
     topic: str
     number: int
@@ -64,57 +68,65 @@ class Partition:
 
     @property
     def starts(self) -> dict[int, int]:
-        """By broker, the offset below which its lineage was deleted on purpose, or moved to remote storage."""
+        """By broker, the offset below which some replica deleted its records on purpose, or moved them to remote
+        storage.
+        """
         tiered = self.cleanup.tiered
-        own = {broker: each.start if tiered else each.intended_start for broker, each in self.replicas.items()}
-        if len(set(own.values())) == 1:
-            return own
-        return {broker: max(self._shared(broker, other, start) for other, start in own.items()) for broker in own}
+        own_starts = {
+            broker: replica.start if tiered else replica.intended_start for broker, replica in self.replicas.items()
+        }
+        if len(set(own_starts.values())) == 1:
+            return own_starts
+        return {
+            broker: max(self._shared(broker, peer, start) for peer, start in own_starts.items())
+            for broker in own_starts
+        }
 
     def _shared(self, broker: int, other: int, start: int) -> int:
-        """How far the records that `other` has deleted below `start` can have been those of `broker`."""
+        """Return how far the records that `peer` has deleted below `start` can have been those of `broker`."""
         if broker == other or self.same_until(broker, other) > start:
             return start
-        # A log that agrees with `other` up to there shows what the deleted records were.
-        alike = (
-            each
-            for each in self.replicas
-            if self.same_until(each, other) > start
-            or (self.same_until(each, other) == start and not self.parting(each, other))
+        # A log that agrees with `peer` up to there shows what the deleted records were.
+        agreeing_brokers = (
+            candidate
+            for candidate in self.replicas
+            if self.same_until(candidate, other) > start
+            or (self.same_until(candidate, other) == start and not self.parting(candidate, other))
         )
-        partings = (self.parting(broker, each) for each in (other, *alike))
-        apart = [parting.offset for parting in partings if parting]
-        highest = self.replicas[other].highest_epoch(start - 1)
-        newer = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > highest]
-        return min([start, *apart, *newer])
+        partings = (self.parting(broker, candidate) for candidate in (other, *agreeing_brokers))
+        divergence_offsets = [parting.offset for parting in partings if parting]
+        epoch_bound = self.replicas[other].highest_epoch(start - 1)
+        newer_starts = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > epoch_bound]
+        return min([start, *divergence_offsets, *newer_starts])
 
     @property
     def name(self) -> str:
         return f"{self.topic}-{self.number}"
 
     def parting(self, one: int, other: int) -> Parting | None:
-        """Where two brokers' logs part, if they do."""
+        """Return where two brokers' logs diverge, if they do."""
         return self.partings.get((min(one, other), max(one, other)))
 
     def same_until(self, one: int, other: int) -> int:
-        """Up to which offset two brokers' logs hold the same."""
-        apart = self.parting(one, other)
-        return apart.offset if apart else min(self.replicas[one].log.end, self.replicas[other].log.end)
+        """Return the offset up to which two brokers' logs hold the same records."""
+        parting = self.parting(one, other)
+        return parting.offset if parting else min(self.replicas[one].log.end, self.replicas[other].log.end)
 
     @property
     def ranks(self) -> Ranks:
-        """Every offset at which a log, an epoch, a high watermark or an agreement ends."""
+        """The ranks of all epochs, and of each offset at which a log, an epoch, a high watermark or a common prefix
+        ends.
+        """
         replicas = self.replicas.values()
         starts = [entry for replica in replicas for entry in (*replica.epochs, *loaded_epochs(replica))]
         ends = [offset for replica in replicas for offset in (replica.start, replica.log.end, replica.vouched)]
-        committed = [replica.high_watermark or 0 for replica in replicas]
-        apart = [each.offset for each in self.partings.values()]
+        watermarks = [replica.high_watermark or 0 for replica in replicas]
+        divergences = [parting.offset for parting in self.partings.values()]
         holes = [offset for replica in replicas for hole in replica.log.holes for offset in hole]
-        offsets = {0, *self.starts.values(), *holes, *ends, *committed, *apart, *(start for _, start in starts)}
+        offsets = {0, *self.starts.values(), *holes, *ends, *watermarks, *divergences, *(start for _, start in starts)}
         return Ranks(tuple(sorted(offsets)), tuple(sorted({epoch for epoch, _ in starts})))
 
     def side(self, broker: int, ranks: Ranks) -> Side:
-        """A broker as truncation policies see it."""
         replica = self.replicas[broker]
         return Side(
             tuple((ranks.epoch(epoch), ranks.offset(start)) for epoch, start in loaded_epochs(replica)),
@@ -123,7 +135,7 @@ class Partition:
         )
 
     def blocks(self, broker: int, ranks: Ranks) -> tuple[Block, ...]:
-        """A broker's log in blocks."""
+        """Split a broker's log into blocks."""
         replica = self.replicas[broker]
         epochs = replica.epochs
         return tuple(
@@ -133,13 +145,16 @@ class Partition:
         )
 
     def _source(self, broker: int, end: int) -> int:
-        return min(other for other in self.replicas if other == broker or self.same_until(broker, other) >= end)
+        return min(peer for peer in self.replicas if peer == broker or self.same_until(broker, peer) >= end)
 
 
 def compared(topic: str, number: int, replicas: Sequence[Replica], cleanup: Cleanup = DELETE_ONLY) -> Partition:
-    """The partition that these replicas are of. Logs that differ are read again. Raises `OSError`."""
+    """Compare the replicas in pairs and return the partition. Logs that differ are read again. Raises `OSError`."""
     by_broker = {replica.broker: replica for replica in sorted(replicas, key=lambda replica: replica.broker)}
-    apart = {
-        (one, other): divergence(by_broker[one], by_broker[other], cleanup) for one, other in combinations(by_broker, 2)
+    partings = {
+        (broker, peer): divergence(by_broker[broker], by_broker[peer], cleanup)
+        for broker, peer in combinations(by_broker, 2)
     }
-    return Partition(topic, number, by_broker, {pair: found for pair, found in apart.items() if found}, cleanup)
+    return Partition(
+        topic, number, by_broker, {pair: parting for pair, parting in partings.items() if parting}, cleanup
+    )

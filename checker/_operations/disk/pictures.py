@@ -1,4 +1,9 @@
-"""A partition as frames, drawn like those of a trace: as it is on disk, and as truncated under a given leader."""
+"""Draws a partition's logs for the reports of `disk`: as they are on disk, and as truncated under a given leader.
+
+The result is a `Timeline`, so that the renderers of counterexamples can show it. Each frame has a lane (a row) for each
+broker, and each cell of a lane is a block of offsets, such as 0–499, with its epoch. A `Leading` is the predicted
+result of electing one broker, and its `cuts` are the offsets to which the followers truncate.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +19,7 @@ from tidegauge.checker._operations.disk.partitions import Block, Partition, Rank
 from tidegauge.checker._operations.disk.wording import leading_text
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role
 
+# marks a block in which the logs differ
 PARTED: Final = "≠"
 ON_DISK: Final = "On disk."
 _DELETED: Final = CellText("deleted")
@@ -21,16 +27,20 @@ _MISSING: Final = CellText("missing")
 
 
 def timeline_of(diagnosis: Diagnosis, partition: Partition, leaders: tuple[int, ...] = ()) -> Timeline:
-    """Frame 0 is what there is; each further one is what comes of it if one of `leaders` leads."""
+    """Return frame 0 with the logs on disk, and a further frame for the election of each of `leaders`."""
     drawer = _Drawer(diagnosis, partition)
-    led = [each for each in diagnosis.leading if each.leader in leaders]
+    elections = [election for election in diagnosis.leading if election.leader in leaders]
     frames = (
         Frame(0, "", ON_DISK, tuple(map(drawer.on_disk, partition.replicas)), ()),
         *(
             Frame(
-                number, "", leading_text(each), tuple(drawer.led_by(each, broker) for broker in partition.replicas), ()
+                number,
+                "",
+                leading_text(election),
+                tuple(drawer.led_by(election, broker) for broker in partition.replicas),
+                (),
             )
-            for number, each in enumerate(led, start=1)
+            for number, election in enumerate(elections, start=1)
         ),
     )
     heading = f"{diagnosis.name} on {brokers_text(tuple(partition.replicas))}"
@@ -49,56 +59,60 @@ class _Drawer:
     @cached_property
     def offsets(self) -> tuple[int, ...]:
         """Where blocks begin, from the first record on that any broker has."""
-        first = min(*self.partition.starts.values(), *(replica.start for replica in self.partition.replicas.values()))
-        return tuple(offset for offset in self._ranks.offsets if offset >= first)
+        first_offset = min(
+            *self.partition.starts.values(), *(replica.start for replica in self.partition.replicas.values())
+        )
+        return tuple(offset for offset in self._ranks.offsets if offset >= first_offset)
 
     def _position(self, offset: int) -> int:
         return sum(start < offset for start in self.offsets)
 
     def on_disk(self, broker: int) -> DrawnLane:
-        """A broker's log, and what the controller had it for."""
+        """Draw a broker's log, with its high watermark and its roles according to the controller."""
         replica = self.partition.replicas[broker]
-        start = self.partition.starts[broker]
-        gone = (_DELETED if at < start else _MISSING for at in self.offsets if at < replica.start)
-        cells = (*gone, *(self._cell(broker, block) for block in self.partition.blocks(broker, self._ranks)))
+        deleted_below = self.partition.starts[broker]
+        absent_cells = (
+            _DELETED if offset < deleted_below else _MISSING for offset in self.offsets if offset < replica.start
+        )
+        cells = (*absent_cells, *(self._cell(broker, block) for block in self.partition.blocks(broker, self._ranks)))
         return DrawnLane(Lane(str(broker), cells, self._marks(broker), tuple(self._badges(broker))))
 
     def _cell(self, broker: int, block: Block) -> CellText:
-        last = block.end - 1
-        text = f"{block.start:,}" if block.start == last else f"{block.start:,}–{last:,}"
+        last_offset = block.end - 1
+        text = f"{block.start:,}" if block.start == last_offset else f"{block.start:,}–{last_offset:,}"
         replicas = self.partition.replicas
         if not replicas[broker].holds(block.start, block.end):
             return _MISSING
-        holding = [other for other in replicas if other != broker and replicas[other].log.end >= block.end]
-        is_apart = any(self.partition.same_until(broker, other) < block.end for other in holding)
-        mark, meaning = (PARTED, "differs between replicas") if is_apart else ("", "")
+        peers = [peer for peer in replicas if peer != broker and replicas[peer].log.end >= block.end]
+        differs = any(self.partition.same_until(broker, peer) < block.end for peer in peers)
+        mark, meaning = (PARTED, "differs between replicas") if differs else ("", "")
         return CellText(text, self._ranks.epoch(block.epoch), f"e{block.epoch}", mark, meaning)
 
     def _marks(self, broker: int) -> tuple[Mark, ...]:
-        known = self.partition.replicas[broker].high_watermark
-        if known is None:
+        high_watermark = self.partition.replicas[broker].high_watermark
+        if high_watermark is None:
             return ()
-        return (Mark(self._position(known), "high watermark", "HW"),)
+        return (Mark(self._position(high_watermark), "high watermark", "HW"),)
 
     def _badges(self, broker: int) -> Iterator[Badge]:
         if self.diagnosis.history:
-            now = self.diagnosis.history[-1].registration
-            if now.leader == broker:
+            registration = self.diagnosis.history[-1].registration
+            if registration.leader == broker:
                 yield Badge("leader", Role.LEADER)
-            places = {"ISR": now.isr, "ELR": now.elr, "last known leader": now.last_known}
-            yield from (Badge(name, Role.MEMBER) for name, members in places.items() if broker in members)
+            roles = {"ISR": registration.isr, "ELR": registration.elr, "last known leader": registration.last_known}
+            yield from (Badge(name, Role.MEMBER) for name, members in roles.items() if broker in members)
         replica = self.partition.replicas[broker]
         if replica.is_absent or broker in self.diagnosis.offline:
             yield Badge("empty" if replica.is_absent else "offline", Role.STALE)
         is_clean = self.diagnosis.clean.get(broker, replica.clean_stop is not None)
         yield Badge("clean shutdown") if is_clean else Badge("unclean shutdown", Role.STALE)
 
-    def led_by(self, leading: Leading, broker: int) -> DrawnLane:
-        """The lane after the broker has started and truncated its log as `leading` predicts."""
+    def led_by(self, election: Leading, broker: int) -> DrawnLane:
+        """Draw a broker's log after the broker has started and truncated."""
         lane = self.on_disk(broker).lane
         cells = lane.cells or ()
-        if broker == leading.leader:
+        if broker == election.leader:
             return DrawnLane(Lane(lane.name, cells, lane.marks, (Badge("leader", Role.LEADER),)))
-        left = cells[: self._position(leading.cuts[broker])]
-        badge = Badge(f"truncates to {leading.cuts[broker]:,}" if len(left) < len(cells) else "no truncation")
-        return DrawnLane(Lane(lane.name, left, lane.marks, (badge,)), dropped=cells[len(left) :])
+        kept_cells = cells[: self._position(election.cuts[broker])]
+        badge = Badge(f"truncates to {election.cuts[broker]:,}" if len(kept_cells) < len(cells) else "no truncation")
+        return DrawnLane(Lane(lane.name, kept_cells, lane.marks, (badge,)), dropped=cells[len(kept_cells) :])

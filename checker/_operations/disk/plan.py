@@ -1,8 +1,12 @@
-"""One restart plan for the cluster: an order of brokers, with unclean elections where they save records. Where
-that is not enough, a second plan first copies partition folders.
+"""Plans the restart of a stopped cluster for `diagnose`: an order of brokers, with unclean elections that save records.
 
-Every order is tried if few brokers matter; otherwise one order is improved step by step. Either way, the losses that
-the plan states are those of the chosen order, over every fencing order and every value of an unknown setting.
+If only broker 2 has offsets 7–9 and broker 1 could be elected, the plan starts broker 2 first. Where no order is
+enough, a second plan first copies partition folders. Every order is tried if few brokers matter, and otherwise local
+search improves one order. Either way, the stated losses are those of the chosen order, over every order of fencing and
+every value of an unknown setting.
+
+A `Leading` is the result of electing one broker, and a `Stake` is its cost in comparable form. `unconfirmed` records
+lie above the high watermark and may have been acknowledged. A diagnosis with the weight `REMARK` needs no planning.
 """
 
 from __future__ import annotations
@@ -34,13 +38,16 @@ EXHAUSTIVE_UP_TO: Final = 5
 _PASSES = 3
 _PLACES = 6
 
-#: Compared from left to right; see `_cost`.
+#: Costs are compared from left to right, in the order that `_rank_outcome` explains.
 _Cost = tuple[int, ...]
 
 
 class _Case(NamedTuple):
-    """All that planning needs of a partition. Partitions with equal cases are planned once. Unless all `is_known`, an
-    election could discard records that may yet be found, so it is not requested merely to get a leader."""
+    """All that planning needs of a partition. Partitions with equal cases are planned once.
+
+    Unless `is_fully_known`, an election could discard records that may yet be found, so none is requested merely to get
+    a leader.
+    """
 
     replicas: tuple[int, ...]
     situation: Situation
@@ -58,47 +65,49 @@ class _Choice(NamedTuple):
 
 
 def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copies: Sequence[Copy] = ()) -> Plan:
-    """The plan for these partitions once the `copies` are made; further `brokers` start last. It is empty if any order
-    will do."""
-    affected = [each for each in partitions if each.weight is not Weight.REMARK]
-    origins = {found.name: {each.leader: each.leader for each in found.leading} for found in affected}
+    """Return the plan once the `copies` are made, with further `brokers` last. It is empty if any order will do."""
+    affected = [diagnosis for diagnosis in partitions if diagnosis.weight is not Weight.REMARK]
+    log_sources = {
+        diagnosis.name: {election.leader: election.leader for election in diagnosis.leading} for diagnosis in affected
+    }
     for copy in copies:
-        origins[copy.partition][copy.to_broker] = copy.from_broker
-    all_cases = ((found.name, _case(found, origins[found.name])) for found in affected)
+        log_sources[copy.partition][copy.to_broker] = copy.from_broker
+    all_cases = ((diagnosis.name, _case(diagnosis, log_sources[diagnosis.name])) for diagnosis in affected)
     cases = {name: case for name, case in all_cases if case}
+    # Only the partitions whose replicas differ in cost have a say in the order.
     order = _best_order(Counter(case for case in cases.values() if len(set(case.stakes)) > 1))
     if cases:
-        order += sorted({*brokers, *(broker for found in affected for broker in found.clean)} - set(order))
-    places = {broker: place for place, broker in enumerate(order)}
+        order += sorted({*brokers, *(broker for diagnosis in affected for broker in diagnosis.clean)} - set(order))
+    positions = {broker: position for position, broker in enumerate(order)}
     elect: dict[int, list[str]] = {broker: [] for broker in order}
     losses = list[Loss]()
     rebuild = list[tuple[int, Path]]()
     undecided = []
-    for found in affected:
-        case = cases.get(found.name)
-        origin = origins[found.name]
+    for diagnosis in affected:
+        case = cases.get(diagnosis.name)
+        log_source = log_sources[diagnosis.name]
         if case is None:
-            undecided.append(found.name)
+            undecided.append(diagnosis.name)
             continue
-        choice = _choice(case, places)
+        choice = _choice(case, positions)
         if choice.elect_after is not None:
-            elect[case.replicas[choice.elect_after]].append(found.name)
-        logs = {each.leader: each for each in found.leading}
-        leaders = {at: logs[origin[at]] for at in logs if case.replicas.index(at) in choice.leaders}
-        losses += (*_losses(found, leaders, is_committed=True), *_losses(found, leaders, is_committed=False))
-        wrong = _wrong_followers(found, leaders, origin)
-        leading = list(leaders.values())
-        keep_more = _keep_more(found, [origin[broker] for broker in wrong], leading)
-        if NO_LEADER in choice.leaders or _is_open(found, leading, origin) or keep_more:
-            undecided.append(found.name)
+            elect[case.replicas[choice.elect_after]].append(diagnosis.name)
+        logs = {election.leader: election for election in diagnosis.leading}
+        leaders = {broker: logs[log_source[broker]] for broker in logs if case.replicas.index(broker) in choice.leaders}
+        losses += (*_losses(diagnosis, leaders, is_committed=True), *_losses(diagnosis, leaders, is_committed=False))
+        bad_followers = _wrong_followers(diagnosis, leaders, log_source)
+        elections = list(leaders.values())
+        is_rebuild_unsafe = _keep_more(diagnosis, [log_source[broker] for broker in bad_followers], elections)
+        if NO_LEADER in choice.leaders or _is_open(diagnosis, elections, log_source) or is_rebuild_unsafe:
+            undecided.append(diagnosis.name)
         else:
-            rebuild += wrong.items()
+            rebuild += bad_followers.items()
     losses.sort(key=lambda loss: (not loss.is_certain, -size(loss.offsets)))
     return Plan(
-        backups=tuple(sorted(folder for each in affected for folder in each.backups)),
+        backups=tuple(sorted(folder for diagnosis in affected for folder in diagnosis.backups)),
         steps=tuple(Step(broker, tuple(elect[broker])) for broker in order),
-        losses=tuple(each for each in losses if each.is_committed),
-        unconfirmed=tuple(each for each in losses if not each.is_committed),
+        losses=tuple(loss for loss in losses if loss.is_committed),
+        unconfirmed=tuple(loss for loss in losses if not loss.is_committed),
         rebuild=tuple(sorted(rebuild)),
         undecided=tuple(undecided),
         copies=tuple(copies),
@@ -106,99 +115,126 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = (), copie
 
 
 def repair_for(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: Plan) -> Plan | None:
-    """The plan that copies folders, if it keeps more than `plan`, which does not."""
+    """Return a plan that copies folders, if it saves more than `plan`, which copies none."""
     if not (plan.losses or plan.undecided):
         return None
-    affected = [each for each in partitions if each.weight is not Weight.REMARK]
+    affected = [diagnosis for diagnosis in partitions if diagnosis.weight is not Weight.REMARK]
     repaired = list(map(with_moves_finished, affected))
-    after = [each for each, _ in repaired]
-    copies = [copy for _, some in repaired for copy in some]
-    repair = plan_for(after, brokers, copies) if copies else plan
-    # Stakes leave out the records that only a replaced log has.
-    unsafe = {*plan.losses_by_partition, *plan.undecided}
-    is_needed = any(each._finished and each._finished[0] for each in affected if each.name in unsafe)
-    return repair if is_needed or _harm(after, repair) < _harm(affected, plan) else None
+    after_moves = [diagnosis for diagnosis, _ in repaired]
+    copies = [copy for _, partition_copies in repaired for copy in partition_copies]
+    repair = plan_for(after_moves, brokers, copies) if copies else plan
+    # Stakes omit the records that an unfinished move between disks deletes. `_finished[0]` has the copies for those.
+    unsafe_names = {*plan.losses_by_partition, *plan.undecided}
+    must_finish_move = any(
+        diagnosis._finished and diagnosis._finished[0] for diagnosis in affected if diagnosis.name in unsafe_names
+    )
+    return repair if must_finish_move or _harm(after_moves, repair) < _harm(affected, plan) else None
 
 
 def _harm(partitions: Sequence[Diagnosis], plan: Plan) -> tuple[int, int, int]:
-    """The surviving records that a plan loses at worst, committed and unconfirmed, and its undecided partitions."""
-    origin = {(each.partition, each.to_broker): each.from_broker for each in plan.copies}
-    lost = unconfirmed = 0
-    for found in partitions:
-        if found.partition and (losses := plan.losses_by_partition.get(found.name)):
-            stakes = stakes_of(found, found.partition)
-            losing = [stakes[origin.get((found.name, leader), leader)] for each in losses for leader in each.leaders]
-            lost += max(each.lost for each in losing)
-            unconfirmed += max(each.unconfirmed for each in losing)
-    return lost, unconfirmed, len(plan.undecided)
+    """Count the surviving committed and unconfirmed records that a plan loses at worst, and its undecided
+    partitions.
+    """
+    log_source = {(copy.partition, copy.to_broker): copy.from_broker for copy in plan.copies}
+    lost_count = unconfirmed = 0
+    for diagnosis in partitions:
+        if diagnosis.partition and (losses := plan.losses_by_partition.get(diagnosis.name)):
+            stakes = stakes_of(diagnosis, diagnosis.partition)
+            losing_stakes = [
+                stakes[log_source.get((diagnosis.name, leader), leader)] for loss in losses for leader in loss.leaders
+            ]
+            lost_count += max(stake.lost for stake in losing_stakes)
+            unconfirmed += max(stake.unconfirmed for stake in losing_stakes)
+    return lost_count, unconfirmed, len(plan.undecided)
 
 
-def _case(found: Diagnosis, origin: Mapping[int, int]) -> _Case | None:
-    """`origin` says, for each broker, whose log it will start with."""
-    if found.rules is None or found.partition is None:
+def _case(diagnosis: Diagnosis, origin: Mapping[int, int]) -> _Case | None:
+    """Return None if elections cannot be predicted. `log_source` says whose log each broker will start with."""
+    if diagnosis.rules is None or diagnosis.partition is None:
         return None
-    now = found.history[-1].registration
-    stakes = stakes_of(found, found.partition)
-    if not (found.rules.elr or now.isr) and len(stakes) < len(now.replicas):
-        # From a leftover ELR, an uncleanly stopped broker could be elected without records that an unseen one has.
-        for broker in stakes.keys() & now.elr:
+    registration = diagnosis.history[-1].registration
+    stakes = stakes_of(diagnosis, diagnosis.partition)
+    if not (diagnosis.rules.elr or registration.isr) and len(stakes) < len(registration.replicas):
+        # An ELR can remain after the feature is turned off. From it, an uncleanly stopped broker could be elected
+        # without records that a broker has whose directory was not given.
+        for broker in stakes.keys() & registration.elr:
             stake = stakes[broker]
-            stakes[broker] = stake._replace(unconfirmed=stake.unconfirmed + (not found.clean[broker]))
-    unknown = {each.kind for each in found.judgements if each.kind.weight is Weight.INCONCLUSIVE}
+            stakes[broker] = stake._replace(unconfirmed=stake.unconfirmed + (not diagnosis.clean[broker]))
+    doubts = {judgement.kind for judgement in diagnosis.judgements if judgement.kind.weight is Weight.INCONCLUSIVE}
     return _Case(
-        now.replicas,
-        situation(now, found.unfenced, found.clean, found.offline),
-        (found.rules, *(rules for rules, _ in found.alternatives)),
-        tuple(stakes[origin[broker]] if broker in origin else Stake() for broker in now.replicas),
-        unknown <= set(kinds.OF_ELECTIONS),
+        registration.replicas,
+        situation(registration, diagnosis.unfenced, diagnosis.clean, diagnosis.offline),
+        (diagnosis.rules, *(rules for rules, _ in diagnosis.alternatives)),
+        tuple(stakes[origin[broker]] if broker in origin else Stake() for broker in registration.replicas),
+        doubts <= set(kinds.OF_ELECTIONS),
     )
 
 
-def _losses(found: Diagnosis, leaders: Mapping[int, Leading], *, is_committed: bool) -> Iterator[Loss]:
-    by_leader = {broker: each.lost if is_committed else each.unconfirmed for broker, each in leaders.items()}
-    for lost in sorted(set(by_leader.values()) - {()}):
-        losing = tuple(leader for leader, ranges in by_leader.items() if ranges == lost)
-        logs = {leaders[broker].leader for broker in losing}
-        inside = (span for span in found.spans if any(start <= span.start < end for start, end in lost))
-        spans = (span for span in inside if span.is_committed == is_committed and not span.holders >= logs)
-        moving = (each for each in found.judgements if each.kind is kinds.FUTURE_LOG)
-        replaced = (at.brokers[0] for at in moving if any(start < at.end and at.first < end for start, end in lost))
-        sources = tuple(sorted({*replaced, *(broker for span in spans for broker in span.holders)}))
-        yield Loss(found.name, lost, losing, len(losing) == len(by_leader), sources, is_committed)
+def _losses(diagnosis: Diagnosis, leaders: Mapping[int, Leading], *, is_committed: bool) -> Iterator[Loss]:
+    """Yield each distinct loss among the possible leaders, with the brokers whose logs still have those records."""
+    by_leader = {
+        broker: election.lost if is_committed else election.unconfirmed for broker, election in leaders.items()
+    }
+    for lost_ranges in sorted(set(by_leader.values()) - {()}):
+        losing_brokers = tuple(leader for leader, ranges in by_leader.items() if ranges == lost_ranges)
+        logs = {leaders[broker].leader for broker in losing_brokers}
+        spans_in_range = (
+            span for span in diagnosis.spans if any(start <= span.start < end for start, end in lost_ranges)
+        )
+        spans = (span for span in spans_in_range if span.is_committed == is_committed and not span.holders >= logs)
+        moves = (judgement for judgement in diagnosis.judgements if judgement.kind is kinds.FUTURE_LOG)
+        moving_brokers = (
+            move.brokers[0]
+            for move in moves
+            if any(start < move.end and move.first < end for start, end in lost_ranges)
+        )
+        sources = tuple(sorted({*moving_brokers, *(broker for span in spans for broker in span.holders)}))
+        yield Loss(
+            diagnosis.name, lost_ranges, losing_brokers, len(losing_brokers) == len(by_leader), sources, is_committed
+        )
 
 
-def _is_open(found: Diagnosis, leaders: Sequence[Leading], origin: Mapping[int, int]) -> bool:
+def _is_open(diagnosis: Diagnosis, leaders: Sequence[Leading], origin: Mapping[int, int]) -> bool:
     """Whether the result stays inconclusive for a reason that neither the leader nor a copy settles."""
     replaced = {(broker,) for broker, source in origin.items() if broker != source}
-    left = {each.kind for each in found.judgements if each.brokers not in replaced} - set(kinds.OF_ELECTIONS)
-    is_unknown = kinds.AHEAD in left or (kinds.NO_FOLDER in left and not found.committed)
-    damaged = brokers_with(found, *kinds.LASTING)
-    is_unsafe = any(each.unconfirmed or (each.leader in damaged and not each.lost) for each in leaders)
-    return is_unknown or is_unsafe or any(kind.weight is Weight.INCONCLUSIVE for kind in left)
+    remaining_kinds = {judgement.kind for judgement in diagnosis.judgements if judgement.brokers not in replaced} - set(
+        kinds.OF_ELECTIONS
+    )
+    is_unknown = kinds.AHEAD in remaining_kinds or (kinds.NO_FOLDER in remaining_kinds and not diagnosis.committed)
+    # damage that replication does not repair
+    damaged = brokers_with(diagnosis, *kinds.LASTING)
+    is_unsafe = any(election.unconfirmed or (election.leader in damaged and not election.lost) for election in leaders)
+    return is_unknown or is_unsafe or any(kind.weight is Weight.INCONCLUSIVE for kind in remaining_kinds)
 
 
-def _wrong_followers(found: Diagnosis, leaders: Mapping[int, Leading], origin: Mapping[int, int]) -> dict[int, Path]:
-    """The folders of followers that would rejoin the ISR with a log that differs from the leader's."""
-    partition = found.partition
-    wrong = {}
+def _wrong_followers(
+    diagnosis: Diagnosis, leaders: Mapping[int, Leading], origin: Mapping[int, int]
+) -> dict[int, Path]:
+    """Return the folders of followers that would rejoin the ISR with a log that differs from the leader's."""
+    partition = diagnosis.partition
+    folders = {}
     assert partition is not None
     for broker in partition.replicas.keys() - leaders.keys():
-        own = origin[broker]
-        others = (each for each in leaders.values() if each.leader != own)
-        stays_apart = any(each.cuts[own] > partition.same_until(own, each.leader) for each in others)
-        if stays_apart or own in brokers_with(found, *kinds.LASTING):
-            wrong[broker] = partition.replicas[broker].directory / found.name  # a future log has been renamed by then
-    return wrong
+        source_broker = origin[broker]
+        elections = (election for election in leaders.values() if election.leader != source_broker)
+        stays_diverged = any(
+            election.cuts[source_broker] > partition.same_until(source_broker, election.leader)
+            for election in elections
+        )
+        if stays_diverged or source_broker in brokers_with(diagnosis, *kinds.LASTING):
+            # Not the replica's present folder, since Kafka will have renamed a -future folder by then.
+            folders[broker] = partition.replicas[broker].directory / diagnosis.name
+    return folders
 
 
-def _keep_more(found: Diagnosis, followers: Iterable[int], leaders: Sequence[Leading]) -> bool:
+def _keep_more(diagnosis: Diagnosis, followers: Iterable[int], leaders: Sequence[Leading]) -> bool:
     """Whether rebuilding these followers could delete committed records that the leader lacks. Such records may also
     survive behind the damage in a corrupt segment."""
-    corrupt = {each.brokers[0] for each in found.judgements if each.kind is kinds.CORRUPT}
+    corrupt = {judgement.brokers[0] for judgement in diagnosis.judgements if judgement.kind is kinds.CORRUPT}
     return any(
-        (broker in span.holders or broker in corrupt) and span.start < each.cuts[broker]
-        for broker, each, span in product(followers, leaders, found.spans)
-        if span.is_committed and each.leader not in span.holders
+        (broker in span.holders or broker in corrupt) and span.start < election.cuts[broker]
+        for broker, election, span in product(followers, leaders, diagnosis.spans)
+        if span.is_committed and election.leader not in span.holders
     )
 
 
@@ -206,31 +242,34 @@ def _keep_more(found: Diagnosis, followers: Iterable[int], leaders: Sequence[Lea
 
 
 def _best_order(cases: Counter[_Case]) -> list[int]:
-    concerned: dict[int, list[_Case]] = {}
+    cases_by_broker: dict[int, list[_Case]] = {}
     for case in cases:
         for broker, clean in zip(case.replicas, case.situation.clean, strict=True):
             if clean is not None:
-                concerned.setdefault(broker, []).append(case)
+                cases_by_broker.setdefault(broker, []).append(case)
 
-    def best(orders: Iterable[Sequence[int]], among: Sequence[_Case]) -> list[int]:
-        def total(order: Sequence[int]) -> _Cost:
-            places = {broker: place for place, broker in enumerate(order)}
-            costs = ([part * cases[case] for part in _choice(case, places).cost] for case in among)
+    def pick_cheapest(orders: Iterable[Sequence[int]], relevant_cases: Sequence[_Case]) -> list[int]:
+        def total_cost(order: Sequence[int]) -> _Cost:
+            positions = {broker: position for position, broker in enumerate(order)}
+            costs = ([part * cases[case] for part in _choice(case, positions).cost] for case in relevant_cases)
             return tuple(map(sum, zip(*costs, strict=True)))
 
-        chosen = min(orders, key=total)
-        return list(chosen)
+        cheapest_order = min(orders, key=total_cost)
+        return list(cheapest_order)
 
-    order = sorted(concerned)
+    order = sorted(cases_by_broker)
     if len(order) <= EXHAUSTIVE_UP_TO:
-        return best(permutations(order), list(cases))
+        return pick_cheapest(permutations(order), list(cases))
+    # Local search: move each broker to the best of a few evenly spaced positions, until nothing improves.
     for _ in range(_PASSES):
-        before = order
-        for broker in before:
-            others = [each for each in order if each != broker]
-            places = (len(others) * step // _PLACES for step in range(_PLACES + 1))
-            order = best([order, *([*others[:at], broker, *others[at:]] for at in places)], concerned[broker])
-        if order == before:
+        previous_order = order
+        for broker in previous_order:
+            peers = [peer for peer in order if peer != broker]
+            positions = (len(peers) * step // _PLACES for step in range(_PLACES + 1))
+            order = pick_cheapest(
+                [order, *([*peers[:index], broker, *peers[index:]] for index in positions)], cases_by_broker[broker]
+            )
+        if order == previous_order:
             break
     return order
 
@@ -238,50 +277,64 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
 # One partition under a given order
 
 
-def _choice(case: _Case, places: dict[int, int]) -> _Choice:
-    given = (replica for replica, clean in enumerate(case.situation.clean) if clean is not None)
-    order = tuple(sorted(given, key=lambda replica: places[case.replicas[replica]]))
+def _choice(case: _Case, positions: dict[int, int]) -> _Choice:
+    startable = (replica for replica, clean in enumerate(case.situation.clean) if clean is not None)
+    order = tuple(sorted(startable, key=lambda replica: positions[case.replicas[replica]]))
     return _best_choice(case.situation, case.rules, case.stakes, order, case.is_known)
 
 
 @lru_cache(maxsize=2**16)
 def _best_choice(
-    found: Situation, possible: tuple[Rules, ...], stakes: tuple[Stake, ...], order: tuple[int, ...], is_known: bool
+    stopped_state: Situation,
+    possible: tuple[Rules, ...],
+    stakes: tuple[Stake, ...],
+    order: tuple[int, ...],
+    is_fully_known: bool,
 ) -> _Choice:
     # An unclean election could discard the records of a replica that was not seen.
-    is_complete = len(order) == len(stakes) and not found.offline
+    is_complete = len(order) == len(stakes) and not stopped_state.offline
     choices = []
     for elect_after in (None, *order) if is_complete else (None,):
-        leaders = [_leaders(found, rules, order, elect_after) for rules in possible]
-        every = frozenset[int]().union(*leaders)
-        cost = (*_cost(stakes, leaders[0], every), is_known and NO_LEADER in every, elect_after is not None)
-        choices.append(_Choice(cost, elect_after, every))
+        leaders = [_leaders(stopped_state, rules, order, elect_after) for rules in possible]
+        all_leaders = frozenset[int]().union(*leaders)
+        cost = (
+            *_cost(stakes, leaders[0], all_leaders),
+            is_fully_known and NO_LEADER in all_leaders,
+            elect_after is not None,
+        )
+        choices.append(_Choice(cost, elect_after, all_leaders))
     return min(choices, key=lambda choice: choice.cost)
 
 
-def _cost(stakes: Sequence[Stake], likely: frozenset[int], every: frozenset[int]) -> _Cost:
-    """Going back to a superseded lineage is worst, as clients have moved on. Then come the worst loss under the
-    likeliest settings and under any, the loss at best, an older lineage, possibly acknowledged records, and possible
-    holes."""
-    some, each = ([stakes[at] if at != NO_LEADER else Stake() for at in leaders] for leaders in (likely, every))
+def _cost(stakes: Sequence[Stake], likely_leaders: frozenset[int], all_leaders: frozenset[int]) -> _Cost:
+    """Return the cost of the possible leaders.
+
+    Going back to a log that a later epoch has superseded is worst, since clients have moved on. Then come the worst
+    loss under the likeliest settings and under any, the loss at best, a diverged log with an older epoch, possibly
+    acknowledged records, and possible holes.
+    """
+    likely_stakes, all_stakes = (
+        [stakes[leader] if leader != NO_LEADER else Stake() for leader in leaders]
+        for leaders in (likely_leaders, all_leaders)
+    )
     return (
-        any(stake.is_superseded for stake in some),
-        max(stake.lost for stake in some),
-        max(stake.lost for stake in each),
-        min(stake.lost for stake in some),
-        any(stake.is_older for stake in some),
-        max(stake.unconfirmed for stake in each),
-        max(stake.possible_holes for stake in each),
+        any(stake.is_superseded for stake in likely_stakes),
+        max(stake.lost for stake in likely_stakes),
+        max(stake.lost for stake in all_stakes),
+        min(stake.lost for stake in likely_stakes),
+        any(stake.is_older for stake in likely_stakes),
+        max(stake.unconfirmed for stake in all_stakes),
+        max(stake.possible_holes for stake in all_stakes),
     )
 
 
 @lru_cache(maxsize=2**16)
-def _leaders(found: Situation, rules: Rules, order: tuple[int, ...], elect_after: int | None) -> frozenset[int]:
-    outcomes = all_fenced(found, rules)
+def _leaders(stopped_state: Situation, rules: Rules, order: tuple[int, ...], elect_after: int | None) -> frozenset[int]:
+    outcomes = all_fenced(stopped_state, rules)
     if not rules.elr:  # the start of any other broker, or the periodic preferred election, clears a leftover ELR
-        outcomes |= {Outcome(each.quorum._replace(elr=frozenset())) for each in outcomes}
+        outcomes |= {Outcome(outcome.quorum._replace(elr=frozenset())) for outcome in outcomes}
     for replica in order:
-        outcomes = started(found, rules, outcomes, replica)
+        outcomes = started(stopped_state, rules, outcomes, replica)
         if replica == elect_after:
-            outcomes = frozenset(elected_uncleanly(found, rules, each) for each in outcomes)
-    return frozenset(each.quorum.leader for each in outcomes)
+            outcomes = frozenset(elected_uncleanly(stopped_state, rules, outcome) for outcome in outcomes)
+    return frozenset(outcome.quorum.leader for outcome in outcomes)

@@ -1,6 +1,8 @@
-"""What one broker has of one partition: its log by epochs, its epoch cache and checkpoints.
+"""Reads one broker's replica of one partition from disk, as Kafka will see it after loading and recovery.
 
-Source: Kafka's LogLoader, LogSegment.recover, LeaderEpochFileCache.
+`inventory.py` calls `read_replica` for `tidegauge disk`. Only batch headers are kept, summed up as a `Log`, together
+with the epoch cache and the checkpoints. A `Tail` is the invalid rest of a segment file. The rules follow Kafka's
+LogLoader, LogSegment.recover and LeaderEpochFileCache.
 """
 
 from __future__ import annotations
@@ -26,7 +28,7 @@ TOPIC_ID: Final = "partition.metadata"
 
 #: Epochs and the offsets where they start.
 Epochs = tuple[tuple[int, int], ...]
-#: Ranges of offsets: the first of each, and the one past its last.
+#: Half-open ranges of offsets.
 Ranges = tuple[tuple[int, int], ...]
 
 _START: Final = itemgetter(1)
@@ -35,7 +37,7 @@ _LOG_FILE: Final = re.compile(r"([0-9]{20})(\.log|\.log\.swap|\..*\.cleaned)")
 
 @dataclass(frozen=True, slots=True)
 class Cleanup:
-    """What may have removed records on purpose. Compaction has reached `cleaned` on some replica."""
+    """What may have removed records on purpose. Compaction has reached the offset `cleaned` on some replica."""
 
     compacted: bool = False
     tiered: bool = False
@@ -57,34 +59,36 @@ class Disorder:
 
 @dataclass(frozen=True, slots=True)
 class Log:
-    """A log's headers, summed up: offsets `start` up to `end` in whole batches. `tail` is what follows them, `is_cut`
-    whether whole segments do, `has_gaps` whether offsets are missing in between, for whatever reason.
-
-    `holes` are the gaps that compaction cannot explain, and `suspect` those that only an unfinished compaction can.
-    `corrupt` is damage in segments that Kafka will not recover. Logs with equal batches have an equal `digest`.
-    `epoch_ends` has the end of the last batch of each of `epochs`. The last gap within a segment, which a crash cannot
-    cause, ends at `thinned`."""
+    """A summary of a log's batch headers. Its complete batches cover the offsets from `start` up to `end`."""
 
     segments: tuple[Path, ...]
     start: int
     end: int
     epochs: Epochs
     disorder: Disorder | None
+    # the damage at which recovery will truncate
     tail: Tail | None
+    # whether recovery will also delete later segments
     is_cut: bool
+    # whether offsets are missing in between, for any reason
     has_gaps: bool
+    # gaps that compaction cannot explain
     holes: Ranges = ()
+    # gaps that only an unfinished compaction can explain
     suspect: Ranges = ()
+    # damage in segments that Kafka will not recover
     corrupt: tuple[Tail, ...] = ()
+    # equal for logs with equal batches
     digest: int | None = None
+    # the end of the last batch of each of `epochs`
     epoch_ends: tuple[int, ...] = ()
+    # the end of the last gap within a segment, which a crash cannot cause
     thinned: int = 0
 
 
 @dataclass(frozen=True, slots=True)
 class Replica:
-    """A broker's replica, as it is on disk. Checkpoints that have no entry are none. One that `is_absent` has
-    no usable folder, and Kafka will create it empty. One that `is_stale` is from before the broker's last run."""
+    """A broker's replica as it is on disk. An offset is None if its checkpoint file has no entry."""
 
     broker: int
     folder: Path
@@ -97,7 +101,9 @@ class Replica:
     log_start: int | None
     clean_stop: CleanStop | None
     unreadable: tuple[Unreadable, ...]
+    # there is no usable folder, and Kafka will create an empty replica
     is_absent: bool = False
+    # the folder is from before the broker's last run
     is_stale: bool = False
 
     @property
@@ -109,25 +115,25 @@ class Replica:
         return tuple(sorted(dict(sorted(entries, reverse=True)).items()))
 
     def highest_epoch(self, offset: int) -> int:
-        """An upper bound on the epoch at an offset below the log end, even if that record is gone."""
-        following = bisect_right(self.log.epoch_ends, offset)
-        if following < len(self.log.epoch_ends):
-            return self.log.epochs[following][0]
-        ends = (epoch_at(self.epoch_cache, at) for at in (self.log.end - 1, self.log.end))
-        return next((epoch for epoch in ends if epoch >= 0), sys.maxsize)
+        """Return an upper bound on the epoch at an offset below the log end, even if that record is gone."""
+        index = bisect_right(self.log.epoch_ends, offset)
+        if index < len(self.log.epoch_ends):
+            return self.log.epochs[index][0]
+        end_epochs = (epoch_at(self.epoch_cache, end_offset) for end_offset in (self.log.end - 1, self.log.end))
+        return next((epoch for epoch in end_epochs if epoch >= 0), sys.maxsize)
 
     @property
     def intended_start(self) -> int:
         """Offsets below this were deleted on purpose. Kafka trims the epoch cache whenever it moves the log start."""
         if self.epoch_cache:
-            trimmed = self.epoch_cache[0][1]
+            cache_start = self.epoch_cache[0][1]
         else:
-            trimmed = 0 if self.log.epochs else self.log.start
-        return max(min(self.log.start, trimmed), self.log_start or 0)
+            cache_start = 0 if self.log.epochs else self.log.start
+        return max(min(self.log.start, cache_start), self.log_start or 0)
 
     def holds(self, start: int, end: int) -> bool:
         """Whether the log covers these offsets."""
-        in_hole = any(first < end and start < last for first, last in self.log.holes)
+        in_hole = any(hole_start < end and start < hole_end for hole_start, hole_end in self.log.holes)
         return self.log.start <= start and end <= self.log.end and not in_hole
 
     @property
@@ -137,14 +143,14 @@ class Replica:
 
     @property
     def vouched(self) -> int:
-        """Up to here the log is known to hold what was committed."""
+        """The high watermark, capped at the log's end. Up to here the log is known to hold committed records."""
         return min(self.high_watermark or 0, self.log.end)
 
 
 def epoch_at(epochs: Epochs, offset: int) -> int:
-    """The epoch of an offset; -1 before the first."""
-    found = bisect_right(epochs, offset, key=_START)
-    return epochs[found - 1][0] if found else -1
+    """Return the epoch of an offset, or -1 before the first epoch."""
+    index = bisect_right(epochs, offset, key=_START)
+    return epochs[index - 1][0] if index else -1
 
 
 def read_replica(
@@ -170,7 +176,7 @@ def read_replica(
 
 
 def absent_replica(name: str, directory: LogDirectory, *, with_checkpoints: bool) -> Replica:
-    """The empty replica that Kafka creates in place of a missing folder."""
+    """Return the empty replica that Kafka creates in place of a missing folder."""
     log = Log((), 0, 0, (), None, None, is_cut=False, has_gaps=False, digest=0)
     node = directory.identity.node
     path = directory.path
@@ -191,18 +197,21 @@ def absent_replica(name: str, directory: LogDirectory, *, with_checkpoints: bool
 def read_log(
     folder: Path, checksum: Checksum | None = None, recover_from: int | None = 0, cleanup: Cleanup = DELETE_ONLY
 ) -> Log:
-    """The log as Kafka will load it. Recovery starts at the segment with offset `recover_from` (none after a clean
-    shutdown), truncates at the first invalid batch and deletes all later segments. Damage elsewhere stays."""
+    """Read the log as Kafka will load it.
+
+    Recovery starts at the segment with offset `recover_from`, which is None after a clean shutdown. It truncates at the
+    first invalid batch and deletes all later segments. Damage elsewhere stays.
+    """
     segments = _loaded_segments(folder)
     start = segments[0][0] if segments else 0
     scan = _Scan(cleanup, start)
     corrupt: list[Tail] = []
-    torn = None
+    torn_tail = None
     for number, (base, file) in enumerate(segments):
-        following = segments[number + 1][0] if number + 1 < len(segments) else None
+        next_base = segments[number + 1][0] if number + 1 < len(segments) else None
         tail = scan.read(base, file, checksum)
-        if tail and recover_from is not None and (following is None or following > recover_from):
-            torn = tail
+        if tail and recover_from is not None and (next_base is None or next_base > recover_from):
+            torn_tail = tail
             break
         if tail:
             corrupt.append(tail)
@@ -212,8 +221,8 @@ def read_log(
         end=scan.end,
         epochs=tuple(scan.epochs),
         disorder=scan.disorder,
-        tail=torn,
-        is_cut=torn is not None and torn.file != segments[-1][1],
+        tail=torn_tail,
+        is_cut=torn_tail is not None and torn_tail.file != segments[-1][1],
         has_gaps=scan.has_gaps,
         holes=tuple(scan.holes),
         suspect=tuple(scan.suspect),
@@ -226,6 +235,8 @@ def read_log(
 
 @dataclass(slots=True)
 class _Scan:
+    """Collects the fields of a `Log`, one segment at a time."""
+
     cleanup: Cleanup
     end: int
     epochs: list[tuple[int, int]] = field(default_factory=list)
@@ -243,22 +254,22 @@ class _Scan:
     def read(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
         """Add a segment, and return whatever follows its last valid batch."""
         tails: list[Tail] = []
-        is_explained = self.after_damage or self.after_swap
-        if self.cleanup.compacted and not is_explained and base > max(self.end, self.cleanup.cleaned):
+        is_gap_explained = self.after_damage or self.after_swap
+        if self.cleanup.compacted and not is_gap_explained and base > max(self.end, self.cleanup.cleaned):
             self.suspect.append((self.end, base))
         self._skip_to(base)
         self.after_damage = False
-        last = self.epochs[-1][0] if self.epochs else -1
+        last_epoch = self.epochs[-1][0] if self.epochs else -1
         for batch in batches(file, tails, checksum):
-            if batch.epoch != last or batch.base_offset != self.end:
-                if self.disorder is None and (batch.epoch < last or batch.base_offset < self.end):
-                    self.disorder = Disorder(file, batch.base_offset, batch.epoch, last)
+            if batch.epoch != last_epoch or batch.base_offset != self.end:
+                if self.disorder is None and (batch.epoch < last_epoch or batch.base_offset < self.end):
+                    self.disorder = Disorder(file, batch.base_offset, batch.epoch, last_epoch)
                 if batch.base_offset > self.end:
                     self.thinned = batch.base_offset
                 self._skip_to(batch.base_offset)
-                if batch.epoch > last:
-                    last = batch.epoch
-                    self.epochs.append((last, batch.base_offset))
+                if batch.epoch > last_epoch:
+                    last_epoch = batch.epoch
+                    self.epochs.append((last_epoch, batch.base_offset))
                     self.before_epochs.append(self.last_batch_end)
             self.end = self.last_batch_end = batch.end_offset
             self.digest = hash((self.digest, batch))
@@ -277,10 +288,14 @@ class _Scan:
 def _loaded_segments(folder: Path) -> list[tuple[int, Path]]:
     """`.swap` files replace the segments that they cover, unless a `.cleaned` file shows that they are incomplete."""
     names = os.listdir(folder)  # noqa: PTH208  # most files are indexes, and need no Path
-    found = [(int(match[1]), match[0]) for match in map(_LOG_FILE.fullmatch, names) if match]
-    segments = {base: folder / name for base, name in found if name.endswith(".log")}
-    cleaned = [base for base, name in found if name.endswith(".cleaned")]
-    swaps = {base: folder / name for base, name in found if name.endswith(".swap") and all(base < c for c in cleaned)}
+    files = [(int(match[1]), match[0]) for match in map(_LOG_FILE.fullmatch, names) if match]
+    segments = {base: folder / name for base, name in files if name.endswith(".log")}
+    cleaned_bases = [base for base, name in files if name.endswith(".cleaned")]
+    swaps = {
+        base: folder / name
+        for base, name in files
+        if name.endswith(".swap") and all(base < cleaned_base for cleaned_base in cleaned_bases)
+    }
     if swaps:
         end = max((batch.end_offset for batch in batches(swaps[max(swaps)])), default=max(swaps))
         segments = {base: file for base, file in segments.items() if not min(swaps) <= base < end} | swaps
@@ -288,9 +303,9 @@ def _loaded_segments(folder: Path) -> list[tuple[int, Path]]:
 
 
 def log_batches(log: Log) -> Iterator[Batch]:
-    """The batches of a log again, one after the other, up to its end."""
-    every = chain.from_iterable(batches(file) for file in log.segments)
-    for batch in every:
+    """Read the batches of a log again, up to its end."""
+    all_batches = chain.from_iterable(batches(file) for file in log.segments)
+    for batch in all_batches:
         if batch.base_offset >= log.end:
             return
         yield batch
@@ -300,8 +315,9 @@ def log_batches(log: Log) -> Iterator[Batch]:
 
 
 def loaded_epochs(replica: Replica) -> Epochs:
-    """The epoch cache after recovery: entries beyond the log's end are dropped, newer epochs of the log added, and what
-    is below the log's start is moved up to it."""
+    """Return the epoch cache after recovery. Entries beyond the log's end are dropped, newer epochs of the log are
+    added, and entries below the log's start are moved up to it.
+    """
     recovered = () if replica.clean_stop else replica.log.epochs
     return _loaded_epochs(replica.epoch_cache, recovered, replica.start, replica.log.end)
 
@@ -309,10 +325,10 @@ def loaded_epochs(replica: Replica) -> Epochs:
 @lru_cache(maxsize=8)  # the replicas of a partition are usually alike
 def _loaded_epochs(cached: Epochs, recovered: Epochs, log_start: int, log_end: int) -> Epochs:
     entries: list[tuple[int, int]] = []
-    newest = max((epoch for epoch, _ in cached), default=-1)
-    for epoch, start in (*cached, *(entry for entry in recovered if entry[0] > newest)):
+    newest_epoch = max((epoch for epoch, _ in cached), default=-1)
+    for epoch, start in (*cached, *(entry for entry in recovered if entry[0] > newest_epoch)):
         while entries and (entries[-1][0] >= epoch or entries[-1][1] >= start):
             entries.pop()
         entries.append((epoch, start))
-    inside = [(epoch, max(start, log_start)) for epoch, start in entries if start < log_end]
-    return tuple(entry for entry, later in pairwise([*inside, (-1, -1)]) if later[1] != entry[1])
+    entries_in_log = [(epoch, max(start, log_start)) for epoch, start in entries if start < log_end]
+    return tuple(entry for entry, next_entry in pairwise([*entries_in_log, (-1, -1)]) if next_entry[1] != entry[1])

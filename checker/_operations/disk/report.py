@@ -1,4 +1,8 @@
-"""The console output of `disk`: the summary, then details of partitions."""
+"""The terminal report of `tidegauge disk`: a summary of the stopped cluster, and then the details of partitions.
+
+The details show a partition's logs, its metadata history, its judgements (findings), who is elected after each start of
+brokers, and what each leader loses. A weight is a severity, and `REMARK` is harmless. The HTML report reuses the texts.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +50,9 @@ def disk_lines(
     verbose: bool = False,
     everything: bool = False,
 ) -> Iterator[Line]:
-    """The summary. Details follow for a single partition, for those with findings if `verbose`, or for `everything`."""
+    """Yield the summary. Details follow for a single partition, for those with findings if `verbose`, and for all
+    partitions if `everything`. `if_leads` is a broker whose election is drawn too.
+    """
     yield from wrapped(counts_text(findings), width, Style.HEADING)
     yield BLANK
     for section in sections(findings, full=verbose):
@@ -82,26 +88,33 @@ def _summary_lines(section: Section, width: int) -> Iterator[Line]:
 
 
 def worth_telling(findings: Findings, everything: bool = False) -> tuple[Diagnosis, ...]:
-    """The partitions with findings, the worst first; all if there is only one."""
+    """Return the partitions to show in detail: those with findings, the worst first, or else the only partition."""
     everything = everything or len(findings.partitions) == 1
-    healthy = (each for each in findings.partitions if each.weight is Weight.REMARK)
-    notable = (each for each in healthy if everything or any(one.kind is not REMARK for one in each.judgements))
-    return (*(each for _, each in worst_first(findings)), *notable)
+    healthy = (diagnosis for diagnosis in findings.partitions if diagnosis.weight is Weight.REMARK)
+    notable = (
+        diagnosis
+        for diagnosis in healthy
+        if everything or any(judgement.kind is not REMARK for judgement in diagnosis.judgements)
+    )
+    return (*(diagnosis for _, diagnosis in worst_first(findings)), *notable)
 
 
 def quiet_text(findings: Findings, shown: Sequence[Diagnosis]) -> str:
-    """How many partitions are shown without details; empty if none."""
-    quiet = len(findings.partitions) - len(shown)
-    return f"Details of {count_text(quiet, 'partitions')} are left out; --topic shows them." if quiet else ""
+    """Say how many partitions are shown without details, if any."""
+    hidden_count = len(findings.partitions) - len(shown)
+    return (
+        f"Details of {count_text(hidden_count, 'partitions')} are left out; --topic shows them." if hidden_count else ""
+    )
 
 
 def last_remark(verified: bool) -> str:
-    """The limits of every verdict."""
-    unchecked = "" if verified else " Checksums were not verified (--verify)."
-    return f"After a crash, stored high watermarks can be 5 seconds old.{unchecked}"
+    """Return the closing sentence on the limits of every verdict."""
+    checksum_caveat = "" if verified else " Checksums were not verified (--verify)."
+    return f"After a crash, stored high watermarks can be 5 seconds old.{checksum_caveat}"
 
 
 def rules_of(diagnosis: Diagnosis) -> str:
+    """Return the sentence on the partition's election settings."""
     return rules_text(diagnosis.rules, [rules for rules, _ in diagnosis.alternatives]) if diagnosis.rules else ""
 
 
@@ -133,11 +146,11 @@ def _section(title: str, lines: Sequence[Line]) -> Iterator[Line]:
 
 
 def _judgement_lines(judgements: Sequence[Judgement], width: int, margin: str = _MARGIN) -> Iterator[Line]:
-    """Each with the files that it rests on."""
-    for each in judgements:
-        yield from wrapped(each.text, width, _STYLES[each.kind.weight], margin)
-        if each.files:
-            yield from wrapped(basis_text(each), width, Style.FAINT, margin + _MARGIN)
+    """Yield each finding with the files that it rests on."""
+    for judgement in judgements:
+        yield from wrapped(judgement.text, width, _STYLES[judgement.kind.weight], margin)
+        if judgement.files:
+            yield from wrapped(basis_text(judgement), width, Style.FAINT, margin + _MARGIN)
 
 
 def _sentences(texts: Iterator[str], width: int) -> Iterator[Line]:
@@ -146,44 +159,48 @@ def _sentences(texts: Iterator[str], width: int) -> Iterator[Line]:
 
 
 def _costs(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
-    for each in diagnosis.leading:
-        text = cost_text(diagnosis, each)
-        yield from wrapped(text, width, Style.BAD if each.loses else Style.PLAIN, _MARGIN)
+    for election in diagnosis.leading:
+        text = cost_text(diagnosis, election)
+        yield from wrapped(text, width, Style.BAD if election.loses else Style.PLAIN, _MARGIN)
 
 
 # The history
 
 
 def _history_lines(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
-    """What happened to brokers goes below its row if it does not fit."""
+    """Yield the history table. The last column goes below its row if it does not fit."""
     rows = history_rows(diagnosis)
-    for row, whole, short in zip(rows, grid(rows, _MARGIN), grid([row[:-1] for row in rows], _MARGIN), strict=True):
-        if len(text_of([whole]).rstrip()) <= width:
-            yield whole
+    for row, full_line, short_line in zip(
+        rows, grid(rows, _MARGIN), grid([row[:-1] for row in rows], _MARGIN), strict=True
+    ):
+        if len(text_of([full_line]).rstrip()) <= width:
+            yield full_line
         else:
-            yield short
+            yield short_line
             yield from wrapped(row[-1][0], width, row[-1][1], _MARGIN * 2)
 
 
 def history_rows(diagnosis: Diagnosis) -> list[list[tuple[str, Style]]]:
-    """A table of the partition's registrations, with what happened to brokers at the same time."""
+    """Return a table of the partition's registrations, with what happened to brokers at the same time."""
     if not diagnosis.history:
         return []
     return [[faint(name) for name in HISTORY], *([plain(text) for text in row] for row in history_texts(diagnosis))]
 
 
 def history_texts(diagnosis: Diagnosis) -> Iterator[tuple[str, ...]]:
-    """The rows of that table."""
+    """Yield the rows of the history table as plain text."""
     for change in diagnosis.history:
-        together = [each for each in diagnosis.broker_history if each.timestamp == change.timestamp]
-        why = ", ".join(f"{each.broker} {each.what}" for each in together)
-        when = ("–", "from a snapshot") if change.from_snapshot else (f"{change.offset:,}", time_text(change.timestamp))
-        yield (*when, *_registration(change.registration), why)
+        events = [event for event in diagnosis.broker_history if event.timestamp == change.timestamp]
+        events_text = ", ".join(f"{event.broker} {event.what}" for event in events)
+        time_columns = (
+            ("–", "from a snapshot") if change.from_snapshot else (f"{change.offset:,}", time_text(change.timestamp))
+        )
+        yield (*time_columns, *_registration(change.registration), events_text)
 
 
 def _registration(now: Registration) -> tuple[str, ...]:
     leader = "none" if now.leader == NO_LEADER else str(now.leader)
-    return leader, str(now.leader_epoch), *(_members(some) for some in (now.isr, now.elr, now.last_known))
+    return leader, str(now.leader_epoch), *(_members(brokers) for brokers in (now.isr, now.elr, now.last_known))
 
 
 def _members(brokers: tuple[int, ...]) -> str:
@@ -191,7 +208,7 @@ def _members(brokers: tuple[int, ...]) -> str:
 
 
 def time_text(milliseconds: int) -> str:
-    """`2026-12-09 17:19:35`, in UTC."""
+    """Format a timestamp in UTC, as in `2026-12-09 17:19:35`."""
     if not 0 <= milliseconds <= _LATEST_YEAR:
         return "–"
     return datetime.fromtimestamp(milliseconds // 1000, UTC).strftime("%Y-%m-%d %H:%M:%S")

@@ -1,4 +1,9 @@
-"""The plan of `disk` as shell commands. They delete no record, and running one twice overwrites no backup."""
+"""Turns the restart plan of `tidegauge disk` into instructions with shell commands, which the reports print.
+
+The operator backs up folders, copies good replicas over bad replicas, starts the controllers and then the brokers in
+order, and rebuilds what replication will not repair. The commands delete no record, and running a command twice
+overwrites no backup. `findings.repair` is the plan with copies, if that saves more than `findings.plan`.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +20,7 @@ from tidegauge.checker._operations.disk.directories import STAGING
 from tidegauge.checker._operations.disk.findings import Copy, Findings, Plan, Step
 from tidegauge.checker._operations.disk.judgements import brokers_text
 
-#: Instructions that are not `full` name so many partitions or brokers, and so many folders.
+#: Abridged instructions name at most this many partitions or brokers, and this many folders.
 _NAMES = 4
 _FOLDERS = 20
 _COLUMNS: Final = 73  # with the margin and a continuation mark, 80
@@ -34,18 +39,18 @@ class Instruction(NamedTuple):
 
     @property
     def lines(self) -> tuple[str, ...]:
-        return tuple(each for command in self.commands for each in _wrapped(command))
+        return tuple(line for command in self.commands for line in _wrapped(command))
 
 
 def _wrapped(command: Command) -> Iterator[str]:
-    current = command[0]
+    line = command[0]
     for piece in command[1:]:
-        is_chained = current.endswith("&&")
-        if is_chained or len(current) + 1 + len(piece) > _COLUMNS:
-            yield current if is_chained or current.endswith("|") else f"{current} \\"
-            current = " "
-        current += f" {piece}"
-    yield current
+        is_chained = line.endswith("&&")
+        if is_chained or len(line) + 1 + len(piece) > _COLUMNS:
+            yield line if is_chained or line.endswith("|") else f"{line} \\"
+            line = " "
+        line += f" {piece}"
+    yield line
 
 
 def _quoted(word: str) -> str:
@@ -66,14 +71,16 @@ class Commands:
         self._findings = findings
         self._full = full
         self._plan = findings.repair or findings.plan
-        self._nodes = {each.path: each.identity.node for each in findings.directories}
-        self._unpacked = {each: Path(f"unpacked-{at}") for at, each in enumerate(findings.archives, start=1)}
-        self._keep_in = next((each for each in ("", "~/") if not self._is_in_log_directory(each)), "/var/tmp/")
+        self._nodes = {directory.path: directory.identity.node for directory in findings.directories}
+        self._unpacked = {
+            archive: Path(f"unpacked-{number}") for number, archive in enumerate(findings.archives, start=1)
+        }
+        self._keep_in = next((folder for folder in ("", "~/") if not self._is_in_log_directory(folder)), "/var/tmp/")
 
     def _is_in_log_directory(self, folder: str) -> bool:
-        """Kafka does not start with a foreign folder in one."""
-        real = Path(os.path.realpath(os.path.expanduser(folder)))  # noqa: PTH111  # never raises
-        return any(real.is_relative_to(os.path.realpath(each)) for each in self._nodes)
+        """Whether the folder is unfit for backups: Kafka does not start with a foreign folder in a log directory."""
+        real_path = Path(os.path.realpath(os.path.expanduser(folder)))  # noqa: PTH111  # never raises
+        return any(real_path.is_relative_to(os.path.realpath(directory)) for directory in self._nodes)
 
     def _path(self, path: Path) -> str:
         for archive, folder in self._unpacked.items():
@@ -100,12 +107,15 @@ class Commands:
                 ],
             )
         text = ""
-        groups = [(at, list(some)) for at, some in groupby(folders, lambda each: each.parent)]
+        groups = [(directory, list(members)) for directory, members in groupby(folders, lambda folder: folder.parent)]
         if not self._full and len(folders) > _FOLDERS:
             text = f"These log directories, or the {len(folders):,} folders in them that --verbose lists:"
             groups = [(directory, [directory]) for directory, _ in groups]
-        new = self._new_folder
-        commands = [("cp -RLp", *map(self._path, some), new("backup", self._nodes[at])) for at, some in groups]
+        new_folder = self._new_folder
+        commands = [
+            ("cp -RLp", *map(self._path, members), new_folder("backup", self._nodes[directory]))
+            for directory, members in groups
+        ]
         yield Instruction(text if folders else "No folder is left to back up.", commands)
 
     def steps(self) -> Iterator[Instruction]:
@@ -125,31 +135,34 @@ class Commands:
         if plan.not_given:
             text = f"Before starting {brokers_text(plan.not_given)}, run disk again with their log directories too."
             yield Instruction(text, [(*self._again(), "DIR...")])
-        for broker, rows in groupby(plan.rebuild, lambda each: each[0]):
+        for broker, rows in groupby(plan.rebuild, lambda row: row[0]):
             yield from self._rebuild(broker, [folder for _, folder in rows])
         yield Instruction("Keep the backups at least until this lists no partition.", [_UNDER_REPLICATED])
 
     def _copies(self, copies: Sequence[Copy]) -> Instruction:
-        shown = copies if self._full else copies[:_FOLDERS]
+        shown_copies = copies if self._full else copies[:_FOLDERS]
         text = f"With every broker stopped, copy {count_text(len(copies), 'partition folders')}. Do so as root or as"
         text += " Kafka's user. The old folders are moved aside, and Kafka rebuilds the indexes."
         text += " If a command fails or is interrupted, run disk again."
-        text += f" These are the first {len(shown)}; see --verbose." if len(shown) < len(copies) else ""
-        return Instruction(text, list(map(self._copy, shown)))
+        text += f" These are the first {len(shown_copies)}; see --verbose." if len(shown_copies) < len(copies) else ""
+        return Instruction(text, list(map(self._copy, shown_copies)))
 
     def _copy(self, copy: Copy) -> Command:
-        """Without its indexes Kafka recovers a segment, whatever the target's shutdown marker and recovery point say
-        (LogLoader.loadSegmentFiles, 4.3.1). A partial copy could pass for a replica, so it gets its name last."""
-        staging = copy.target.with_name(STAGING)
-        source, target, new = map(self._path, (copy.source, copy.target, staging))
-        check = (f"test ! -e {target} &&",) if copy.is_new else ()
-        cut: Command = ()
+        """Return the command that replaces a replica. A partial copy could pass for a replica, so it is renamed last.
+
+        Deleting the indexes makes Kafka recover the segments, whatever the target's shutdown marker and recovery point
+        say (LogLoader.loadSegmentFiles, 4.3.1).
+        """
+        temp_folder = copy.target.with_name(STAGING)
+        source, target, temp = map(self._path, (copy.source, copy.target, temp_folder))
+        require_absent = (f"test ! -e {target} &&",) if copy.is_new else ()
+        trim_torn_tail: Command = ()
         if copy.torn:
             segment, valid_size = copy.torn
-            cut = (f"truncate -s {valid_size}", f"{self._path(staging / segment)} &&")
-        prepare = (f"mkdir {new} &&", f"cp -RLpT {source}", f"{new} &&", *cut, f"rm -f {new}/*index &&")
-        aside = () if copy.is_new else (f"mv {target}", f"{self._new_folder('replaced', copy.to_broker)} &&")
-        return (*check, *prepare, *aside, f"mv -T {new}", target)
+            trim_torn_tail = (f"truncate -s {valid_size}", f"{self._path(temp_folder / segment)} &&")
+        prepare = (f"mkdir {temp} &&", f"cp -RLpT {source}", f"{temp} &&", *trim_torn_tail, f"rm -f {temp}/*index &&")
+        move_aside = () if copy.is_new else (f"mv {target}", f"{self._new_folder('replaced', copy.to_broker)} &&")
+        return (*require_absent, *prepare, *move_aside, f"mv -T {temp}", target)
 
     def _controllers(self, plan: Plan) -> Instruction:
         text = "Start only the controllers, unless they are running. From here on, use your own properties files,"
@@ -163,28 +176,33 @@ class Commands:
         return Instruction(text, [*commands, *(_start(f"controller-{node}") for node in plan.combined)])
 
     def _brokers(self, plan: Plan) -> Iterator[Instruction]:
-        waiting: list[int] = []
+        brokers: list[int] = []
         for step in plan.steps:
-            waiting.append(step.broker)
+            brokers.append(step.broker)
             if step.elect or step is plan.steps[-1]:
-                shown = waiting if self._full or len(waiting) <= _NAMES else waiting[:1]
-                text = f"Start broker {', then '.join(map(str, waiting))}."
-                text += f" Wait until {'it' if len(waiting) == 1 else 'each'} is unfenced."
-                text += " For the first:" if len(shown) < len(waiting) else ""
-                yield Instruction(text, [each for at in shown for each in _started(at, stop=at in plan.combined)])
-                waiting = []
+                shown_brokers = brokers if self._full or len(brokers) <= _NAMES else brokers[:1]
+                text = f"Start broker {', then '.join(map(str, brokers))}."
+                text += f" Wait until {'it' if len(brokers) == 1 else 'each'} is unfenced."
+                text += " For the first:" if len(shown_brokers) < len(brokers) else ""
+                yield Instruction(
+                    text,
+                    [command for broker in shown_brokers for command in _started(broker, stop=broker in plan.combined)],
+                )
+                brokers = []
             if step.elect:
                 yield self._election(step)
 
     def _election(self, step: Step) -> Instruction:
         text = f"Request an unclean election for {count_text(len(step.elect), 'partitions')}."
-        parts = [(topic, int(number)) for topic, _, number in (name.rpartition("-") for name in step.elect)]
-        if len(parts) <= _NAMES:
-            return Instruction(text, [(*_ELECT, f"--topic {_quoted(each)}", f"--partition {at}") for each, at in parts])
+        partitions = [(topic, int(number)) for topic, _, number in (name.rpartition("-") for name in step.elect)]
+        if len(partitions) <= _NAMES:
+            return Instruction(
+                text, [(*_ELECT, f"--topic {_quoted(topic)}", f"--partition {number}") for topic, number in partitions]
+            )
         elect = (*_ELECT, f"--path-to-json-file {election_file(step)}")
         if not self._full:
             return Instruction(f"{text} Get the file beforehand, from --report or --verbose.", [elect])
-        rows = [json.dumps({"topic": topic, "partition": number}) for topic, number in parts]
+        rows = [json.dumps({"topic": topic, "partition": number}) for topic, number in partitions]
         words = ['{"partitions": [', *(f"{row}," for row in rows[:-1]), rows[-1], "]}"]
         return Instruction(text, [("printf %s", *map(_quoted, words), f"> {election_file(step)}"), elect])
 
@@ -198,9 +216,9 @@ class Commands:
         )
         yield Instruction(
             f"Stop broker {broker}. Go on only if other brokers then lead those partitions; otherwise restart it.",
-            [*_stop(broker, "broker"), *((*_DESCRIBE, f"--topic {_quoted(each)}") for each in topics)],
+            [*_stop(broker, "broker"), *((*_DESCRIBE, f"--topic {_quoted(topic)}") for topic in topics)],
         )
-        moves = ((f"mv {self._path(each)}", self._new_folder("replaced", broker)) for each in folders)
+        moves = ((f"mv {self._path(folder)}", self._new_folder("replaced", broker)) for folder in folders)
         yield Instruction(f"Move the folders away, and start broker {broker}.", [*moves, *_started(broker, stop=False)])
 
 
@@ -209,13 +227,15 @@ def _start(name: str) -> Command:
 
 
 def _stop(node: int, role: str) -> Iterator[Command]:
-    """Kafka's script only sends a signal."""
+    """Stop the node and wait for its exit, since Kafka's script only sends a signal."""
     yield (f"kafka-server-stop.sh --node-id={node}",)
     yield (f"while pgrep -f 'kafka[.]Kafka .*{role}-{node}.properties';", "do sleep 1; done")
 
 
 def _started(broker: int, *, stop: bool) -> Iterator[Command]:
-    """The metadata that clients get lists only unfenced brokers."""
+    """Start the broker and wait until clients see it, which means that it is unfenced. With `stop`, first stop the
+    node, which has run as a controller only.
+    """
     if stop:
         yield from _stop(broker, "controller")
     yield _start(f"broker-{broker}")

@@ -1,4 +1,8 @@
-"""What `disk` found as a document for programs."""
+"""Builds the JSON document of `tidegauge disk --json`, whose keys `docs/result.schema.json` fixes.
+
+It has the judgements (findings) on a stopped cluster, a diagnosis of each partition, and the plan for the restart.
+`repair` is a second plan that first copies folders. Ranges of offsets are half-open.
+"""
 
 from __future__ import annotations
 
@@ -19,19 +23,19 @@ SCHEMA: Final = "tidegauge/disk/1"
 
 
 def disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
-    """Everything as data; its form is fixed by `docs/result.schema.json`."""
+    """Return the whole document in memory."""
     document = streamed_disk_document(findings, verified)
     return {**document, "partitions": list(document["partitions"])}
 
 
 def streamed_disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
-    """The document for `json_pieces`. Built whole, that of a large cluster would take gigabytes."""
+    """Return the document with a generator for its partitions, since those of a large cluster would take gigabytes."""
     return {
         "schema": SCHEMA,
         "exit_code": int(findings.exit_code),
         "checksums_compared": verified,
-        "judgements": [_judgement(each) for each in findings.judgements],
-        "partitions": (_diagnosis(each, findings.plan) for each in findings.partitions),
+        "judgements": [_judgement(judgement) for judgement in findings.judgements],
+        "partitions": (_diagnosis(diagnosis, findings.plan) for diagnosis in findings.partitions),
         "plan": _plan(findings.plan),
         "left_out": findings.left_out,
         "repair": _plan(findings.repair) if findings.repair else None,
@@ -42,14 +46,14 @@ def streamed_disk_document(findings: Findings, verified: bool) -> dict[str, Any]
 def _instructions(findings: Findings) -> list[dict[str, Any]]:
     commands = Commands(findings, full=True)
     plan = findings.plan
-    every: list[Instruction] = []
+    instructions: list[Instruction] = []
     if plan.backups or plan.steps:
-        every += commands.backups()
+        instructions += commands.backups()
     if plan.steps:
-        every += commands.steps()
+        instructions += commands.steps()
     return [
-        {"text": each.text or "Back up these folders.", "commands": list(map(" ".join, each.commands))}
-        for each in every
+        {"text": instruction.text or "Back up these folders.", "commands": list(map(" ".join, instruction.commands))}
+        for instruction in instructions
     ]
 
 
@@ -58,6 +62,7 @@ def _plan(plan: Plan) -> dict[str, Any]:
         "backups": [str(folder) for folder in plan.backups],
         "steps": [{"broker": step.broker, "elect": list(step.elect)} for step in plan.steps],
         "losses": list(map(_loss, plan.losses)),
+        # records that may have been acknowledged
         "unconfirmed": list(map(_loss, plan.unconfirmed)),
         "rebuild": [{"broker": broker, "folder": str(folder)} for broker, folder in plan.rebuild],
         "undecided": list(plan.undecided),
@@ -66,13 +71,13 @@ def _plan(plan: Plan) -> dict[str, Any]:
         "unfenced_brokers": list(plan.unfenced),
         "copies": [
             {
-                "partition": each.partition,
-                "from_broker": each.from_broker,
-                "source": str(each.source),
-                "to_broker": each.to_broker,
-                "target": str(each.target),
+                "partition": copy.partition,
+                "from_broker": copy.from_broker,
+                "source": str(copy.source),
+                "to_broker": copy.to_broker,
+                "target": str(copy.target),
             }
-            for each in plan.copies
+            for copy in plan.copies
         ],
     }
 
@@ -91,10 +96,11 @@ def _diagnosis(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
     brokers = diagnosis.partition.replicas if diagnosis.partition else ()
     return {
         "partition": diagnosis.name,
+        # the severity
         "weight": diagnosis.weight.value,
         "committed": diagnosis.committed,
         "replicas": [_replica(diagnosis, broker) for broker in brokers],
-        "judgements": [_judgement(each) for each in diagnosis.judgements],
+        "judgements": [_judgement(judgement) for judgement in diagnosis.judgements],
         "history": [
             {
                 "offset": change.offset,
@@ -106,27 +112,32 @@ def _diagnosis(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
         ],
         "if_leads": [
             {
-                "leader": each.leader,
-                "keeps": each.keeps,
-                "loses": each.loses,
-                "others_keep": _by_name(each.cuts),
-                "lost": list(map(list, each.lost)),
+                "leader": election.leader,
+                # the leader has all committed records below this offset
+                "keeps": election.keeps,
+                "loses": election.loses,
+                # where the followers truncate
+                "others_keep": _by_name(election.cuts),
+                "lost": list(map(list, election.lost)),
             }
-            for each in diagnosis.leading
+            for election in diagnosis.leading
         ],
         "starts": _starts(diagnosis.starts),
         "advice": list(advice(diagnosis, plan)),
         "rules": asdict(diagnosis.rules) if diagnosis.rules else None,
-        "alternatives": [{"rules": asdict(rules), "starts": _starts(each)} for rules, each in diagnosis.alternatives],
+        "alternatives": [
+            {"rules": asdict(rules), "starts": _starts(starts)} for rules, starts in diagnosis.alternatives
+        ],
     }
 
 
 def _starts(starts: Sequence[Start]) -> list[dict[str, Any]]:
+    """List who may be elected after each set of brokers has been started."""
     return [
         {
             "brokers": list(start.brokers),
             "last": start.last,
-            "elected": [{"leader": each.leader, "how": each.how.value} for each in start.elected],
+            "elected": [{"leader": winner.leader, "how": winner.how.value} for winner in start.elected],
         }
         for start in starts
     ]
@@ -162,16 +173,16 @@ def _registration_document(now: Registration) -> dict[str, Any]:
     }
 
 
-def _judgement(found: Judgement) -> dict[str, Any]:
+def _judgement(judgement: Judgement) -> dict[str, Any]:
     return {
-        "kind": found.kind.name,
-        "weight": found.kind.weight.value,
-        "certainty": found.kind.certainty.value,
-        "text": found.text,
-        "brokers": list(found.brokers),
-        "offsets": list(found.offsets) if found.offsets else None,
-        "epochs": list(found.epochs),
-        "files": [str(Path(file)) for file in found.files],
+        "kind": judgement.kind.name,
+        "weight": judgement.kind.weight.value,
+        "certainty": judgement.kind.certainty.value,
+        "text": judgement.text,
+        "brokers": list(judgement.brokers),
+        "offsets": list(judgement.offsets) if judgement.offsets else None,
+        "epochs": list(judgement.epochs),
+        "files": [str(Path(file)) for file in judgement.files],
     }
 
 

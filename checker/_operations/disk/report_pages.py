@@ -1,6 +1,7 @@
-"""The report of `disk` as a folder: one page, and beside it the picture of each partition on that page.
+"""Builds the folder of `tidegauge disk --report`: an HTML page, pictures of partitions, and files for elections.
 
-Like the other pages it has no scripts and fetches nothing, and it is the same for the same directories.
+The page has a summary of the stopped cluster, and then details of each partition with judgements (findings). A weight
+is a severity, which styles the entry. The page has no scripts, fetches nothing, and is the same for the same input.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ from tidegauge.checker._operations.disk.report_commands import election_file
 from tidegauge.checker._operations.disk.report_summary import counts_text, sections
 from tidegauge.checker._operations.disk.wording import basis_text, cost_text, headline, start_text
 
-#: By this a folder is known to be a report, which a newer one may replace.
+#: This tag marks a folder as a report, which a newer report may replace.
 SIGN: Final = '<meta name="generator" content="tidegauge disk">'
 MAX_DETAILED: Final = 200
 #: A name from a damaged metadata log must not become a path.
@@ -36,18 +37,18 @@ _FILE_NAME: Final = re.compile(r"[A-Za-z0-9._-]{1,250}")
 
 
 def disk_pages(findings: Findings, verified: bool, everything: bool = False) -> dict[str, str]:
-    """The files of the folder, by name."""
-    shown = worth_telling(findings, everything)[:MAX_DETAILED]
-    pictures = {each.name: _picture(each) for each in shown if each.partition}
+    """Return the contents of the files by name. With `everything`, healthy partitions get details too."""
+    shown_partitions = worth_telling(findings, everything)[:MAX_DETAILED]
+    pictures = {diagnosis.name: _picture(diagnosis) for diagnosis in shown_partitions if diagnosis.partition}
     page = filled(
         "_operations/disk/report_pages.html",
         sign=SIGN,
         summary=counts_text(findings),
         sections=list(sections(findings, full=True)),
-        anchors={each.name: number for number, each in enumerate(shown)},
-        partitions=[_partition(each, pictures.get(each.name, "")) for each in shown],
+        anchors={diagnosis.name: number for number, diagnosis in enumerate(shown_partitions)},
+        partitions=[_partition(diagnosis, pictures.get(diagnosis.name, "")) for diagnosis in shown_partitions],
         columns=HISTORY,
-        remark=f"{quiet_text(findings, shown)} {last_remark(verified)}",
+        remark=f"{quiet_text(findings, shown_partitions)} {last_remark(verified)}",
     )
     return {
         "index.html": page,
@@ -59,7 +60,7 @@ def disk_pages(findings: Findings, verified: bool, everything: bool = False) -> 
 
 
 def _election_json(step: Step) -> str:
-    """The input of `kafka-leader-election.sh --path-to-json-file`."""
+    """Return the input of `kafka-leader-election.sh --path-to-json-file`."""
     partitions = [{"topic": topic, "partition": number} for topic, number in filter(None, map(parsed, step.elect))]
     return json.dumps({"partitions": partitions}, indent=2) + "\n"
 
@@ -75,14 +76,15 @@ def _partition(diagnosis: Diagnosis, picture: str) -> dict[str, Any]:
         "headline": headline(diagnosis),
         "weight": diagnosis.weight.value,
         "picture": picture,
-        "judgements": [_judgement(each) for each in diagnosis.judgements],
+        "judgements": [_judgement(judgement) for judgement in diagnosis.judgements],
         "leaders": list(_leaders(diagnosis)),
-        "costs": [_item(cost_text(diagnosis, each), each.loses) for each in diagnosis.leading],
+        "costs": [_item(cost_text(diagnosis, election), election.loses) for election in diagnosis.leading],
         "history": list(history_texts(diagnosis)),
     }
 
 
 def _leaders(diagnosis: Diagnosis) -> Iterator[dict[str, str]]:
+    """Yield who is elected after each start of brokers, and then the election settings."""
     for start in diagnosis.starts:
         yield _item(start_text(diagnosis, start), start in diagnosis.losing_starts)
     if diagnosis.rules:
@@ -93,5 +95,10 @@ def _item(text: str, is_worry: bool = False) -> dict[str, str]:
     return {"text": text, "weight": (Weight.WORRY if is_worry else Weight.REMARK).value, "basis": ""}
 
 
-def _judgement(found: Judgement) -> dict[str, str]:
-    return {"text": found.text, "weight": found.kind.weight.value, "basis": basis_text(found) if found.files else ""}
+def _judgement(judgement: Judgement) -> dict[str, str]:
+    """Return the entry for a finding. Its `basis` names the files that show it."""
+    return {
+        "text": judgement.text,
+        "weight": judgement.kind.weight.value,
+        "basis": basis_text(judgement) if judgement.files else "",
+    }

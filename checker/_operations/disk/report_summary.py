@@ -1,4 +1,9 @@
-"""The summary that `disk` starts with, on the console and on the page: counts, risks, backups and the start plan."""
+"""Builds the summary with which both reports of `tidegauge disk` open: counts, risks, backups and the start plan.
+
+Each partition that is at risk (the weight `WORRY`) or inconclusive is listed once, under its main cause. The cause
+comes from the partition's `Diagnosis`: `judgements` are the findings, `leading` has the result of electing each broker,
+`whole` names the brokers with all committed records, and `spans` are ranges of records with the brokers that hold them.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from tidegauge.checker._operations.disk.report_commands import Commands, Instruc
 from tidegauge.checker._operations.disk.report_commands import election_file as election_file  # a released name
 from tidegauge.checker._operations.disk.wording import lacks_text, loss_text
 
-#: A summary that is not `full` has so many rows in a list, and partitions in a row.
+#: An abridged summary has at most this many rows in a list, and this many partitions in a row.
 _ROWS = 8
 _NAMES = 4
 
@@ -49,7 +54,7 @@ class Cause(NamedTuple):
 
 
 def counts_text(findings: Findings) -> str:
-    counts = Counter(each.weight for each in findings.partitions)
+    counts = Counter(diagnosis.weight for diagnosis in findings.partitions)
     is_complete = heaviest(findings.judgements) is Weight.REMARK
     labels = "at risk", "inconclusive", "healthy" if is_complete else "without findings"
     parts = ", ".join(f"{counts[weight]:,} {label}" for weight, label in zip(Weight, labels, strict=True))
@@ -57,44 +62,52 @@ def counts_text(findings: Findings) -> str:
 
 
 def cause_of(found: Diagnosis) -> Cause:
-    """For a partition that is at risk or inconclusive."""
-    worst = min(found.judgements, key=lambda each: kinds.KINDS.index(each.kind), default=None)
-    losing = [each for each in found.leaders(found.starts) if each.loses]
-    damage = "".join(f" {each.text}" for each in found.judgements if each.kind in kinds.LASTING)
+    """Return the main cause for a partition that is at risk or inconclusive.
+
+    Ranks 0 to 5 are ways to lose records. Other findings rank from 6 on, in the order of `KINDS`.
+    """
+    worst = min(found.judgements, key=lambda judgement: kinds.KINDS.index(judgement.kind), default=None)
+    losing_elections = [election for election in found.leaders(found.starts) if election.loses]
+    damage = "".join(f" {judgement.text}" for judgement in found.judgements if judgement.kind in kinds.LASTING)
+    # a move between disks is unfinished, and this has the diagnosis after finishing it
     if found._finished:
-        return _cause_with_move(found, found._finished[1], {each.leader for each in losing}, damage)
-    if gone := ranges_of(span for span in found.spans if span.is_committed and not span.holders):
-        extra = f" {worst.text}" if worst and worst.kind in (kinds.NO_FOLDER, kinds.NOWHERE) else ""
-        return Cause(0, "Committed records are in no given log", f"{sentence(ranges_text(gone))}{extra}{damage}")
+        return _cause_with_move(found, found._finished[1], {election.leader for election in losing_elections}, damage)
+    if lost_ranges := ranges_of(span for span in found.spans if span.is_committed and not span.holders):
+        explanation = f" {worst.text}" if worst and worst.kind in (kinds.NO_FOLDER, kinds.NOWHERE) else ""
+        return Cause(
+            0, "Committed records are in no given log", f"{sentence(ranges_text(lost_ranges))}{explanation}{damage}"
+        )
     if found.leading and not found.whole:
         return Cause(2, "No replica has all committed records", f"{sentence(_only_on(found))}{damage}")
-    if worst and (not losing or worst.kind is kinds.HOLE):
+    if worst and (not losing_elections or worst.kind is kinds.HOLE):
         rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
         return Cause(rank, worst.kind.title, worst.text)
-    brokers = {election.leader for election in losing}
-    text = sentence(lacks_text(losing))
-    for each in found.judgements:
-        if each.kind is kinds.LEFTOVER_ELR and brokers.intersection(each.brokers):
-            return Cause(6 + kinds.KINDS.index(each.kind), each.kind.title, f"{text} {each.text}")
-    if any(each.kind is kinds.EMPTY and each.brokers[0] in brokers for each in found.judgements):
+    brokers = {election.leader for election in losing_elections}
+    text = sentence(lacks_text(losing_elections))
+    for judgement in found.judgements:
+        if judgement.kind is kinds.LEFTOVER_ELR and brokers.intersection(judgement.brokers):
+            return Cause(6 + kinds.KINDS.index(judgement.kind), judgement.kind.title, f"{text} {judgement.text}")
+    if any(judgement.kind is kinds.EMPTY and judgement.brokers[0] in brokers for judgement in found.judgements):
         return Cause(3, "An empty replica can be elected", text)
-    if all(each.how is How.UNCLEAN for start in found.starts for each in start.elected if each.leader in brokers):
+    if all(winner.how is How.UNCLEAN for start in found.starts for winner in start.elected if winner.leader in brokers):
         return Cause(5, "An unclean election can pick a lagging replica", text)
     return Cause(4, "A replica that lacks committed records can be elected", text)
 
 
-def _cause_with_move(found: Diagnosis, finished: Diagnosis, losing: set[int], damage: str) -> Cause:
+def _cause_with_move(diagnosis: Diagnosis, after_move: Diagnosis, losing_brokers: set[int], damage: str) -> Cause:
     """A loss that finishing the move would not prevent comes first."""
-    moves = (each for each in found.judgements if each.kind is kinds.FUTURE_LOG)
-    text = " ".join(each.text + (" It can then be elected." if each.brokers[0] in losing else "") for each in moves)
-    if finished.whole:
+    moves = (judgement for judgement in diagnosis.judgements if judgement.kind is kinds.FUTURE_LOG)
+    text = " ".join(
+        move.text + (" It can then be elected." if move.brokers[0] in losing_brokers else "") for move in moves
+    )
+    if after_move.whole:
         return Cause(6 + kinds.KINDS.index(kinds.FUTURE_LOG), kinds.FUTURE_LOG.title, f"{text}{damage}")
-    worse = cause_of(finished)
-    return worse._replace(text=f"{worse.text} {text}")
+    worse_cause = cause_of(after_move)
+    return worse_cause._replace(text=f"{worse_cause.text} {text}")
 
 
-def _only_on(found: Diagnosis) -> str:
-    spans = [span for span in found.spans if span.is_committed and len(span.holders) < len(found.leading)]
+def _only_on(diagnosis: Diagnosis) -> str:
+    spans = [span for span in diagnosis.spans if span.is_committed and len(span.holders) < len(diagnosis.leading)]
     return "; ".join(
         f"{ranges_text(ranges_of(span for span in spans if span.holders == holders))} only on"
         f" {brokers_text(tuple(sorted(holders)))}"
@@ -103,28 +116,33 @@ def _only_on(found: Diagnosis) -> str:
 
 
 def worst_first(findings: Findings) -> list[tuple[Cause, Diagnosis]]:
-    """The partitions that are at risk or inconclusive, by cause and then by the number of offsets at stake."""
+    """Sort the partitions that are at risk or inconclusive by cause, and then by the number of offsets at stake."""
 
     def order(entry: tuple[Cause, Diagnosis]) -> tuple[bool, int, int]:
-        cause, found = entry
+        cause, diagnosis = entry
         return (
-            found.weight is Weight.INCONCLUSIVE,
+            diagnosis.weight is Weight.INCONCLUSIVE,
             cause.rank,
-            -max((size(each.lost) for each in found.leading), default=0),
+            -max((size(election.lost) for election in diagnosis.leading), default=0),
         )
 
     return sorted(
-        ((cause_of(each), each) for each in findings.partitions if each.weight is not Weight.REMARK), key=order
+        (
+            (cause_of(diagnosis), diagnosis)
+            for diagnosis in findings.partitions
+            if diagnosis.weight is not Weight.REMARK
+        ),
+        key=order,
     )
 
 
 def sections(findings: Findings, full: bool) -> Iterator[Section]:
-    """Everything after the counts. Unless `full`, long lists are abridged, and say so."""
-    reasons = [("", each.text) for each in findings.judgements if each.kind.weight is not Weight.REMARK]
+    """Yield all sections after the counts. Unless `full`, long lists are abridged, and say so."""
+    reasons = [("", judgement.text) for judgement in findings.judgements if judgement.kind.weight is not Weight.REMARK]
     if reasons:
         yield Section("Incomplete input", _rows(reasons, full), Weight.INCONCLUSIVE)
-    for (weight, title), group in groupby(worst_first(findings), lambda each: (each[1].weight, each[0].title)):
-        rows = [(found.name, cause.text) for cause, found in group]
+    for (weight, title), group in groupby(worst_first(findings), lambda entry: (entry[1].weight, entry[0].title)):
+        rows = [(diagnosis.name, cause.text) for cause, diagnosis in group]
         label = "At risk" if weight is Weight.WORRY else "Inconclusive"
         heading = f"{label} ({len(rows):,}): {title[0].lower()}{title[1:]}"
         yield Section(heading, _rows(rows, full), weight)
@@ -132,29 +150,31 @@ def sections(findings: Findings, full: bool) -> Iterator[Section]:
     if findings.plan.backups or findings.plan.steps:
         yield Section("Back up before starting anything", _items(commands.backups()))
     yield from _plan(findings, commands, full)
-    remarks = [(found.name, each) for found in findings.partitions for each in found.judgements]
-    remarks += [("", each) for each in findings.judgements]
+    remarks = [(diagnosis.name, judgement) for diagnosis in findings.partitions for judgement in diagnosis.judgements]
+    remarks += [("", judgement) for judgement in findings.judgements]
     remarks.sort(key=lambda entry: entry[1].kind is not kinds.PAST_ELECTION)
-    if notes := dict.fromkeys((name, each.text) for name, each in remarks if each.kind.weight is Weight.REMARK):
+    if notes := dict.fromkeys(
+        (name, judgement.text) for name, judgement in remarks if judgement.kind.weight is Weight.REMARK
+    ):
         yield Section("Notes", _rows(list(notes), full, most=6))
 
 
 def _rows(rows: Sequence[tuple[str, str]], full: bool, most: int = _ROWS) -> list[Item]:
     """Partitions with the same text share a row."""
-    grouped: dict[str, list[str]] = {}
+    names_by_text: dict[str, list[str]] = {}
     for name, text in rows:
-        grouped.setdefault(text, [])
+        names_by_text.setdefault(text, [])
         if name:
-            grouped[text].append(name)
+            names_by_text[text].append(name)
     if full:
-        return [Item(text, tuple(names)) for text, names in grouped.items()]
-    items = [Item(text, tuple(names[:_NAMES]), more=len(names[_NAMES:])) for text, names in grouped.items()]
-    left = sum(len(item.partitions) + item.more or 1 for item in items[most:])
-    return [*items[:most], Item(f"And {left:,} more; see --verbose.")] if left else items
+        return [Item(text, tuple(names)) for text, names in names_by_text.items()]
+    items = [Item(text, tuple(names[:_NAMES]), more=len(names[_NAMES:])) for text, names in names_by_text.items()]
+    hidden_count = sum(len(item.partitions) + item.more or 1 for item in items[most:])
+    return [*items[:most], Item(f"And {hidden_count:,} more; see --verbose.")] if hidden_count else items
 
 
 def _items(instructions: Iterable[Instruction]) -> list[Item]:
-    return [Item(each.text, literal=each.lines) for each in instructions]
+    return [Item(instruction.text, literal=instruction.lines) for instruction in instructions]
 
 
 def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Section]:
@@ -174,7 +194,11 @@ def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Sectio
     undecided = set(plan.undecided)
     items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
     items += _rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.unconfirmed], full)
-    reasons = ((each.name, _open_text(each, plan)) for each in findings.partitions if each.name in undecided)
+    reasons = (
+        (diagnosis.name, _open_text(diagnosis, plan))
+        for diagnosis in findings.partitions
+        if diagnosis.name in undecided
+    )
     items += _rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
     if plan.unfenced and any(not loss.is_certain for loss in plan.losses):
         items.append(Item("Once the brokers are fenced, disk may find a better plan."))
@@ -186,25 +210,30 @@ def _plan(findings: Findings, commands: Commands, full: bool) -> Iterator[Sectio
         weight = Weight.INCONCLUSIVE if items[1:] else Weight.REMARK
     yield Section("This plan loses", items, weight)
     if findings.repair:
-        saved = (each for each in (*findings.plan.losses, *findings.plan.unconfirmed) if not _also_loses(plan, each))
-        if rows := [(each.partition, sentence(loss_text(each))) for each in saved]:
+        avoided_losses = (
+            loss for loss in (*findings.plan.losses, *findings.plan.unconfirmed) if not _also_loses(plan, loss)
+        )
+        if rows := [(loss.partition, sentence(loss_text(loss))) for loss in avoided_losses]:
             yield Section("Without the copies, the best plan would also lose", _rows(rows, full))
 
 
 def _also_loses(plan: Plan, loss: Loss) -> bool:
-    """Whichever brokers lead."""
+    """Whether the plan loses the same offsets at least as certainly, whichever brokers lead."""
     return any(
-        (each.offsets, each.is_committed) == (loss.offsets, loss.is_committed) and each.is_certain >= loss.is_certain
-        for each in plan.losses_by_partition.get(loss.partition, ())
+        (plan_loss.offsets, plan_loss.is_committed) == (loss.offsets, loss.is_committed)
+        and plan_loss.is_certain >= loss.is_certain
+        for plan_loss in plan.losses_by_partition.get(loss.partition, ())
     )
 
 
-def _open_text(found: Diagnosis, plan: Plan) -> str:
-    """Why a partition is undecided; empty if the plan's unconfirmed losses say it all."""
-    unsettled = [each for each in found.judgements if each.kind not in kinds.OF_ELECTIONS]
-    reasons = [each.text for each in unsettled if each.kind.weight is Weight.INCONCLUSIVE]
-    lasting = [each.text for each in unsettled if each.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)]
-    if found.name not in plan.elect_after:
-        lasting += [each.text for each in found.judgements if each.kind is kinds.LEFTOVER_ELR]
-    is_named = any(not loss.is_committed for loss in plan.losses_by_partition.get(found.name, ()))
-    return " ".join([*reasons[:1], *lasting]) or ("" if is_named else cause_of(found).text)
+def _open_text(diagnosis: Diagnosis, plan: Plan) -> str:
+    """Say why a partition is undecided, unless the plan's list of possibly acknowledged records says it all."""
+    unsettled = [judgement for judgement in diagnosis.judgements if judgement.kind not in kinds.OF_ELECTIONS]
+    reasons = [judgement.text for judgement in unsettled if judgement.kind.weight is Weight.INCONCLUSIVE]
+    damage_texts = [
+        judgement.text for judgement in unsettled if judgement.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)
+    ]
+    if diagnosis.name not in plan.elect_after:
+        damage_texts += [judgement.text for judgement in diagnosis.judgements if judgement.kind is kinds.LEFTOVER_ELR]
+    is_explained = any(not loss.is_committed for loss in plan.losses_by_partition.get(diagnosis.name, ()))
+    return " ".join([*reasons[:1], *damage_texts]) or ("" if is_explained else cause_of(diagnosis).text)

@@ -1,7 +1,8 @@
-"""The settings that apply to a topic, with every possible value where the disks do not have them.
+"""Works out the settings of a topic for `tidegauge disk`, with every possible value of a setting that is unknown.
 
-Elections follow the configuration of the active controller, not that of the brokers
-(ConfigurationControlManager.getTopicConfig, 3.9, read).
+The metadata log has only the dynamic settings. Unless --config gives a controller's server.properties, the static
+values are unknown, so `examine.py` predicts elections under each possible set of `Rules`. Elections follow the active
+controller's configuration, not the brokers' (ConfigurationControlManager.getTopicConfig, read in 3.9).
 """
 
 from __future__ import annotations
@@ -48,25 +49,26 @@ class StaticConfig:
 
     settings: Settings
     is_controller: bool = True
-    #: About lines that Kafka ignores.
+    #: Warnings about lines that Kafka ignores.
     warnings: tuple[str, ...] = ()
 
 
 def read_static(file: Path) -> StaticConfig:
-    """Raises `UsageError`, also for an invalid value that no topic uses."""
+    """Read a file of --config. Raises `UsageError`, even for an invalid value that no topic uses."""
     content = read_bytes(file, limit=configuration.SIZE_LIMIT)
-    if other := other_format(decode_text(content, str(file), fallback="latin-1"), str(file)):
-        raise other.refusal("--config", _INSTEAD)
+    if file_format := other_format(decode_text(content, str(file), fallback="latin-1"), str(file)):
+        raise file_format.refusal("--config", _INSTEAD)
     text = configuration.as_kafka_reads(content, str(file), (*_RELEVANT, _ROLES))
-    ignored = tuple(f"{where}: {cause}." for where, cause in ignored_lines(text, str(file), (*_RELEVANT, _ROLES)))
-    found = configuration.parse_properties(text, str(file), (*_RELEVANT, *_SIGNS))
-    if not found:
+    warnings = tuple(f"{where}: {cause}." for where, cause in ignored_lines(text, str(file), (*_RELEVANT, _ROLES)))
+    settings = configuration.parse_properties(text, str(file), (*_RELEVANT, *_SIGNS))
+    if not settings:
         where = SourceLocation(str(file), 0)
         raise UsageError(
-            "this file has no settings of a Kafka server", where=where, why=" ".join(ignored), instead=_INSTEAD
+            "this file has no settings of a Kafka server", where=where, why=" ".join(warnings), instead=_INSTEAD
         )
-    is_controller = _ROLES not in found or "controller" in found[_ROLES].choices(("broker", "controller"))
-    static = StaticConfig({name: found[name] for name in _RELEVANT if name in found}, is_controller, ignored)
+    is_controller = _ROLES not in settings or "controller" in settings[_ROLES].choices(("broker", "controller"))
+    static = StaticConfig({name: settings[name] for name in _RELEVANT if name in settings}, is_controller, warnings)
+    # only to validate the values
     topic_settings(Cluster(), "", [static], None)
     return static
 
@@ -83,39 +85,46 @@ class TopicSettings:
 
 
 def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], min_isr: int | None) -> TopicSettings:
-    """`min_isr` replaces the static value only. Raises `UsageError` for an invalid value."""
+    """Resolve the topic's settings. `min_isr` replaces only the static value. Raises `UsageError` for a bad value."""
     controllers = [file for file in files if file.is_controller]
     override = {} if min_isr is None else {MIN_ISR: Setting(MIN_ISR, str(min_isr))}
-    own = cluster.topic_settings(topic)
+    topic_config = cluster.topic_settings(topic)
     defaults = cluster.node_settings(None)
 
-    def resolved(name: str, nodes: Sequence[int], among: Sequence[StaticConfig]) -> list[Setting | None]:
+    def resolve_at_nodes(name: str, nodes: Sequence[int], configs: Sequence[StaticConfig]) -> list[Setting | None]:
         dynamic = [cluster.node_settings(node) for node in nodes] or [{}]
-        statics = [{**file.settings, **override} for file in among] or [override]
+        statics = [{**file.settings, **override} for file in configs] or [override]
         return [
-            configuration.resolve(name, topic=own, node=node, cluster=defaults, static=static)
+            configuration.resolve(name, topic=topic_config, node=node, cluster=defaults, static=static)
             for node, static in product(dynamic, statics)
         ]
 
-    def is_unknown(found: Sequence[Setting | None]) -> bool:
-        return not controllers and any(each is None or each.level is Level.STATIC for each in found)
+    def is_unknown(settings: Sequence[Setting | None]) -> bool:
+        return not controllers and any(setting is None or setting.level is Level.STATIC for setting in settings)
 
     elr = cluster.features.get(ELR_FEATURE, 0) > 0
-    first = cluster.changes(topic, 0)
-    factor = max(len(first[-1].registration.replicas), 1) if first else 1
-    found = resolved(UNCLEAN_ELECTION, cluster.voters, controllers or files)
-    unclean = sorted((each is not None and each.boolean() for each in found), reverse=True)
-    if is_unknown(found):
-        unclean += [False, True]
-    found = resolved(MIN_ISR, cluster.voters, controllers or files)
-    sizes = [configuration.effective_min_isr(each.integer() if each else 1, factor) for each in found]
-    if elr and not override and is_unknown(found):  # min ISR affects elections only through the ELR
-        sizes += range(1, factor + 1)
-    policies = [each.choices(_POLICIES) for each in resolved(CLEANUP_POLICY, list(cluster.brokers), files) if each]
+    # the controller caps min ISR at its replicas
+    first_partition = cluster.changes(topic, 0)
+    factor = max(len(first_partition[-1].registration.replicas), 1) if first_partition else 1
+    settings = resolve_at_nodes(UNCLEAN_ELECTION, cluster.voters, controllers or files)
+    unclean_values = sorted((setting is not None and setting.boolean() for setting in settings), reverse=True)
+    if is_unknown(settings):
+        unclean_values += [False, True]
+    settings = resolve_at_nodes(MIN_ISR, cluster.voters, controllers or files)
+    min_isr_values = [
+        configuration.effective_min_isr(setting.integer() if setting else 1, factor) for setting in settings
+    ]
+    if elr and not override and is_unknown(settings):  # min ISR affects elections only through the ELR
+        min_isr_values += range(1, factor + 1)
+    policies = [
+        setting.choices(_POLICIES)
+        for setting in resolve_at_nodes(CLEANUP_POLICY, list(cluster.brokers), files)
+        if setting
+    ]
     return TopicSettings(
-        tuple(dict.fromkeys(Rules(elr, *each) for each in product(unclean, sizes))),
-        compacted=any("compact" in each for each in policies) if policies else None,
-        tiered=REMOTE_STORAGE in own and own[REMOTE_STORAGE].boolean(),
+        tuple(dict.fromkeys(Rules(elr, *pair) for pair in product(unclean_values, min_isr_values))),
+        compacted=any("compact" in policy for policy in policies) if policies else None,
+        tiered=REMOTE_STORAGE in topic_config and topic_config[REMOTE_STORAGE].boolean(),
         was_compacted=topic in cluster.once_compacted,
-        uploads_disabled=_COPY_DISABLED in own and own[_COPY_DISABLED].boolean(),
+        uploads_disabled=_COPY_DISABLED in topic_config and topic_config[_COPY_DISABLED].boolean(),
     )

@@ -1,6 +1,7 @@
-"""The small text files of a broker: checkpoints, properties, and JSON on one line.
+"""Parses the small text files in a broker's log directory for `tidegauge disk`: checkpoints, properties and JSON.
 
-Source: Kafka's CheckpointFile, MetaProperties, PartitionMetadataFile, CleanShutdownFileHandler, FileQuorumStateStore.
+A damaged file raises `Malformed`, whose message is a clause for the report. The formats are those of Kafka's
+CheckpointFile, MetaProperties, PartitionMetadataFile, CleanShutdownFileHandler and FileQuorumStateStore.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from tidegauge.checker._operations.disk.encoding import Malformed
 from tidegauge.model.errors import UsageError
 from tidegauge.model.text_files import decode_text
 
-#: No such file has more; what has is something else.
+#: A larger file cannot be one of these files.
 _LARGEST = 2**26
 _USUAL = 2**12
 _IDENTITY_KEYS = ("node.id", "broker.id", "cluster.id", "directory.id")
@@ -34,12 +35,12 @@ class Identity:
 
 
 def text_of_file(file: Path) -> str:
-    """The text of a small file. Raises `OSError`, `Malformed`."""
+    """Read a small file as text. Raises `OSError`, `Malformed`."""
     return _text(content_of(file))
 
 
 def content_of(file: Path | str) -> bytes:
-    """The bytes of a small file. Raises `OSError`, `Malformed`."""
+    """Read a small file as bytes. Raises `OSError`, `Malformed`."""
     descriptor = os.open(file, os.O_RDONLY)  # a file object costs more than reading such a file
     content = b""
     try:
@@ -60,7 +61,7 @@ def _text(content: bytes) -> str:
 
 
 def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
-    """The entries of a checkpoint, a tuple of words each. None if the file is empty: it was made, and never written."""
+    """Read a checkpoint's entries as tuples of words. An empty file, created but never written, has no entries."""
     return _entries(content_of(file))
 
 
@@ -78,13 +79,13 @@ def _entries(content: bytes) -> tuple[tuple[str, ...], ...]:
 
 
 def offsets_by_partition(file: Path) -> dict[str, int]:
-    """`topic partition offset` as offsets by `topic-partition`."""
+    """Read a checkpoint with lines `topic partition offset`, and return the offsets by `topic-partition`."""
     rows = _rows(content_of(file), 3, "topic partition offset")
     return {sys.intern(f"{topic}-{partition}"): offset for topic, partition, offset in rows}
 
 
 def epoch_starts(file: Path) -> tuple[tuple[int, int], ...]:
-    """`leader-epoch-checkpoint`: epochs and the offsets where they start."""
+    """Read `leader-epoch-checkpoint`, and return the epochs with the offsets where they start."""
     return parse_epoch_starts(content_of(file))
 
 
@@ -101,26 +102,26 @@ def _rows(content: bytes, columns: int, form: str) -> list[tuple[Any, ...]]:
 
 
 def properties(file: Path) -> dict[str, str]:
-    """Java properties, as far as Kafka uses them: `name=value`, and remarks."""
+    """Read Java properties in the simple form that Kafka writes: `name=value` lines and comments."""
     lines = (line for line in text_of_file(file).splitlines() if not line.startswith("#"))
     return {name.strip(): value.strip() for name, equals, value in (line.partition("=") for line in lines) if equals}
 
 
 def identity(file: Path) -> Identity:
-    """Reads `meta.properties`."""
+    """Read `meta.properties`."""
     try:
         settings = parse_properties(text_of_file(file), file.name, _IDENTITY_KEYS)
     except UsageError as error:
         raise Malformed("it is not a properties file") from error
-    found = {name: setting.text.strip() for name, setting in settings.items()}
-    node = found.get("node.id", found.get("broker.id"))
+    values = {name: setting.text.strip() for name, setting in settings.items()}
+    node = values.get("node.id", values.get("broker.id"))
     if node is None:
         raise Malformed("it has no node.id")
-    return Identity(_number(node), found.get("cluster.id", ""), found.get("directory.id"))
+    return Identity(_number(node), values.get("cluster.id", ""), values.get("directory.id"))
 
 
 def topic_id(file: Path) -> str:
-    """Reads `partition.metadata`."""
+    """Read `partition.metadata`."""
     return parse_topic_id(content_of(file))
 
 
@@ -134,7 +135,7 @@ def parse_topic_id(content: bytes) -> str:
 
 
 def broker_epoch_of_clean_stop(file: Path) -> int | None:
-    """Reads `.kafka_cleanshutdown`: the broker's epoch when it stopped; none before Kafka 3.9, when it was empty."""
+    """Read the broker's epoch from `.kafka_cleanshutdown`. Return None for the empty file of Kafka before 3.9."""
     text = text_of_file(file)
     if not text.strip():
         return None
@@ -154,27 +155,27 @@ class QuorumState:
 
 
 def quorum_state(file: Path) -> QuorumState:
-    """Reads `quorum-state`, versions 0 and 1."""
-    found = _json(text_of_file(file))
-    leader = found.get("leaderId")
-    epoch = found.get("leaderEpoch")
+    """Read `quorum-state`, in version 0 or 1."""
+    document = _json(text_of_file(file))
+    leader = document.get("leaderId")
+    epoch = document.get("leaderEpoch")
     if not isinstance(leader, int) or not isinstance(epoch, int):
         raise Malformed("it has no leaderId and leaderEpoch")
-    voters = found.get("currentVoters")
+    voters = document.get("currentVoters")
     if not isinstance(voters, list):
         voters = []
     ids = [voter.get("voterId") for voter in voters if isinstance(voter, dict)]
-    return QuorumState(leader, epoch, tuple(each for each in ids if isinstance(each, int)))
+    return QuorumState(leader, epoch, tuple(voter_id for voter_id in ids if isinstance(voter_id, int)))
 
 
 def _json(text: str) -> dict[str, Any]:
     try:
-        found = json.loads(text)
+        document = json.loads(text)
     except (ValueError, RecursionError) as error:
         raise Malformed("it is not JSON") from error
-    if not isinstance(found, dict):
+    if not isinstance(document, dict):
         raise Malformed("it is not a JSON object")
-    return found
+    return document
 
 
 def _number(text: str) -> int:

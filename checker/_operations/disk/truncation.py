@@ -1,7 +1,11 @@
-"""Where brokers would truncate their logs if one of them led: the model's truncation policies, applied to real logs.
+"""Predicts for `examine.py` where each follower would truncate its real log if a given broker were elected.
 
-The new leader first records its own epoch at its log's end (KAFKA-7415); then each follower truncates until the leader
-serves it. Ranks are so far apart that a policy that computes an offset, instead of choosing one, is detected.
+It runs a truncation policy of the Kafka model, which is the rule by which a follower chooses that offset. The new
+leader first records its own epoch at its log's end (KAFKA-7415). Then each follower truncates until it is served.
+
+The model needs small numbers, so offsets are replaced by their ranks: 0, 500 and 730 become 0, 1 and 2. A `Side` is a
+leader or follower in ranks. This is right only if the policy chooses among the offsets that it is given. So the ranks
+are passed as multiples of 16, which exposes a policy that computes something like `offset - 1`.
 """
 
 from __future__ import annotations
@@ -33,7 +37,7 @@ _NONE: Final = -1
 
 
 def policy_named(name: str) -> Policy:
-    """A shipped policy, or the user's own if the name is that of a file. Raises `UsageError`, `ModelError`."""
+    """Load a shipped policy, or the user's own if the name is that of a file. Raises `UsageError`, `ModelError`."""
     if not is_user_policy(name) and name not in ON_EPOCH_CACHES:
         raise UsageError(
             f"there is no truncation policy {name!r}", instead=f"{nearest(name, ON_EPOCH_CACHES)} Or name a file"
@@ -42,47 +46,50 @@ def policy_named(name: str) -> Policy:
 
 
 def kept(partition: Partition, leader: int, policy: Policy) -> dict[int, int]:
-    """Up to which offset each other broker keeps its log if `leader` leads, as it is on disk. Raises `ModelError` for a
-    bug in a custom policy."""
+    """Return the offset up to which each follower of `leader` keeps its log. Raises `ModelError` for a faulty
+    policy.
+    """
     ranks = partition.ranks
-    leading = partition.side(leader, ranks)
+    leader_side = partition.side(leader, ranks)
     return {
-        broker: ranks.offsets[cut(policy, partition.side(broker, ranks), leading)]
+        broker: ranks.offsets[cut(policy, partition.side(broker, ranks), leader_side)]
         for broker in partition.replicas
         if broker != leader
     }
 
 
 def kept_by_leader(partition: Partition, policy: Policy) -> dict[int, dict[int, int]]:
-    """`kept` for every leader. Kafka's own policy never truncates a log with the leader's end and epochs, which is the
-    case in nearly all partitions."""
+    """Return `kept` for every leader. Nearly all partitions take a shortcut: Kafka's own policy never truncates a
+    log that has the leader's end and epochs.
+    """
     brokers = partition.replicas
-    (end, epochs), *others = {(replica.log.end, loaded_epochs(replica)) for replica in brokers.values()}
-    if policy.name == DEFAULT and epochs and not others:
+    (end, epochs), *differing_logs = {(replica.log.end, loaded_epochs(replica)) for replica in brokers.values()}
+    if policy.name == DEFAULT and epochs and not differing_logs:
         return {leader: {broker: end for broker in brokers if broker != leader} for leader in brokers}
     return {leader: kept(partition, leader, policy) for leader in brokers}
 
 
 @cache
 def cut(policy: Policy, follower: Side, leader: Side) -> int:
-    """The rank of the follower's log end once it has finished truncating. Most partitions look the same in ranks, so
-    what was asked once is kept."""
-    size = 1 + max(epoch for epoch, _ in ((0, 0), *follower.epochs, *leader.epochs))
-    epochs = Range(0, size)
+    """Return the rank of the follower's log end after truncating. It is cached, since most partitions rank alike."""
+    new_epoch = 1 + max(epoch for epoch, _ in ((0, 0), *follower.epochs, *leader.epochs))
+    epochs = Range(0, new_epoch)
     offsets = Range(0, _APART * max(follower.log_end, leader.log_end))
-    assigned = epoch_cache.assigned(_cache(leader.epochs, epochs, offsets), size, leader.log_end * _APART)
-    source = _state(assigned, offsets, leader.log_end, 0)
-    known = _cache(follower.epochs, epochs, offsets)
+    leader_cache = epoch_cache.assigned(_cache(leader.epochs, epochs, offsets), new_epoch, leader.log_end * _APART)
+    leader_state = _state(leader_cache, offsets, leader.log_end, 0)
+    follower_cache = _cache(follower.epochs, epochs, offsets)
     log_end = follower.log_end
-    for _ in range(size + follower.log_end + 2):
-        replica = _state(known, offsets, log_end, min(follower.high_watermark, log_end))
-        if _value(policy.is_silent(replica)):
-            return _rank(policy, policy.without_answer(replica), log_end)
-        if _fetches(policy) and not _diverges(policy, replica, source):
+    # enough rounds to drop every epoch and offset
+    for _ in range(new_epoch + follower.log_end + 2):
+        follower_state = _state(follower_cache, offsets, log_end, min(follower.high_watermark, log_end))
+        # the follower does not ask the leader
+        if _value(policy.is_silent(follower_state)):
+            return _rank(policy, policy.without_answer(follower_state), log_end)
+        if _fetches(policy) and not _diverges(policy, follower_state, leader_state):
             return log_end
-        answer = policy.round(replica, source)
+        answer = policy.round(follower_state, leader_state)
         log_end = _rank(policy, answer, log_end)
-        known = epoch_cache.truncated(known, log_end * _APART)
+        follower_cache = epoch_cache.truncated(follower_cache, log_end * _APART)
         if not _fetches(policy) and _value(answer.finished):
             return log_end
     raise ModelError(
@@ -93,15 +100,16 @@ def cut(policy: Policy, follower: Side, leader: Side) -> int:
 
 
 def _fetches(policy: Policy) -> bool:
-    """Today's rule, and the user's own in its place, truncate whenever a fetch says that the logs diverge (Kafka 2.7);
-    older ones asked when they got a leader, until they were finished."""
+    """Whether the follower truncates whenever a fetch says that the logs diverge, as since Kafka 2.7 and in users'
+    policies. Older policies ask when they get a new leader, until they are finished.
+    """
     return policy.name == DEFAULT or is_user_policy(policy.name)
 
 
 def _diverges(policy: Policy, follower: ReplicaState, leader: ReplicaState) -> bool:
     """Whether the leader refuses to serve the follower's next fetch."""
-    asked = policy.epoch_asked_by(follower)
-    check = policy.fetch_check(leader.epoch_cache, leader.log.length, asked, follower.log.length)
+    asked_epoch = policy.epoch_asked_by(follower)
+    check = policy.fetch_check(leader.epoch_cache, leader.log.length, asked_epoch, follower.log.length)
     return not _value(check.served)
 
 
@@ -112,11 +120,11 @@ class _Log:
     length: Any
 
 
-def _state(cache_: MapValue, offsets: Range, log_end: int, high_watermark: int) -> ReplicaState:
-    """As much of a replica's state as a policy is given."""
+def _state(epoch_starts: MapValue, offsets: Range, log_end: int, high_watermark: int) -> ReplicaState:
+    """Build as much of the model's replica state as a policy reads."""
     length = member(offsets, log_end * _APART)
     watermark = member(offsets, high_watermark * _APART)
-    return cast(ReplicaState, SimpleNamespace(epoch_cache=cache_, log=_Log(length), high_watermark=watermark))
+    return cast(ReplicaState, SimpleNamespace(epoch_cache=epoch_starts, log=_Log(length), high_watermark=watermark))
 
 
 def _cache(entries: Epochs, epochs: Range, offsets: Range) -> MapValue:
@@ -126,14 +134,13 @@ def _cache(entries: Epochs, epochs: Range, offsets: Range) -> MapValue:
 
 
 def _value(symbolic: Any) -> int:
-    """What a value folds to: everything is constant here."""
+    """Return the number in an expression of the model. All inputs are constants, so every expression folds."""
     return int(symbolic.expr.value if hasattr(symbolic, "expr") else symbolic)
 
 
-def _rank(policy: Policy, found: Cut, log_end: int) -> int:
-    """The truncation offset, as a rank."""
-    rank, rest = divmod(_value(found.offset), _APART)
-    if rest or not 0 <= rank <= log_end:
+def _rank(policy: Policy, answer: Cut, log_end: int) -> int:
+    rank, remainder = divmod(_value(answer.offset), _APART)
+    if remainder or not 0 <= rank <= log_end:
         raise ModelError(
             "the policy truncates to an offset that comes from neither the leader's response nor the follower",
             where=definition(policy.cut),

@@ -1,4 +1,9 @@
-"""One partition's diagnosis in sentences."""
+"""Puts one partition's diagnosis into sentences, for the terminal, HTML and JSON reports of `tidegauge disk`.
+
+A `Start` says who may be elected after some stopped brokers are started. A `Leading` is the result of electing one
+broker, with the committed offsets that are `lost`. `Rules` are the settings that decide elections. If a setting is
+unknown, the diagnosis has `alternatives` for its other values.
+"""
 
 from __future__ import annotations
 
@@ -14,9 +19,9 @@ from tidegauge.checker._operations.disk.plan import plan_for
 
 
 def headline(diagnosis: Diagnosis) -> str:
-    """The verdict, to follow the partition's name."""
+    """Return the verdict that follows the partition's name."""
     if diagnosis.losing_starts:
-        is_sure = all(each.loses for each in diagnosis.leaders(diagnosis.starts))
+        is_sure = all(election.loses for election in diagnosis.leaders(diagnosis.starts))
         return "COMMITTED RECORDS WILL BE LOST" if is_sure else "COMMITTED RECORDS MAY BE LOST"
     return {Weight.WORRY: "at risk", Weight.INCONCLUSIVE: "inconclusive", Weight.REMARK: "no risk found"}[
         diagnosis.weight
@@ -24,20 +29,20 @@ def headline(diagnosis: Diagnosis) -> str:
 
 
 def start_text(diagnosis: Diagnosis, start: Start) -> str:
-    """Who leads after these starts, and what that loses."""
-    started = f"after starting {brokers_text(start.brokers)}{'' if start.last is None else f' ({start.last} last)'}"
+    """Say who leads after these brokers are started, and what that loses."""
+    opening = f"after starting {brokers_text(start.brokers)}{'' if start.last is None else f' ({start.last} last)'}"
     if not start.elected:
-        return sentence(f"{started}, there is no leader")
+        return sentence(f"{opening}, there is no leader")
     texts = []
-    for leading in diagnosis.leaders([start]):
-        how = " or ".join(each.how.value for each in start.elected if each.leader == leading.leader)
-        loss = f" and loses {ranges_text(leading.lost)}" if leading.lost else ""
-        texts.append(f"{leading.leader} is elected {how}{loss}")
-    return sentence(f"{started}, {'; or '.join(texts)}")
+    for election in diagnosis.leaders([start]):
+        election_rules = " or ".join(winner.how.value for winner in start.elected if winner.leader == election.leader)
+        loss = f" and loses {ranges_text(election.lost)}" if election.lost else ""
+        texts.append(f"{election.leader} is elected {election_rules}{loss}")
+    return sentence(f"{opening}, {'; or '.join(texts)}")
 
 
 def _settings(rules: Rules) -> list[str]:
-    """min.insync.replicas affects elections only through the ELR."""
+    """List the settings that matter. min.insync.replicas affects elections only through the ELR."""
     settings = []
     if rules.elr:
         settings.append(f"{MIN_ISR}={rules.min_isr}")
@@ -45,71 +50,81 @@ def _settings(rules: Rules) -> list[str]:
 
 
 def settings_text(rules: Rules, others: Sequence[Rules]) -> str:
-    """The settings in which these rules differ from the others."""
-    return listed([each for each in _settings(rules) if any(each not in _settings(other) for other in others)])
+    """List the settings in which these rules differ from any of the `others`."""
+    return listed(
+        [
+            setting
+            for setting in _settings(rules)
+            if any(setting not in _settings(alternative) for alternative in others)
+        ]
+    )
 
 
 def rules_text(rules: Rules, others: Sequence[Rules] = ()) -> str:
-    """The election rules. What differs from the `others` is marked as assumed."""
+    """State the election rules, and mark as assumed what differs from the `others`."""
     assumed = settings_text(rules, others)
-    settings = (f"{each} (assumed)" if each in assumed else each for each in _settings(rules))
+    settings = (f"{setting} (assumed)" if setting in assumed else setting for setting in _settings(rules))
     return f"Rules: ELR {'on' if rules.elr else 'off'}, {', '.join(settings)}."
 
 
 def outcomes_text(diagnosis: Diagnosis) -> str:
-    """The outcome for each value of the unknown settings; empty if they all lose the same."""
+    """State the outcome for each value of the unknown settings, or nothing if all values lose the same."""
     outcomes: dict[frozenset[object], tuple[Rules, list[Leading]]] = {}
     if not diagnosis.rules:
         return ""
     for rules, starts in ((diagnosis.rules, diagnosis.starts), *diagnosis.alternatives):
         leaders = diagnosis.leaders(starts)
-        outcomes.setdefault(frozenset(each.lost for each in leaders) or frozenset([()]), (rules, leaders))
-    every = [rules for rules, _ in outcomes.values()]
-    texts = [f"With {settings_text(rules, every)}, {_outcome(leaders)}" for rules, leaders in outcomes.values()]
+        outcomes.setdefault(frozenset(election.lost for election in leaders) or frozenset([()]), (rules, leaders))
+    all_rules = [rules for rules, _ in outcomes.values()]
+    texts = [f"With {settings_text(rules, all_rules)}, {_outcome(leaders)}" for rules, leaders in outcomes.values()]
     return ". ".join(texts) if len(texts) > 1 else ""
 
 
 def _outcome(leaders: Sequence[Leading]) -> str:
-    if not any(each.loses for each in leaders):
+    if not any(election.loses for election in leaders):
         return "no committed record is lost"
-    orders = "every start order loses" if all(each.loses for each in leaders) else "some start orders lose"
+    orders = "every start order loses" if all(election.loses for election in leaders) else "some start orders lose"
     return f"{orders} records: {lacks_text(leaders)}"
 
 
 def lacks_text(leaders: Sequence[Leading]) -> str:
-    """`brokers 2 and 3 lack offsets 7–9`."""
-    groups = {one.lost: tuple(each.leader for each in leaders if each.lost == one.lost) for one in leaders if one.lost}
+    """Return a clause such as `brokers 2 and 3 lack offsets 7–9`."""
+    brokers_by_loss = {
+        election.lost: tuple(peer.leader for peer in leaders if peer.lost == election.lost)
+        for election in leaders
+        if election.lost
+    }
     return "; ".join(
-        f"{brokers_text(brokers)} {'lacks' if len(brokers) == 1 else 'lack'} {ranges_text(lost)}"
-        for lost, brokers in groups.items()
+        f"{brokers_text(brokers)} {'lacks' if len(brokers) == 1 else 'lack'} {ranges_text(lost_ranges)}"
+        for lost_ranges, brokers in brokers_by_loss.items()
     )
 
 
 def leading_text(leading: Leading) -> str:
-    """What is lost if a broker leads."""
+    """Say what is lost if a broker is elected."""
     if not leading.loses:
         return f"Electing {leading.leader} loses no record known to be committed."
     return f"Electing {leading.leader} loses {ranges_text(leading.lost or [(leading.keeps, leading.committed)])}."
 
 
 def cost_text(diagnosis: Diagnosis, leading: Leading) -> str:
-    """The same, and who truncates."""
+    """Say what is lost if a broker is elected, and which followers truncate."""
     replicas = diagnosis.partition.replicas if diagnosis.partition else {}
-    cuts = (
+    truncations = (
         f"Broker {broker} truncates from {replicas[broker].log.end:,} to {end:,}."
         for broker, end in leading.cuts.items()
         if end < replicas[broker].log.end
     )
-    return " ".join([leading_text(leading), *cuts])
+    return " ".join([leading_text(leading), *truncations])
 
 
 def basis_text(found: Judgement) -> str:
-    """The files that a judgement rests on."""
+    """Name the files that a finding rests on."""
     return f"See {listed([str(file) for file in found.files])}." if found.files else ""
 
 
 def loss_text(loss: Loss) -> str:
-    """`offsets 7–9 of broker 2, if broker 1 or 3 is elected`."""
+    """Return a phrase such as `offsets 7–9 of broker 2, if broker 1 or 3 is elected`."""
     condition = "" if loss.is_certain else f", if broker {' or '.join(map(str, loss.leaders))} is elected"
     source = f" of {brokers_text(loss.sources)}" if loss.sources else " (in no given log)"
     status = "" if loss.is_committed else ", which may have been acknowledged"
@@ -117,12 +132,14 @@ def loss_text(loss: Loss) -> str:
 
 
 def advice(diagnosis: Diagnosis, plan: Plan | None = None) -> Iterator[str]:
-    """This partition's part of the cluster's `plan`, or a plan for it alone."""
+    """Yield this partition's part of the cluster's restart `plan`, or of a plan for it alone."""
+    # nothing is at risk
     if diagnosis.weight is Weight.REMARK:
         return
     plan = plan or plan_for([diagnosis])
     if diagnosis.backups:
         yield f"Back up {listed([str(folder) for folder in diagnosis.backups])} first."
+    # its keys are the brokers that can be started
     if diagnosis.clean:
         yield "Start only the controllers, and wait until every broker is fenced."
     for step in plan.steps:
