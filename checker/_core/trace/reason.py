@@ -319,10 +319,10 @@ _TURNED: Final = {"<": ">", "≥": "≤"}
 
 def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     """Describe the false comparison in an expression: `replicas[B].log.length > 0, which would be 0 > 0`."""
-    expr, required_value = _blamed(expr, state)
+    expr, expected = _blamed(expr, state)
     if expr.op is Op.READ:
-        return f"{show_expr(protocol, expr)} is {'false' if required_value else 'true'}, but must be {str(required_value).lower()}"
-    relation = _RELATIONS.get((expr.op, required_value))
+        return f"{show_expr(protocol, expr)} is {'false' if expected else 'true'}, but must be {str(expected).lower()}"
+    relation = _RELATIONS.get((expr.op, expected))
     if relation is None:
         return ""
     left, right = (chosen(side, state) for side in expr.args)
@@ -337,15 +337,15 @@ def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
 
 def _blamed(expr: Expr, state: State) -> tuple[Expr, bool]:
     """The smallest part that alone makes the whole false, and whether it should be true."""
-    required_value = True
+    expected = True
     # One part is to blame for a conjunction that should be true, or for a disjunction that should be false.
-    while expr.op is Op.NOT or expr.op is (Op.AND if required_value else Op.OR):
+    while expr.op is Op.NOT or expr.op is (Op.AND if expected else Op.OR):
         if expr.op is Op.NOT:
             expr = expr.args[0]
-            required_value = not required_value
+            expected = not expected
         else:
-            expr = next(part for part in expr.args if bool(evaluate(part, state)) is not required_value)
-    return expr, required_value
+            expr = next(part for part in expr.args if bool(evaluate(part, state)) is not expected)
+    return expr, expected
 
 
 def _side(protocol: Protocol, expr: Expr, other: Expr) -> str:
