@@ -1,4 +1,8 @@
-"""The cells of a staged machine, and what a step does to them. This is trusted code."""
+"""Helpers with which this package inspects the state and the steps of a Kafka state machine. Verdicts rely on them.
+
+A state is a tuple of small integers, called cells: `replicas[A].up` is one cell, and a log is several. A step has a
+guard and updates, which are expressions over the cells of the state before it.
+"""
 
 from __future__ import annotations
 
@@ -25,12 +29,12 @@ def lowest(cell: Cell) -> ex.Expr:
 
 def is_set(cells: Collection[Cell]) -> ex.Expr:
     """Return the condition that one of the cells is above its lowest value."""
-    return ex.disjunction(ex.negate(ex.equal(each.read(), lowest(each))) for each in cells)
+    return ex.disjunction(ex.negate(ex.equal(cell.read(), lowest(cell))) for cell in cells)
 
 
 def effect(step: Step | None) -> dict[int, ex.Expr]:
     """Return the new value of each cell that the step assigns, by the cell's number. None assigns nothing."""
-    return {each.cell: each.value for each in step.updates} if step else {}
+    return {update.cell: update.value for update in step.updates} if step else {}
 
 
 def value_after(step: Step | None, cell: Cell) -> ex.Expr:
@@ -39,5 +43,5 @@ def value_after(step: Step | None, cell: Cell) -> ex.Expr:
 
 
 def has_no_error(step: Step) -> ex.Expr:
-    """Return the condition that the step signals no model error. A rule may assume that, since a check reports one."""
-    return ex.conjunction(ex.negate(error) for each in step.updates for error, _ in each.errors)
+    """Return the condition that the step raises no model error. Callers may assume so, since a check reports one."""
+    return ex.conjunction(ex.negate(error) for update in step.updates for error, _ in update.errors)

@@ -1,8 +1,9 @@
-"""Whether a copy's crashes have Kafka's assumption in every cluster. This is trusted code.
+"""Checks that a user's edited state machine limits crashes as the shipped original does, in clusters of every size.
 
-The assumption is the guard `len(recovering) < min_insync` of `lose_power`. At min ISR 2, the stronger guard
-`len(recovering) < min(min_insync, 2)` is staged as the same expression. So only the symbolic forms, in which min ISR
-and the number of brokers are unknown, can tell them apart.
+Kafka's proof assumes the guard `len(recovering) < min_insync` of the crash action `lose_power`. A stronger guard would
+hide losses, so the proof for all clusters asks this module first. At min ISR 2, the stronger guard `len(recovering) <
+min(min_insync, 2)` simplifies to the same expression as Kafka's. So the guards are compared as formulas in which min
+ISR and the number of brokers are symbolic.
 """
 
 from __future__ import annotations
@@ -23,19 +24,20 @@ def has_original_guard(source: MachineSource, crashes: Collection[str], fixed: C
     The bounds in `fixed` keep their values. The others, and the cluster, are unknown.
     """
     in_any_cluster = replace(source, is_crowd=True)
-    originals = [*_conditions(replace(in_any_cluster, is_original=True), ["lose_power"], fixed)]
-    return all(each in originals for each in _conditions(in_any_cluster, crashes, fixed))
+    original_conditions = [*_conditions(replace(in_any_cluster, is_original=True), ["lose_power"], fixed)]
+    return all(conditions in original_conditions for conditions in _conditions(in_any_cluster, crashes, fixed))
 
 
 def _conditions(source: MachineSource, actions: Collection[str], fixed: Collection[str]) -> Iterator[set[Formula]]:
     """Yield for each step of these actions the parts of its guard that read `recovering`."""
     form, _ = symbolic_machine(source, fixed)
-    functions = [each for each in form.action_functions if each.function.__name__ in actions]
+    functions = [action for action in form.action_functions if action.function.__name__ in actions]
     steps = System(replace(form, action_functions=functions)).steps
-    for step in (each for each in steps if each.action.name in actions):  # the network adds its own
+    # skip the network's added actions
+    for step in (step for step in steps if step.action.name in actions):
         for case in step.cases():  # one for each way in which its brokers may be equal
             yield set(filter(_reads_recovering, f.conjuncts(case.guard)))
 
 
 def _reads_recovering(condition: Formula) -> bool:
-    return any(each.kind is f.CELL and each.value.path[0] == "recovering" for each in f.walk([condition]))
+    return any(node.kind is f.CELL and node.value.path[0] == "recovering" for node in f.walk([condition]))

@@ -1,12 +1,13 @@
-"""The original's steps that merge a request with its handling, as a model for new ones. This is trusted code.
+"""Describes the shipped steps that merge a request with its handling, so that a user's new action may do likewise.
 
-For example, one step of the original is a follower's fetch, the leader's handling of it, and the response. The follower
-is its *actor*, and the leader its *partner*. All such steps of one actor with one partner are an *exchange*.
+In the shipped Kafka state machine (the original), one step is a follower's fetch, the leader's handling of it, and the
+response. The follower is the step's actor, and the leader its partner. An `Exchange` sums up all such steps of one
+actor with one partner.
 
-A new action has only an actor. So if it calls `serve_fetch`, `locality.py` finds each variable of the leader that it
-uses. Those findings have one cause, and `ACTION:merged-request` under `restricts` declares them all. That admits a
-further exchange like the original's, and no more. The partner must be ready to serve, and only two sorts of its
-variables are covered: those that the original's exchange uses, and those that the copy adds.
+A user's new action has no partner. So if it calls `serve_fetch`, `locality.py` reports each variable of the leader that
+it uses. The user can accept all those reports at once, with `ACTION:merged-request` under `restricts` in the spec. That
+must admit no more than the original does. So the partner must be ready to serve, and only two sorts of its variables
+are covered: those that the original's exchange uses, and those that the user adds.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ from tidegauge.model.language.protocol import Step
 
 
 class Exchange(NamedTuple):
-    """What the original's merged steps of one actor use of one partner. The sets have the numbers of cells."""
+    """The cells (scalars of the state) of one partner that an actor's merged steps may read and write, by number."""
 
     actor: str
     is_connected: ex.Expr  # what all those steps require of the partner
@@ -37,19 +38,24 @@ def exchanges(pair: Pair, owners: Mapping[int, str | None]) -> Iterator[Exchange
 
     `owners` has the broker or controller that owns each cell, by the cell's number. It has no cells of messages.
     """
-    by_parties: dict[tuple[str, ...], list[Step]] = defaultdict(list)
-    for step in pair.twins():  # all the original's steps, on the copy's cells
+    steps_by_participants: dict[tuple[str, ...], list[Step]] = defaultdict(list)
+    for step in pair.twins():  # all the original's steps, on the cells of the user's machine
         if len(pair.parties(step)) == 2:
-            by_parties[*pair.parties(step)].append(step)
+            steps_by_participants[*pair.parties(step)].append(step)
 
-    for (actor, partner), steps in by_parties.items():
-        of_partner = {at for at in owners if owners[at] == partner}
+    for (actor, partner), steps in steps_by_participants.items():
+        partner_cells = {number for number in owners if owners[number] == partner}
         # The conditions on the partner that the guards of all these steps have in common.
-        conditions = [each for each in conjuncts(steps[0].enabled) if of_partner & read_by([each])]
+        conditions = [condition for condition in conjuncts(steps[0].enabled) if partner_cells & read_by([condition])]
         for step in steps:
-            conditions = [each for each in conditions if each in conjuncts(step.enabled)]
-        written = {each.number for each in pair.added}.union(*map(effect, steps))
-        read = read_by(each for step in steps for each in (step.enabled, *effect(step).values()))
+            conditions = [condition for condition in conditions if condition in conjuncts(step.enabled)]
+        written_cells = {cell.number for cell in pair.added}.union(*map(effect, steps))
+        read_cells = read_by(expr for step in steps for expr in (step.enabled, *effect(step).values()))
         # A registration requires only that its broker is fenced, which would open the controller to any such broker.
         if conditions and partner != CONTROLLER:
-            yield Exchange(actor, ex.conjunction(conditions), of_partner & (read | written), of_partner & written)
+            yield Exchange(
+                actor,
+                ex.conjunction(conditions),
+                partner_cells & (read_cells | written_cells),
+                partner_cells & written_cells,
+            )

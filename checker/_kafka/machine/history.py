@@ -1,11 +1,12 @@
-"""Adds the history of epochs to a copy, for its proofs. None of this is trusted: `prove/erasure.py` checks it.
+"""Adds history variables and auxiliary lemmas to a user's edited copy of the Kafka state machine, for its proofs.
 
-The *history* is further variables that no guard reads, so that lemmas can speak of earlier epochs.
-`model/kafka/_proofs/history.py` defines them, with `note_step`, which updates them at the end of a step. This file
-appends that call to the copy's steps: `with_history` at fixed bounds, and `noting_history` for all sizes.
+A lemma about a late message may have to speak of an earlier leader epoch, which the state no longer shows. History
+variables remember the earlier epochs, and lemmas read them through functions (`FACTS`) such as `had_reached`. Kafka's
+model defines them, along with `note_step`, which updates them at the end of a step.
 
-The history and the source of guessed lemmas are a proof's *aids*. A *fact* is a function by which lemmas read the
-history, such as `had_reached`.
+This module appends that call to the copy's steps. `with_history` does so at fixed bounds, where the steps are already
+staged (turned into expressions over cells, the scalars of a state). `add_history_updates` wraps the Python functions,
+for the proof for all sizes. Neither is trusted: `prove/erasure.py` checks that no run of the copy is lost.
 """
 
 from __future__ import annotations
@@ -45,39 +46,39 @@ def number(value):
 
 
 def imports_facts(trees: Iterable[ast.Module]) -> bool:
-    """Whether these files import a fact about the history. Then their lemmas and terms are staged only with it."""
-    facts = {each.__name__ for each in FACTS}
-    imports = (each for tree in trees for each in ast.walk(tree) if isinstance(each, ast.ImportFrom))
-    return any(name.name in facts for each in imports if each.module == ARGUMENT for name in each.names)
+    """Whether these files import a function that reads the history. Their lemmas then need the history variables."""
+    fact_names = {fact.__name__ for fact in FACTS}
+    imports = (node for tree in trees for node in ast.walk(tree) if isinstance(node, ast.ImportFrom))
+    return any(alias.name in fact_names for node in imports if node.module == ARGUMENT for alias in node.names)
 
 
-def further_lemmas(aids: Aids) -> list[PredicateFunction]:
+def further_lemmas(auxiliaries: Aids) -> list[PredicateFunction]:
     """Return the lemmas about the history, and the guessed ones."""
     lemmas: list[PredicateFunction] = []
-    if aids.has_history:
+    if auxiliaries.has_history:
         lemmas += past.LEMMAS
-    if aids.guesses:
-        lemmas += _defined_by(aids.guesses)
+    if auxiliaries.guesses:
+        lemmas += _defined_by(auxiliaries.guesses)
     return lemmas
 
 
 @lru_cache(maxsize=2)
 def _defined_by(source: str) -> list[PredicateFunction]:
-    """Run the very source that the report prints, as a plain file of its own."""
-    defined = run(Path("guessed lemmas"), written_in_language("guess", ""), ast.parse(_PRELUDE + source))
-    return [each for each in defined.values() if isinstance(each, PredicateFunction)]
+    """Run the very source that the report prints, so that the user can paste exactly what was proved."""
+    namespace = run(Path("guessed lemmas"), written_in_language("guess", ""), ast.parse(_PRELUDE + source))
+    return [value for value in namespace.values() if isinstance(value, PredicateFunction)]
 
 
 def with_history(copy: Protocol) -> Protocol:
     """Return the staged copy with the history. Its cells come last, so that all others keep their numbers."""
     variables = {**copy.variables, **history_variables(copy.variables)}
-    wider = replace(copy, variables=variables, _hidden=(*copy._hidden, *VARIABLES))
+    extended_copy = replace(copy, variables=variables, _hidden=(*copy._hidden, *VARIABLES))
     record = Record(**variables)
-    cells = wider.cells
-    reads = [each.read() for each in cells]
-    blank = [*map(lowest, cells)]
+    cells = extended_copy.cells
+    current_values = [cell.read() for cell in cells]
+    reset_values = [*map(lowest, cells)]
 
-    def noted(before: Sequence[ex.Expr], after: Sequence[ex.Expr]) -> Draft:
+    def stage_history_update(before: Sequence[ex.Expr], after: Sequence[ex.Expr]) -> Draft:
         """Stage `note_step` between two states, and return the draft, which records what that assigns and requires.
 
         The draft's cells are those of `after`, and then those of `before`. `view` presents either half as a state.
@@ -87,26 +88,30 @@ def with_history(copy: Protocol) -> Protocol:
             note_step(view(record, draft, 0), view(record, draft, len(cells)).replicas)
         return draft
 
-    def extended(step: Step) -> Step:
+    def extend_step(step: Step) -> Step:
         """Return the step with the updates of the history. One that changes no broker needs none."""
-        if all(cells[each.cell].path.names[0] != "replicas" for each in step.updates):
+        if all(cells[update.cell].path.names[0] != "replicas" for update in step.updates):
             return step
-        draft = noted(reads, [value_after(step, each) for each in cells])
-        changed = (at for at in sorted(draft.assigned) if draft.cells[at] is not reads[at])
-        updates = (Update(at, draft.cells[at], None, proved=False) for at in changed)
+        draft = stage_history_update(current_values, [value_after(step, cell) for cell in cells])
+        changed_cells = (
+            number for number in sorted(draft.assigned) if draft.cells[number] is not current_values[number]
+        )
+        updates = (Update(number, draft.cells[number], None, proved=False) for number in changed_cells)
         return replace(step, guard=(*step.guard, *draft.guard), updates=(*step.updates, *updates))
 
-    def started(state: State) -> State:
+    def extend_initial_state(state: State) -> State:
         """Return an initial state with its history, as if a step had led there from the lowest values."""
         after = [ex.constant(code, cell.domain.sort) for code, cell in zip(state, copy.cells, strict=True)]
-        after += blank[len(state) :]  # an empty history
-        return tuple(int(each.value) for each in noted(blank, after).cells[: len(cells)])
+        after += reset_values[len(state) :]  # an empty history
+        return tuple(int(constant.value) for constant in stage_history_update(reset_values, after).cells[: len(cells)])
 
-    return replace(wider, steps=tuple(map(extended, copy.steps)), initial=tuple(map(started, copy.initial)))
+    return replace(
+        extended_copy, steps=tuple(map(extend_step, copy.steps)), initial=tuple(map(extend_initial_state, copy.initial))
+    )
 
 
 def noting_history(function: Function) -> Function:
-    """Return an action, or the initial state, of the symbolic form with the updates of the history."""
+    """Wrap the function of an action, or of the initial state, so that it also updates the history."""
 
     @wraps(function)
     def step(state: Any, *arguments: Any, **rules: Any) -> None:

@@ -1,9 +1,11 @@
-"""Finds the edited line behind a difference between a copy and its original.
+"""Compares the source of a user's edited copy of the Kafka state machine with the shipped original.
+
+Other modules find that a step behaves differently, and ask `SourceDiff` which edited line to blame and how to quote it.
+The checker also asks which actions run any edited code.
 
 The two files are compared statement by statement, within each function. So comments, layout, the order of functions and
-the names of locals do not count. A *place* is a line of a file, an *edit* is a statement that differs, and a *hunk* is
-a run of adjacent edits. A statement's *owner* is the function or class that it is in, or else the name that it defines.
-Throughout, `own` is the user's version of something, and `usual` the original's.
+the names of locals do not count. An edit is a statement that differs, and a hunk is a run of adjacent edits. A
+statement's owner is the function or class that it is in, or else the name that it defines.
 """
 
 from __future__ import annotations
@@ -36,8 +38,8 @@ class _Statement(NamedTuple):
     text: str  # what is compared
     file: str
     lines: range
-    names: frozenset[str]  # those that it mentions
-    binds: frozenset[str]  # those that it assigns, and its parameters
+    names: frozenset[str]
+    binds: frozenset[str]  # the names that it assigns, and its parameters
     largest_number: int
     column: int
 
@@ -50,7 +52,7 @@ class _Statement(NamedTuple):
 
     def code(self, margin: int) -> str:
         """Return its source on one line and without comments, indented from the column `margin`."""
-        lines = (re.sub("(^|  )#.*", "", each.source()) for each in self.places)
+        lines = (re.sub("(^|  )#.*", "", location.source()) for location in self.places)
         # Where lines are joined, a call's parentheses have a space or a last comma within them.
         return " " * (self.column - margin) + " ".join(filter(None, lines)).replace("( ", "(").replace(", )", ")")
 
@@ -59,7 +61,7 @@ class _Reader(NamedTuple):
     """Splits a file into statements. In their text, locals have the names that they have in the original."""
 
     file: str
-    usual: Mapping[str, ast.FunctionDef]  # the original's functions
+    usual: Mapping[str, ast.FunctionDef]
     renamed: Mapping[str, str]  # the original's names for the locals of the function that is being read
 
     def statements(self, body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
@@ -88,34 +90,36 @@ class _Reader(NamedTuple):
         reader = self
         if isinstance(node, ast.FunctionDef) and not owner and name in self.usual:
             reader = self._replace(renamed=renamed_locals(node, self.usual[name]))
-        header = reader._statement(name, node, [each for each in parts if not isinstance(each, ast.stmt)])
+        header = reader._statement(name, node, [part for part in parts if not isinstance(part, ast.stmt)])
         yield header
-        for before, each in pairwise([node, *(each for each in parts if isinstance(each, ast.stmt))]):
+        for previous, child in pairwise([node, *(part for part in parts if isinstance(part, ast.stmt))]):
             # An `else` has no node, so one is made up. An `elif` is an `if` in the same column, and needs none.
-            starts_else = isinstance(node, ast.If) and [each] == node.orelse[:1]
-            if starts_else and each.col_offset > node.col_offset:
+            starts_else = isinstance(node, ast.If) and [child] == node.orelse[:1]
+            if starts_else and child.col_offset > node.col_offset:
                 # It is on the lines between the two branches, or else on the line of its first statement.
-                between = range((before.end_lineno or 0) + 1, each.lineno)
-                lines = between or range(each.lineno, each.lineno + 1)
+                lines_between = range((previous.end_lineno or 0) + 1, child.lineno)
+                lines = lines_between or range(child.lineno, child.lineno + 1)
                 yield header._replace(text="else", lines=lines, largest_number=0)
-            yield from reader.statements([each], name)
+            yield from reader.statements([child], name)
 
     def _statement(self, owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) -> _Statement:
         """Describe a node, of whose children only the `parts` count."""
-        inside = [each for part in parts for each in ast.walk(part)]
-        last_line = max([node.lineno, *(getattr(each, "end_lineno", 0) for each in inside)])
-        used = inside
+        descendants = [child for part in parts for child in ast.walk(part)]
+        last_line = max([node.lineno, *(getattr(child, "end_lineno", 0) for child in descendants)])
+        used_nodes = descendants
         if isinstance(node, ast.FunctionDef):  # leave out its types, since `State` would lead to every field
-            used = [each for default in node.args.defaults for each in ast.walk(default)]
-        assigned = {each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store)}
-        numbers = (each.value for each in inside if isinstance(each, ast.Constant) and type(each.value) is int)
+            used_nodes = [child for default in node.args.defaults for child in ast.walk(default)]
+        assigned_names = {
+            child.id for child in descendants if isinstance(child, ast.Name) and isinstance(child.ctx, ast.Store)
+        }
+        numbers = (child.value for child in descendants if isinstance(child, ast.Constant) and type(child.value) is int)
         return _Statement(
             owner=owner,
             text=type(node).__name__ + comparable(parts, self.renamed),
             file=self.file,
             lines=range(node.lineno, last_line + 1),
-            names=frozenset(each.id for each in used if isinstance(each, ast.Name)),
-            binds=frozenset(assigned | {each.arg for each in inside if isinstance(each, ast.arg)}),
+            names=frozenset(child.id for child in used_nodes if isinstance(child, ast.Name)),
+            binds=frozenset(assigned_names | {child.arg for child in descendants if isinstance(child, ast.arg)}),
             largest_number=max(numbers, default=0),
             column=node.col_offset,
         )
@@ -131,19 +135,21 @@ class Lines:
         self.original = original_of(path, tree)
         self._original_file = str(self.original.path)
         self._file = str(path)
-        base = ast.parse(self.original.path.read_bytes())
-        usual = list(_Reader(self._original_file, {}, {}).statements(base.body))
-        functions = {each.name: each for each in ast.walk(base) if isinstance(each, ast.FunctionDef)}
+        original_tree = ast.parse(self.original.path.read_bytes())
+        original_statements = list(_Reader(self._original_file, {}, {}).statements(original_tree.body))
+        functions = {node.name: node for node in ast.walk(original_tree) if isinstance(node, ast.FunctionDef)}
 
         #: The statements of all the user's files.
         self._own: list[_Statement] = []
-        defined: set[str] = set()
+        defined_names: set[str] = set()
         for file, module in [(path, tree), *imported]:
             self._own += _Reader(str(file), functions, {}).statements(module.body)
-            defined |= {each.name for each in ast.walk(module) if isinstance(each, ast.FunctionDef | ast.ClassDef)}
-        self._at = {place: each for each in self._own for place in each.places}
+            defined_names |= {
+                node.name for node in ast.walk(module) if isinstance(node, ast.FunctionDef | ast.ClassDef)
+            }
+        self._at = {location: statement for statement in self._own for location in statement.places}
         #: The owners of the statements that are in no function or class.
-        self._top_level = {each.owner for each in self._own} - defined
+        self._top_level = {statement.owner for statement in self._own} - defined_names
 
         #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.
         self._edits: dict[SourceLocation | None, _Statement] = {}
@@ -152,29 +158,39 @@ class Lines:
         #: For each unchanged line of the original, the copy's statement.
         self._same: dict[SourceLocation | None, _Statement] = {}
         self._lines_involve_edit = cache(self._any_involves_edit)  # each staging asks about the same lines
-        for owner in dict.fromkeys(each.owner for each in self._own):
-            self._compare([each for each in usual if each.owner == owner], self._owned_by(owner))
+        for owner in dict.fromkeys(statement.owner for statement in self._own):
+            self._compare(
+                [statement for statement in original_statements if statement.owner == owner], self._owned_by(owner)
+            )
 
     def _owned_by(self, owner: str) -> list[_Statement]:
-        return [each for each in self._own if each.owner == owner]
+        return [statement for statement in self._own if statement.owner == owner]
 
-    def _compare(self, usual: list[_Statement], own: list[_Statement]) -> None:
-        """Enter the original's and the copy's statements of one owner in `_edits`, `_hunks` and `_same`."""
-        matcher = SequenceMatcher(None, [each.text for each in usual], [each.text for each in own], autojunk=False)
+    def _compare(self, in_original: list[_Statement], own: list[_Statement]) -> None:
+        """Enter the original's and the copy's statements of one owner in `_edits`, `_hunks` and `_unchanged`."""
+        matcher = SequenceMatcher(
+            None, [statement.text for statement in in_original], [statement.text for statement in own], autojunk=False
+        )
         for tag, old_start, old_end, new_start, new_end in matcher.get_opcodes():
-            old = usual[old_start:old_end]
+            old = in_original[old_start:old_end]
             new = own[new_start:new_end]
             if tag == "equal":
-                self._same |= {place: ours for theirs, ours in zip(old, new, strict=True) for place in theirs.places}
+                self._same |= {
+                    location: new_statement
+                    for old_statement, new_statement in zip(old, new, strict=True)
+                    for location in old_statement.places
+                }
                 continue
             self._hunks |= dict.fromkeys(new or [own[new_end - 1]], (old, new))
-            for each in new:
-                self._edits |= dict.fromkeys(each.places, each)
+            for statement in new:
+                self._edits |= dict.fromkeys(statement.places, statement)
             # The old statements map to the new ones in turn, and any that are left over to the last.
-            for at, each in enumerate(old, start=new_start):
-                self._edits |= dict.fromkeys(each.places, own[min(at, new_end - 1)])
+            for index, statement in enumerate(old, start=new_start):
+                self._edits |= dict.fromkeys(statement.places, own[min(index, new_end - 1)])
 
-    def behind(self, action: str, places: Sequence[SourceLocation | None], is_effect: bool = False) -> SourceLocation:
+    def behind(
+        self, action: str, locations: Sequence[SourceLocation | None], is_effect: bool = False
+    ) -> SourceLocation:
         """Return the line of the copy to blame for a difference in an action, which shows at these lines.
 
         The lines may be of either file, and need not be edited. For example, an unchanged guard blocks a step if a
@@ -183,47 +199,49 @@ class Lines:
         `is_effect` says that the difference is in what a step assigns. Then an edited `if` around these lines may be to
         blame too, and a `require` is the last choice, since it assigns nothing.
         """
-        own = [each for each in dict.fromkeys(places) if each and each.file != self._original_file]
-        shown = [each for each in self._own if any(map(each.covers, own))]
-        shown += [self._same[each] for each in places if each in self._same]
+        user_lines = [line for line in dict.fromkeys(locations) if line and line.file != self._original_file]
+        statements = [statement for statement in self._own if any(map(statement.covers, user_lines))]
+        statements += [self._same[line] for line in locations if line in self._same]
         # Take the nearest edit: at these lines, around them, in what they use, in their functions, or in the action.
         edits = (
-            [self._edits[each] for each in places if each in self._edits]
-            or (self._edits_around(shown) if is_effect else None)
-            or self._nearest_edits({name for each in shown for name in each.names})
-            or self._nearest_edits({each.owner for each in shown})
+            [self._edits[line] for line in locations if line in self._edits]
+            or (self._edits_around(statements) if is_effect else None)
+            or self._nearest_edits({name for statement in statements for name in statement.names})
+            or self._nearest_edits({statement.owner for statement in statements})
             or self._nearest_edits({action})
         )
         if is_effect:
-            edits.sort(key=lambda each: "require" in each.names)
-        if own and not edits:
-            return own[0]
+            edits.sort(key=lambda statement: "require" in statement.names)
+        if user_lines and not edits:
+            return user_lines[0]
         # With no edit and no line, take the action's definition, the call that adds it, or the list of actions.
         edits = edits or self._owned_by(action)
         for method in _FAULTS.get(action.partition("_")[0], ()):
-            edits = edits or [each for each in self._own if repr(method) in each.text]
+            edits = edits or [statement for statement in self._own if repr(method) in statement.text]
         edits = edits or self._nearest_edits({"actions"})
         return edits[0].places[0] if edits else SourceLocation(self._file, 0)
 
     def _edits_around(self, statements: Sequence[_Statement]) -> list[_Statement]:
         """Return the edited headers of the blocks around these statements."""
-        return [header for each in statements for header in self._around(each) if header.places[0] in self._edits]
+        return [
+            header for statement in statements for header in self._around(statement) if header.places[0] in self._edits
+        ]
 
     def _around(self, inner: _Statement) -> Iterator[_Statement]:
         """Yield the headers of the blocks around a statement, from the innermost to its function's `def`."""
         body = self._owned_by(inner.owner)
-        for each in reversed(body[: body.index(inner)]):
-            if each.column < inner.column:
-                inner = each
-                yield each
+        for statement in reversed(body[: body.index(inner)]):
+            if statement.column < inner.column:
+                inner = statement
+                yield statement
 
-    def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
-        """Return the line to blame for what a step does to these cells, or fails to do as its twin does."""
+    def of_effect(self, step: Step, original_step: Step | None, cells: Collection[int]) -> SourceLocation:
+        """Return the line to blame if a step and the original's step differ in these cells (positions in the state)."""
         updates = step.updates
-        if twin:
-            updates += twin.updates
-        places = [each.place for each in updates if each.cell in cells]
-        return self.behind(step.action, places, is_effect=True)
+        if original_step:
+            updates += original_step.updates
+        locations = [update.place for update in updates if update.cell in cells]
+        return self.behind(step.action, locations, is_effect=True)
 
     def owner(self, place: SourceLocation) -> str:
         """Return the name of the function that has this line of the copy, or that the line defines, if any."""
@@ -235,7 +253,7 @@ class Lines:
 
     def largest_number(self) -> int:
         """Return the largest integer that is written in an edit."""
-        return max((each.largest_number for _, new in self._hunks.values() for each in new), default=0)
+        return max((statement.largest_number for _, new in self._hunks.values() for statement in new), default=0)
 
     def is_edited(self, place: SourceLocation) -> bool:
         """Whether the line is edited. One that was not compared is, unless it is in one of tidegauge's files."""
@@ -247,12 +265,14 @@ class Lines:
         """Yield the edit at this line, as lines that begin with `-` or `+`."""
         for edit, (old, new) in self._hunks.items():
             if place in edit.places:
-                margin = min(each.column for each in old + new)
-                yield from (f"- {each.code(margin)}" for each in old)
-                yield from (f"+ {each.code(margin)}" for each in new)
+                margin = min(statement.column for statement in old + new)
+                yield from (f"- {statement.code(margin)}" for statement in old)
+                yield from (f"+ {statement.code(margin)}" for statement in new)
                 if not old:  # if the last new line is an `if`, the old lines that it now encloses are part of the edit
-                    enclosed = (each for each in self._owned_by(edit.owner) if new[-1] in self._around(each))
-                    yield from (f"+ {each.code(margin)}" for each in enclosed)
+                    enclosed = (
+                        statement for statement in self._owned_by(edit.owner) if new[-1] in self._around(statement)
+                    )
+                    yield from (f"+ {statement.code(margin)}" for statement in enclosed)
                 return
 
     def within(self, action: str, place: SourceLocation | None) -> SourceLocation | None:
@@ -261,64 +281,72 @@ class Lines:
             return None
         if inner.owner == action:
             return inner.places[0]
-        callers = [each for each in self._owned_by(action) if inner.owner in self._reached(each.names)]
+        callers = [statement for statement in self._owned_by(action) if inner.owner in self._reached(statement.names)]
         return callers[0].places[0] if len(callers) == 1 else None
 
     def quote(self, places: Collection[SourceLocation]) -> list[str]:
         """Return these lines of one function, with the guards above them and the headers of the blocks around both."""
         _, *body = self._owned_by(self._at[next(iter(places))].owner)  # without its `def`
-        chosen: list[_Statement] = []  # from the last one up
+        quoted_statements: list[_Statement] = []  # from the last one up
         depth = 0  # a statement to the left of this column is the header of a chosen one
-        for each in reversed(body):
-            is_guard_above = chosen and "require" in each.names
-            if each.column < depth or each.places[0] in places or is_guard_above:
-                chosen.append(each)
-                depth = each.column
-                if re.match(r" *el(se|if)\b", each.code(0)):  # it needs its `if`, which is in the same column
+        for statement in reversed(body):
+            is_guard_above = quoted_statements and "require" in statement.names
+            if statement.column < depth or statement.places[0] in places or is_guard_above:
+                quoted_statements.append(statement)
+                depth = statement.column
+                if re.match(r" *el(se|if)\b", statement.code(0)):  # it needs its `if`, which is in the same column
                     depth += 1
-        one_a_line = {each.lines: each for each in chosen}  # statements may share a line
-        return [f"+ {each.code(body[0].column)}" for each in reversed(one_a_line.values())]
+        by_lines = {statement.lines: statement for statement in quoted_statements}  # statements may share a line
+        return [f"+ {statement.code(body[0].column)}" for statement in reversed(by_lines.values())]
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
-        """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names.
+        """Whether a line of this call stack is edited, or reads what an edit defines, through any other names.
 
-        Each call is a file, a line and an instruction. Together they lead to one comparison.
+        Each call is a file, a line and an instruction. The stack leads to a comparison, such as `offset > 5`.
         """
         return self._lines_involve_edit(frozenset((file, line) for file, line, _ in calls))
 
     def _any_involves_edit(self, lines: frozenset[tuple[str, int]]) -> bool:
         """Answer `involves_edit` for these files and lines. A line of an unknown file counts as edited."""
-        used = {each for each in self._own if any(file == each.file and line in each.lines for file, line in lines)}
-        callers = {each.owner for each in used}  # of these, only the lines that lead to the comparison count
-        new = used
-        while new:
-            # Add the functions that the new statements mention, and the assignments to the variables that they do.
-            names = {name for each in new for name in each.names} - callers
-            scopes = {each.owner for each in new} | self._top_level
-            definitions = {each for each in self._own if each.owner in names}
-            assignments = {each for each in self._own if each.owner in scopes and each.binds & names}
-            new = (definitions | assignments) - used
-            used = used | new
+        relevant = {
+            statement
+            for statement in self._own
+            if any(file == statement.file and line in statement.lines for file, line in lines)
+        }
+        callers = {
+            statement.owner for statement in relevant
+        }  # of these, only the lines that lead to the comparison count
+        frontier = relevant
+        while frontier:
+            # Add the functions that the frontier mentions, and the assignments to the variables that it mentions.
+            names = {name for statement in frontier for name in statement.names} - callers
+            scopes = {statement.owner for statement in frontier} | self._top_level
+            definitions = {statement for statement in self._own if statement.owner in names}
+            assignments = {
+                statement for statement in self._own if statement.owner in scopes and statement.binds & names
+            }
+            frontier = (definitions | assignments) - relevant
+            relevant = relevant | frontier
         is_unknown = any(file != self._file and SourceLocation(file, line) not in self._at for file, line in lines)
-        return is_unknown or any(self.is_edited(each.places[0]) for each in used)
+        return is_unknown or any(self.is_edited(statement.places[0]) for statement in relevant)
 
     def _with_uses(self, names: frozenset[str]) -> frozenset[str]:
         """Return the names, and those that their definitions mention."""
-        return names.union(*(each.names for each in self._own if each.owner in names))
+        return names.union(*(statement.names for statement in self._own if statement.owner in names))
 
     def _reached(self, names: frozenset[str]) -> frozenset[str]:
         """Return the names, and all that they use through any other names."""
-        more = self._with_uses(names)
-        return names if more == names else self._reached(more)
+        expanded_names = self._with_uses(names)
+        return names if expanded_names == names else self._reached(expanded_names)
 
     def _nearest_edits(self, start: Collection[str]) -> list[_Statement]:
         """Return the edits in the definitions of these names. If there is none, go on to what those use, and so on."""
         names = frozenset(start)
         while True:
-            edits = [each for each in self._edits.values() if each.owner in names]
+            edits = [edit for edit in self._edits.values() if edit.owner in names]
             if edits:
                 return edits
-            more = self._with_uses(names)
-            if more == names:
+            expanded_names = self._with_uses(names)
+            if expanded_names == names:
                 return []
-            names = more
+            names = expanded_names

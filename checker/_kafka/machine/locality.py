@@ -1,26 +1,23 @@
-"""Finds the custom steps of a typed machine that use what their parties cannot know. This is trusted code.
+"""Finds the edited steps of a Kafka state machine that use what no real broker could know.
 
-A step's *parties* are the actors that take it: a broker or the controller, and in a fetch the leader too. Their own
-cells are *private*, and all others *foreign*. A `Place` is the cells of one message, and a `Pair` the copy beside its
-original. Under `per_pair`, the messages from one sender to one receiver form a list, their *channel*.
+A model has one global state, so a user can "fix" Kafka by letting a leader read a follower's log directly. Each such
+use becomes a finding, which qualifies the verdict. `pair` has the user's edited copy and the shipped original.
 
-There are five checks. SAT decides each for all states, reachable or not, and what it cannot decide is reported.
+A step's participants are the broker or controller that takes it, and in a fetch the leader too. Their own cells
+(scalars of the state) are private, and all others foreign. `_LocalityChecker` has five checks. SAT decides each for all
+states, reachable or not, and what it cannot decide is reported.
 
-- `reads`: the step depends only on what its parties can see.
-- `writes`: it changes only their variables, and only sends or consumes their messages.
-- `while_down`: it does not run while its broker is down.
-- `floods`: it does not send so many messages on one channel that all older ones are pushed out.
-- `on_timely_fetches`: a leader treats a fetch that comes at once like one that comes late.
+Reads are checked as noninterference. Take two states that agree on the participants' variables, where the second has
+the participants' messages of the first, and perhaps more. If the step runs in the first, it must run in the second and
+do the same. A leader's guard `len(state.replicas[follower].log) > 0` fails this, since the second state may have an
+empty log there.
 
-For `reads`, take two states that agree on the parties' variables. The second has the parties' messages of the first,
-and perhaps more. If the step runs in the first, it must run in the second and do the same. For example, a leader's
-guard `len(state.replicas[follower].log) > 0` fails this, since the second state may have an empty log there.
+The original has some non-local reads itself: `propose` requires that the leader's view is current, which no leader
+knows. So that an edit can keep them, the second state also satisfies each condition of the original's step that the
+first state does.
 
-The original's own steps take *shortcuts*: `propose` requires that the leader's view is current, which no leader knows.
-So that an edit can keep them, the second state also satisfies each condition of the twin that the first does.
-
-A finding is a `Weakening`. It notes whether the step only does what a merged request of the original does, such as a
-fetch. That is an `Exchange`, and one declaration in the spec then covers all such findings.
+A finding also notes whether the step only does what one of the original's merged requests (an `Exchange`) does, such as
+a fetch with its response. One declaration in the spec then accepts all such findings.
 """
 
 from __future__ import annotations
@@ -53,31 +50,36 @@ from tidegauge.model.language.protocol import Step
 
 #: Only a fault may use these.
 _BUDGETS: Final = ("crashes_left", "losses_left", "recovering")
-#: `question.py` has the rules for changing these.
+#: `changed_assumptions.py` has the rules for changing these.
 _HISTORY: Final = ("acknowledged", "next_record", *_BUDGETS)
 
 
-def remote_uses(pair: Pair, lines: Lines, has_spare_slot: bool = False) -> Iterator[Weakening]:
-    """Yield each use that a custom step makes of what its parties cannot know. An untyped machine has no parties.
+def remote_uses(pair: Pair, source_diff: Lines, has_spare_slot: bool = False) -> Iterator[Weakening]:
+    """Yield each use that an edited step makes of what its participants cannot know.
 
-    With `has_spare_slot`, each `per_pair` is one higher than the user wrote, and no step may fill a channel by itself.
+    A channel queues up to `per_pair` messages from one sender to one receiver. With `has_spare_slot`, each `per_pair`
+    is one higher than the user wrote, and no step may fill a channel by itself.
     """
-    steps = [each for each in pair.copy.steps if pair.is_custom(each) and pair.copy.action_named[each.action]._is_new]
+    # Actions that the language adds, such as losing a message, are not checked. Nor is the untyped machine of 0.6.0,
+    # which names no actors.
+    steps = [step for step in pair.copy.steps if pair.is_custom(step) and pair.copy.action_named[step.action]._is_new]
     if not steps or not pair.base.is_typed:
         return
     # A crash may drop the messages that are on their way to its broker. The verdict says so.
-    dropped = {(step.number, cell.number) for step, _, place in World(pair).drops() for cell in place.cells}
-    one = arbitrary(pair.copy.cells)
-    with SatSolver(one) as solver:
-        check = _Locality(pair, lines, one, solver)
-        for custom in steps:
-            updates = tuple(each for each in custom.updates if (custom.number, each.cell) not in dropped)
-            step = replace(custom, updates=updates)
-            yield from (*check.writes(step), *check.reads(step), *check.while_down(step))
+    dropped_cells = {(step.number, cell.number) for step, _, slot in World(pair).drops() for cell in slot.cells}
+    state = arbitrary(pair.copy.cells)
+    with SatSolver(state) as solver:
+        checker = _Locality(pair, source_diff, state, solver)
+        for edited_step in steps:
+            updates = tuple(
+                update for update in edited_step.updates if (edited_step.number, update.cell) not in dropped_cells
+            )
+            step = replace(edited_step, updates=updates)
+            yield from (*checker.writes(step), *checker.reads(step), *checker.while_down(step))
             if has_spare_slot:
-                yield from check.floods(step)
+                yield from checker.floods(step)
         if pair.base.has_messages:
-            yield from check.on_timely_fetches()
+            yield from checker.on_timely_fetches()
 
 
 def _relevant_cells(pair: Pair) -> set[int]:
@@ -89,57 +91,60 @@ def _relevant_cells(pair: Pair) -> set[int]:
     relevant = {*pair.shared} | read_by(step.enabled for step in steps)
     # Add the cells from which a relevant one is assigned, until there are no more.
     while True:
-        sources = read_by(each.value for step in steps for each in step.updates if each.cell in relevant)
+        sources = read_by(update.value for step in steps for update in step.updates if update.cell in relevant)
         if sources <= relevant:
             break
         relevant |= sources
-    return {at for at in relevant if declared_as(pair.copy.cells[at]) not in _HISTORY}
+    return {number for number in relevant if declared_as(pair.copy.cells[number]) not in _HISTORY}
 
 
 class _Locality:
-    """The five checks, on one solver. `_one` and `_other` are the two states, and `at` is always a cell's number."""
+    """The five checks, on one solver and two symbolic states. `number` is always a cell's number."""
 
-    def __init__(self, pair: Pair, lines: Lines, one: Symbolic, solver: SatSolver) -> None:
+    def __init__(self, pair: Pair, source_diff: Lines, state: Symbolic, solver: SatSolver) -> None:
         self._pair = pair
-        self._lines = lines
+        self._lines = source_diff
         self._solver = solver
         self._cells = pair.copy.cells
-        self._circuit = one.circuit
-        self._one = one
-        self._other = arbitrary(self._cells, one.circuit)
+        self._circuit = state.circuit
+        self._one = state
+        self._other = arbitrary(self._cells, state.circuit)
         self._relevant = _relevant_cells(pair)
         #: By a broker's name, its cell `up`.
         self._up = {cell.path.names[1]: cell for cell in cells_of(pair.copy, "replicas.up")}
         #: Each cell is in one of these two: it is part of a message, or it has an owner, which may be None.
-        self._places = {cell.number: each for each in places(pair, [*self._up, CONTROLLER]) for cell in each.cells}
+        self._places = {cell.number: slot for slot in places(pair, [*self._up, CONTROLLER]) for cell in slot.cells}
         self._owners = {cell.number: owner(cell) for cell in self._cells if cell.number not in self._places}
-        #: The original's steps that change a message, apart from crashes, as (parties, step).
+        #: The original's steps that change a message, apart from crashes, as (participants, step).
         self._messaging = [
-            (pair.parties(each).keys(), each)
-            for each in pair.twins()
-            if each.action != "lose_power" and effect(each).keys() & self._places.keys()
+            (pair.parties(step).keys(), step)
+            for step in pair.twins()
+            if step.action != "lose_power" and effect(step).keys() & self._places.keys()
         ]
 
     def _private(self, step: Step) -> set[int]:
-        """Return the cells that the step may use freely: its parties' own, and for a fault also the budgets."""
-        parties = self._pair.parties(step)
-        private = {at for at, each in self._owners.items() if each in parties}
+        """Return the cells that the step may use freely: its participants' own, and for a fault also the budgets."""
+        participants = self._pair.parties(step)
+        private_cells = {number for number, actor in self._owners.items() if actor in participants}
         if self._pair.copy.action_named[step.action]._is_fault:
             # A new variable without an owner may be the budget of a new fault.
-            new = (each.number for each in self._pair.added)
-            private |= {at for at in new if at in self._owners and not self._owners[at]}
-            private |= {each.number for each in self._cells if declared_as(each) in _BUDGETS}
-        return private
+            new_cells = (cell.number for cell in self._pair.added)
+            private_cells |= {number for number in new_cells if number in self._owners and not self._owners[number]}
+            private_cells |= {cell.number for cell in self._cells if declared_as(cell) in _BUDGETS}
+        return private_cells
 
     def _peers(self, step: Step) -> list[Step]:
-        """Return the step's *peers*: the original's steps that its parties could take, and that change a message."""
-        return [each for by, each in self._messaging if by <= self._pair.parties(step).keys()]
+        """Return the original's steps that this step's participants could take, and that change a message."""
+        return [peer for actors, peer in self._messaging if actors <= self._pair.parties(step).keys()]
 
-    def _finding(self, step: Step, name: str, what: str, lines: Iterable[SourceLocation | None]) -> Weakening:
-        """Make a finding about the variable `name`, at the edit behind the lines. `what` may have {name} and {who}."""
-        who = " and ".join(self._pair.parties(step).values()) or "a fault without an actor"
-        place = self._lines.behind(step.action, [*lines])
-        return Weakening(step.action, name, what.format(name=name, who=who), place, ex.TRUE)
+    def _finding(self, step: Step, name: str, description: str, lines: Iterable[SourceLocation | None]) -> Weakening:
+        """Make a finding about the variable `name`, at the edit behind the lines.
+
+        `description` may have the placeholders {name} and {who}.
+        """
+        actor_names = " and ".join(self._pair.parties(step).values()) or "a fault without an actor"
+        location = self._lines.behind(step.action, [*lines])
+        return Weakening(step.action, name, description.format(name=name, who=actor_names), location, ex.TRUE)
 
     def _classified(self, finding: Weakening, cells: set[int], covered: set[int]) -> Weakening:
         """Note in a finding about these cells whether another actor owns one, and whether an exchange covers all."""
@@ -152,168 +157,183 @@ class _Locality:
     def _exchange(self, step: Step) -> Exchange:
         """Return the exchange that a new step of its actor is like. If there is none, nothing is covered."""
         if step.action not in self._pair.original.action_named:
-            for each in self._exchanges:
-                if each.actor in self._pair.parties(step) and self._holds_if_taken(each.is_connected, step):
-                    return each
+            for exchange in self._exchanges:
+                if exchange.actor in self._pair.parties(step) and self._holds_if_taken(exchange.is_connected, step):
+                    return exchange
         return Exchange("", ex.FALSE, set(), set())
 
     # What it reads
 
     def reads(self, step: Step) -> Iterator[Weakening]:
-        """Yield a finding for each variable that the step depends on, and that its parties cannot see."""
-        private = self._private(step)
-        twin = self._pair.twin(step)
-        peers = self._peers(step)
-        twin_effect = effect(twin)
-        original_effects = [twin_effect, *map(effect, peers)]
+        """Yield a finding for each variable that the step depends on, and that its participants cannot see."""
+        private_cells = self._private(step)
+        original_step = self._pair.twin(step)
+        peer_steps = self._peers(step)
+        original_effect = effect(original_step)
+        original_effects = [original_effect, *map(effect, peer_steps)]
 
         # The guard must hold in the other state too, and each edited value must be the same there. Each claim is
         # listed with the expression that it is about.
         claims = [(step.enabled, self._other.holds(step.enabled))]
-        for at, value in effect(step).items():
-            if at not in self._relevant or value is twin_effect.get(at):
+        for number, value in effect(step).items():
+            if number not in self._relevant or value is original_effect.get(number):
                 continue
-            if at in private:
+            if number in private_cells:
                 claims.append((value, self._same([value])))
-            elif at in self._places:
-                # A message may also depend on what its place holds, and on what the original would put there.
-                inputs = (*self._queue(at), *(each[at] for each in original_effects if at in each))
+            elif number in self._places:
+                # A message may also depend on what its slot holds, and on what the original would put there.
+                inputs = (*self._queue(number), *(values[number] for values in original_effects if number in values))
                 claims.append((value, self._circuit.implies(self._same(inputs), self._same([value]))))
-        # Under `per_pair`, whether it consumes a message must not show that no other is on its way.
-        for place in dict.fromkeys(self._places.get(at) for at in effect(step) if at in self._relevant):
-            if place and place.channel:
-                takes = consumes(place, step, self._pair.parties(step))
-                claims.append((takes, self._same([takes])))
+        # Whether the step consumes a message of a channel must not show that no other is on its way.
+        for slot in dict.fromkeys(self._places.get(number) for number in effect(step) if number in self._relevant):
+            if slot and slot.channel:
+                is_consumed = consumes(slot, step, self._pair.parties(step))
+                claims.append((is_consumed, self._same([is_consumed])))
 
         # Only an expression that reads a foreign cell needs a proof.
-        unsure = [(source, claim) for source, claim in claims if read_by([source]) - private]
-        if not unsure:
+        open_claims = [(source, claim) for source, claim in claims if read_by([source]) - private_cells]
+        if not open_claims:
             return
-        known = self._circuit.all_of(self._premises(step, private, twin, peers))
-        for source, claim in unsure:
-            if self._holds(claim, known):
+        premise = self._circuit.all_of(self._premises(step, private_cells, original_step, peer_steps))
+        for source, claim in open_claims:
+            if self._holds(claim, premise):
                 continue
-            for name, cells in self._needed(self._circuit.implies(known, claim), read_by([source]) - private):
-                lines = [each.place for each in step.guard if cells & read_by([each.expr])]
-                lines += (each.place for each in step.updates if cells & read_by([each.value]))
+            for name, cells in self._needed(self._circuit.implies(premise, claim), read_by([source]) - private_cells):
+                lines = [condition.place for condition in step.guard if cells & read_by([condition.expr])]
+                lines += (update.place for update in step.updates if cells & read_by([update.value]))
                 finding = self._finding(step, name, "read a value of {name} that {who} cannot see", lines)
                 yield self._classified(finding, cells, self._exchange(step).read)
 
     def _queue(self, at: int) -> Iterator[ex.Expr]:
         """Return the values that decide where a message is put, and whether it is there already.
 
-        These are the cells of its place, or of its whole queue: its channel, or one epoch's of the metadata log.
+        These are the cells of its slot, or of its whole queue: its channel, or one epoch's part of the metadata log.
         """
         if channel := self._places[at].channel:
-            return (each.read() for cells in channel for each in cells)
-        start = self._cells[at].path.names[:2]  # in the metadata log, `unread` and the epoch
-        if start[0] == "unread" and self._places[at].shipped:
-            return (each.read() for each in self._cells if each.path.names[:2] == start)
-        return (each.read() for each in self._places[at].cells)
+            return (cell.read() for cells in channel for cell in cells)
+        prefix = self._cells[at].path.names[:2]  # in the metadata log, `unread` and the epoch
+        if prefix[0] == "unread" and self._places[at].shipped:
+            return (cell.read() for cell in self._cells if cell.path.names[:2] == prefix)
+        return (cell.read() for cell in self._places[at].cells)
 
-    def _premises(self, step: Step, private: set[int], twin: Step | None, peers: Sequence[Step]) -> Iterator[Literal]:
-        """Yield what is assumed of the two states: that the step runs in one, and its parties cannot tell which."""
-        one = self._one.holds
-        other = self._other.holds
+    def _premises(
+        self, step: Step, private_cells: set[int], original_step: Step | None, peer_steps: Sequence[Step]
+    ) -> Iterator[Literal]:
+        """Yield the premises: the step runs in the first state, and its participants cannot tell the states apart."""
+        holds_in_first = self._one.holds
+        holds_in_second = self._other.holds
         implies = self._circuit.implies
         values = effect(step)
-        yield one(step.enabled)
-        yield one(has_no_error(step))
-        yield other(has_no_error(step))
+        yield holds_in_first(step.enabled)
+        yield holds_in_first(has_no_error(step))
+        yield holds_in_second(has_no_error(step))
 
-        # They agree on the parties' variables. A step that takes a fresh record id may know that id.
-        ids = {at for at in values if declared_as(self._cells[at]) == "next_record"}
-        yield self._same(self._cells[at].read() for at in private | ids)
+        # The states agree on the participants' variables. A step that takes a fresh record id may know that id.
+        id_cells = {number for number in values if declared_as(self._cells[number]) == "next_record"}
+        yield self._same(self._cells[number].read() for number in private_cells | id_cells)
 
-        # They agree on the messages that the parties see in the first.
-        parties = self._pair.parties(step)
-        read_by_twin = read_by([twin.enabled]) if twin else set()
-        for place in dict.fromkeys(self._places.values()):
-            for is_seen, cell in place.seen_by(parties, read_by_twin):
-                yield implies(one(is_seen), self._same([cell.read()]))
+        # They agree on the messages that the participants see in the first state.
+        participants = self._pair.parties(step)
+        read_by_original = read_by([original_step.enabled]) if original_step else set()
+        for slot in dict.fromkeys(self._places.values()):
+            for is_seen, cell in slot.seen_by(participants, read_by_original):
+                yield implies(holds_in_first(is_seen), self._same([cell.read()]))
 
-        # The twin's shortcuts stay allowed: what it gives the parties' variables, by which branches, and its guard.
-        results = [value for at, value in effect(twin).items() if at in private]
-        branches = (each.args[0] for each in ex.walk(results) if each.op is ex.Op.IF)
+        # The original step's non-local reads stay allowed: the values that it gives the participants' variables, the
+        # branches that it takes, and its guard.
+        results = [value for number, value in effect(original_step).items() if number in private_cells]
+        branches = (node.args[0] for node in ex.walk(results) if node.op is ex.Op.IF)
         yield self._same((*results, *branches))
-        if twin:
-            yield from (implies(one(each), other(each)) for each in conjuncts(twin.enabled))
+        if original_step:
+            yield from (
+                implies(holds_in_first(condition), holds_in_second(condition))
+                for condition in conjuncts(original_step.enabled)
+            )
 
-        # Where the step newly sends what a peer does, it may use that peer's shortcuts too.
-        new = {at for at in values.keys() & self._places.keys() if values[at] is not effect(twin).get(at)}
-        for peer in peers:
-            cells = [self._cells[at] for at in new & effect(peer).keys()]
+        # Where the step newly sends what a peer step does, it may use that step's non-local reads too.
+        newly_sent_cells = {
+            number
+            for number in values.keys() & self._places.keys()
+            if values[number] is not effect(original_step).get(number)
+        }
+        for peer in peer_steps:
+            cells = [self._cells[number] for number in newly_sent_cells & effect(peer).keys()]
             # It sends where it would set one of these cells even if all were empty.
-            sends = substituted(substituted(is_set(cells), values), {each.number: lowest(each) for each in cells})
-            yield from (implies(one(sends), implies(one(each), other(each))) for each in conjuncts(peer.enabled))
+            sends = substituted(substituted(is_set(cells), values), {cell.number: lowest(cell) for cell in cells})
+            yield from (
+                implies(holds_in_first(sends), implies(holds_in_first(condition), holds_in_second(condition)))
+                for condition in conjuncts(peer.enabled)
+            )
 
-    def _needed(self, claim: Literal, foreign: set[int]) -> list[tuple[str, set[int]]]:
+    def _needed(self, claim: Literal, foreign_cells: set[int]) -> list[tuple[str, set[int]]]:
         """Return the fewest foreign variables on which the states must agree for the claim, each with its cells.
 
         If the solver finds no such set, return them all.
         """
         cells_by_name: dict[str, set[int]] = defaultdict(set)
-        for at in sorted(foreign):
-            cells_by_name[declared_as(self._cells[at])].add(at)
+        for number in sorted(foreign_cells):
+            cells_by_name[declared_as(self._cells[number])].add(number)
         # Each variable, by the literal that says that the states agree on it.
         variables = {
-            self._same(self._cells[at].read() for at in sorted(cells)): (name, cells)
+            self._same(self._cells[number].read() for number in sorted(cells)): (name, cells)
             for name, cells in cells_by_name.items()
         }
-        return [variables[each] for each in self._solver._fewest(claim, [*variables]) or variables]
+        return [variables[literal] for literal in self._solver._fewest(claim, [*variables]) or variables]
 
     # What it changes
 
     def writes(self, step: Step) -> Iterator[Weakening]:
-        """Yield a finding for each foreign cell that the step changes, unless it does so as its twin does.
+        """Yield a finding for each foreign cell that the step changes, unless the original's step does the same.
 
-        A message is foreign too, but `may_change` allows the step to send or consume one.
+        A message is foreign too, but the step may send or consume one.
         """
-        parties = self._pair.parties(step)
-        twin = self._pair.twin(step)
-        peers = self._peers(step)
-        twin_effect = effect(twin)
-        foreign = self._relevant - self._private(step)
-        # A change of a message is allowed if, for one of these, the condition holds and that part of the step may.
-        ways = [(ex.TRUE, step)]
-        if CONTROLLER in parties:  # it may begin a partition epoch, which outdates the requests of all brokers
-            ways.append(apart_from_outdating(step, [self._cells[at] for at in self._pair.shared]))
+        participants = self._pair.parties(step)
+        original_step = self._pair.twin(step)
+        peer_steps = self._peers(step)
+        original_effect = effect(original_step)
+        foreign_cells = self._relevant - self._private(step)
+        # Each case is a condition and a part of the step. A change of a message is allowed if, in some case, the
+        # condition holds and that part obeys the rules for messages.
+        cases = [(ex.TRUE, step)]
+        if CONTROLLER in participants:  # it may begin a partition epoch, which outdates the requests of all brokers
+            cases.append(apart_from_outdating(step, [self._cells[number] for number in self._pair.shared]))
 
         @cache
         def is_allowed(place: Place) -> ex.Expr:
             if place.channel:
-                return may_change_pair(place, step, parties)
+                return may_change_pair(place, step, participants)
             return ex.disjunction(
-                ex.conjunction((condition, may_change(place, part, parties, twin, peers))) for condition, part in ways
+                ex.conjunction((condition, may_change(place, part, participants, original_step, peer_steps)))
+                for condition, part in cases
             )
 
         for update in step.updates:
-            if update.cell not in foreign or update.value is twin_effect.get(update.cell):
+            if update.cell not in foreign_cells or update.value is original_effect.get(update.cell):
                 continue
             cell = self._cells[update.cell]
-            place = self._places.get(update.cell)
+            slot = self._places.get(update.cell)
             is_unchanged = ex.equal(update.value, cell.read())
-            is_like_twin = ex.equal(update.value, value_after(twin, cell))
-            allowed = ex.disjunction((is_unchanged, is_like_twin, is_allowed(place) if place else ex.FALSE))
-            if place and place.channel:  # under `per_pair`, to leave a list as it is may be to hold back a message
-                allowed = is_allowed(place)
+            is_like_original = ex.equal(update.value, value_after(original_step, cell))
+            allowed = ex.disjunction((is_unchanged, is_like_original, is_allowed(slot) if slot else ex.FALSE))
+            if slot and slot.channel:  # to leave a channel as it is may be to hold back a message
+                allowed = is_allowed(slot)
             if not self._holds_if_taken(allowed, step):
-                what = "change a value of {name} that does not belong to {who}"
-                if place:
-                    what = "change the messages in {name} other than by sending or receiving as {who}"
-                finding = self._finding(step, declared_as(cell), what, [update.place])
+                description = "change a value of {name} that does not belong to {who}"
+                if slot:
+                    description = "change the messages in {name} other than by sending or receiving as {who}"
+                finding = self._finding(step, declared_as(cell), description, [update.place])
                 yield self._classified(finding, {update.cell}, self._exchange(step).written)
 
     def floods(self, step: Step) -> Iterator[Weakening]:
-        """Yield a finding for each channel that the step can fill. That would take back all that it has sent before."""
-        what = "send more to one pair in {name} than per_pair allows, and so push out all older messages"
+        """Yield a finding for each channel that the step can fill, which would push out all earlier messages."""
+        description = "send more to one pair in {name} than per_pair allows, and so push out all older messages"
         for update in step.updates:
-            place = self._places.get(update.cell)
-            # Ask once for each channel, at the cell that says whether its last place is taken.
-            if not place or not place.channel or update.cell != place.channel[-1][0].number:
+            slot = self._places.get(update.cell)
+            # Ask once for each channel, at the cell that says whether its last slot is taken.
+            if not slot or not slot.channel or update.cell != slot.channel[-1][0].number:
                 continue
-            if not self._holds_if_taken(ex.negate(fills(place, step, self._pair.parties(step))), step):
-                yield self._finding(step, declared_as(place.cells[0]), what, [update.place])
+            if not self._holds_if_taken(ex.negate(fills(slot, step, self._pair.parties(step))), step):
+                yield self._finding(step, declared_as(slot.cells[0]), description, [update.place])
 
     # Whether a leader treats all fetches alike
 
@@ -324,52 +344,58 @@ class _Locality:
         request does if it is delayed, and then arrives before any other step.
         """
         pair = self._pair
-        steps = {(each.action, each.arguments): each for each in pair.copy.steps}
+        steps = {(step.action, step.arguments): step for step in pair.copy.steps}
         for step in pair.copy.steps:
             if not step.action.startswith("fetch_") or not pair.twin(step):
                 continue
             leader = pair.copy.arguments(step)["leader"]
             # A fetch's first two arguments are its follower and its leader.
-            sent = steps.get(("delay_fetch", step.arguments[:1]))
-            arrives = steps.get(("late_fetch_arrives", step.arguments[:2]))
-            if not sent or not arrives:  # a removed step is a restriction of its own
+            send_step = steps.get(("delay_fetch", step.arguments[:1]))
+            arrival_step = steps.get(("late_fetch_arrives", step.arguments[:2]))
+            if not send_step or not arrival_step:  # a removed step is reported elsewhere
                 continue
             changes_leader = leader in map(self._owners.get, (*effect(step), *effect(pair.twin(step))))
-            if changes_leader and any(map(pair.is_custom, (step, sent, arrives))):
-                yield from self._unlike_late_fetch(leader, step, sent, arrives)
+            if changes_leader and any(map(pair.is_custom, (step, send_step, arrival_step))):
+                yield from self._unlike_late_fetch(leader, step, send_step, arrival_step)
 
-    def _unlike_late_fetch(self, leader: str, timely: Step, sent: Step, arrives: Step) -> Iterator[Weakening]:
-        """Yield a finding for each cell of the leader in which `timely` differs from `sent` and then `arrives`."""
-        what = "give the leader's {name} another value than late_fetch_arrives gives it for the same request"
-        once_sent = partial(substituted, values=effect(sent))
-        is_served = ex.conjunction((sent.enabled, once_sent(arrives.enabled)))
-        for at in sorted(self._relevant):
-            if self._owners.get(at) != leader:
+    def _unlike_late_fetch(
+        self, leader: str, timely_step: Step, send_step: Step, arrival_step: Step
+    ) -> Iterator[Weakening]:
+        """Yield a finding for each cell of the leader in which a timely fetch differs from a send and its arrival."""
+        description = "give the leader's {name} another value than late_fetch_arrives gives it for the same request"
+        once_sent = partial(substituted, values=effect(send_step))
+        is_served = ex.conjunction((send_step.enabled, once_sent(arrival_step.enabled)))
+        for number in sorted(self._relevant):
+            if self._owners.get(number) != leader:
                 continue
-            cell = self._cells[at]
-            late = ex.choose(is_served, once_sent(value_after(arrives, cell)), cell.read())
-            if not self._holds_if_taken(ex.equal(value_after(timely, cell), late), timely):
-                lines = (each.place for each in (*timely.updates, *arrives.updates) if each.cell == at)
-                yield self._finding(timely, declared_as(cell), what, lines)
+            cell = self._cells[number]
+            late_value = ex.choose(is_served, once_sent(value_after(arrival_step, cell)), cell.read())
+            if not self._holds_if_taken(ex.equal(value_after(timely_step, cell), late_value), timely_step):
+                lines = (
+                    update.place for update in (*timely_step.updates, *arrival_step.updates) if update.cell == number
+                )
+                yield self._finding(timely_step, declared_as(cell), description, lines)
 
     # Whether its broker runs
 
     def while_down(self, step: Step) -> Iterator[Weakening]:
-        """Yield a finding for each party that may be down when the step runs."""
+        """Yield a finding for each participant that may be down when the step runs."""
         if self._pair.copy.action_named[step.action]._is_fault:  # a fault may hit a broker that is down
             return
-        twin = self._pair.twin(step)
+        original_step = self._pair.twin(step)
         for name, role in self._pair.parties(step).items():
             if name not in self._up:
                 continue
-            up = self._up[name].read()
-            # A step may restart its broker. And where the twin runs too, the edit is not what allows it.
-            may_run = ex.disjunction((up, substituted(up, effect(step)), twin.enabled if twin else ex.FALSE))
+            is_up = self._up[name].read()
+            # A step may restart its broker. And where the original's step runs too, the edit is not to blame.
+            may_run = ex.disjunction(
+                (is_up, substituted(is_up, effect(step)), original_step.enabled if original_step else ex.FALSE)
+            )
             never_while_down = -self._one.holds(ex.conjunction((step.enabled, ex.negate(may_run))))
             # Try without the lemmas first, since they take time to prove.
             if not self._holds(never_while_down) and not self._holds(never_while_down, *self._lemmas):
-                what = f"run while {role} is down. Add require(own.up) for that broker"
-                yield self._finding(step, "replicas.up", what, [])
+                description = f"run while {role} is down. Add require(own.up) for that broker"
+                yield self._finding(step, "replicas.up", description, [])
 
     @cached_property
     def _lemmas(self) -> Collection[Literal]:
@@ -378,37 +404,39 @@ class _Locality:
         With them, a guard such as `own.leader == leader` shows that its broker is up.
         """
         copy = self._pair.copy
-        updates = (each for step in copy.steps if step.action == "lose_power" for each in step.updates)
-        reset = {each.cell for each in updates if each.value is lowest(self._cells[each.cell])}
+        updates = (update for step in copy.steps if step.action == "lose_power" for update in step.updates)
+        reset_cells = {update.cell for update in updates if update.value is lowest(self._cells[update.cell])}
         claims = [
             ex.disjunction((self._up[cell.path.names[1]].read(), ex.negate(is_set([cell]))))
             for cell in self._cells
-            if cell.number in reset and owner(cell) in self._up
+            if cell.number in reset_cells and owner(cell) in self._up
         ]
-        claims += [each.read() for each in self._up.values()]  # true if the bounds allow no crash
+        claims += [cell.read() for cell in self._up.values()]  # true if the bounds allow no crash
 
-        # Drop claims until the rest are inductive.
-        kept = [each for each in claims if all(evaluate(each, state) for state in copy.initial)]
-        reads = {each: read_by([each]) for each in kept}
-        before: list[ex.Expr] = []
-        while kept != before:
-            before = kept
+        # Drop claims until the rest are inductive (the Houdini algorithm).
+        lemmas = [lemma for lemma in claims if all(evaluate(lemma, state) for state in copy.initial)]
+        cells_by_lemma = {lemma: read_by([lemma]) for lemma in lemmas}
+        previous_lemmas: list[ex.Expr] = []
+        while lemmas != previous_lemmas:
+            previous_lemmas = lemmas
             for step in copy.steps:
-                touched = [each for each in kept if not reads[each].isdisjoint(effect(step))]
-                if not touched:
+                affected = [lemma for lemma in lemmas if not cells_by_lemma[lemma].isdisjoint(effect(step))]
+                if not affected:
                     continue
-                after = self._one.after(step.updates).holds
-                premises = [*map(self._one.holds, (*kept, step.enabled, has_no_error(step)))]
-                if not self._holds(self._circuit.all_of(map(after, touched)), *premises):
-                    kept = [each for each in kept if each not in touched or self._holds(after(each), *premises)]
-        return [*map(self._one.holds, kept)]
+                holds_after = self._one.after(step.updates).holds
+                premises = [*map(self._one.holds, (*lemmas, step.enabled, has_no_error(step)))]
+                if not self._holds(self._circuit.all_of(map(holds_after, affected)), *premises):
+                    lemmas = [
+                        lemma for lemma in lemmas if lemma not in affected or self._holds(holds_after(lemma), *premises)
+                    ]
+        return [*map(self._one.holds, lemmas)]
 
     # The solver
 
     def _same(self, values: Iterable[ex.Expr]) -> Literal:
         """Return the literal that says that each of these has the same value in both states."""
         return self._circuit.all_of(
-            self._circuit.equal(self._one.value(each), self._other.value(each)) for each in values
+            self._circuit.equal(self._one.value(value), self._other.value(value)) for value in values
         )
 
     def _holds(self, claim: Literal, *premises: Literal) -> bool:

@@ -1,7 +1,12 @@
-"""Stages the unedited machine beside a copy, as a `Pair`.
+"""Builds the shipped Kafka state machine (the original) beside a user's edited copy, so that they can be compared.
 
-Both have the original's variables, but may number the cells otherwise. `base` says which shipped machine the original
-is. `on_fetch` says that followers find divergence by a fetch (KIP-595), and not by OffsetsForLeaderEpoch.
+The result is a `MachinePair`, which the other modules of this package use to find out what an edit changes. Both
+machines are staged: their Python has been run on symbolic values, to get steps over cells (the scalars of a state).
+Both have the original's variables, but may number the cells differently.
+
+`base` says which shipped machine the original is. All are typed, meaning that they name each action's actor, except
+that of release 0.6.0. `on_fetch` says that followers find divergence by a fetch (KIP-595), and not by
+OffsetsForLeaderEpoch.
 """
 
 from __future__ import annotations
@@ -44,7 +49,7 @@ def spec_of(base: Original, on_fetch: bool = False) -> Document:
 
 @lru_cache(maxsize=8)
 def full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
-    """Return the variant of Kafka's full model that the machine equals, at these bounds."""
+    """Return the variant of the full, configurable model (`model/kafka`) that the machine equals, at these bounds."""
     document = spec_of(base, on_fetch)
     return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
 
@@ -73,9 +78,10 @@ def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
 
 
 def stage_ahead(text: str, bounds: Mapping[str, int]) -> None:
-    """Stage the original that a copy's text names, as in `__original__ = "small 1"`, for a later `Pair`.
+    """Stage the original that a copy's text names, as in `__original__ = "small 1"`, so that it is cached.
 
-    A wrong guess costs only time."""
+    A wrong guess costs only time.
+    """
     for stamp, base in STAMPED.items():
         if f'"{stamp}"' in text:
             _original(base, False, **bounds)
@@ -94,7 +100,8 @@ def declared_as(cell: Cell) -> str:
 class Pair(Twins):
     """A staged copy beside its staged original, at the same bounds.
 
-    Raises `ModelError` unless the copy has every variable of the original, with its domain, and names its actors.
+    The base class matches each step with its twin, the original's step with the same action and arguments. Raises
+    `ModelError` unless the copy has every variable of the original, with its domain, and names its actors.
     """
 
     def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], place: SourceLocation | None) -> None:
@@ -107,14 +114,14 @@ class Pair(Twins):
         #: The copy's number for each cell of the original.
         self.shared = _shared(self.original, copy, place)
         _want_parameters(self.original, copy)
-        #: The actions that have a custom step.
-        self.edited = {each.action for each in copy.steps if self.is_custom(each)}
+        #: The actions with a step that the original lacks or defines differently.
+        self.edited = {step.action for step in copy.steps if self.is_custom(step)}
         #: The cells that the original lacks.
         self.added = [cell for cell in copy.cells if cell.number not in self.shared]
         if base.is_typed:
             want_actors(copy, self.original)
         # The machine of 0.6.0 names no actors, so there is nothing to compare a copy's `by=` with.
-        elif with_actor := [each for each in copy.actions if each._by]:
+        elif with_actor := [action for action in copy.actions if action._by]:
             raise ModelError(
                 "the actors of this copy cannot be checked",
                 where=with_actor[0].place,
@@ -122,7 +129,7 @@ class Pair(Twins):
             )
 
     def parties(self, step: Step) -> dict[str, str]:
-        """Return who takes a step, as `actors.parties` does. It may be of an action that the copy has removed."""
+        """Return who takes a step, such as `{"B": "follower", "A": "leader"}`. The copy may have removed its action."""
         if not self.base.is_typed:
             return {}
         machine = self.copy if step.action in self.copy.action_named else self.original
@@ -134,10 +141,10 @@ class Pair(Twins):
         The copy's new variables have their values from `after`. Return None if there is no twin, or if it would leave
         a domain.
         """
-        if (twin := self.twin(step)) is None:
+        if (original_step := self.twin(step)) is None:
             return None
         values = {cell: before[cell] for cell in self.shared}
-        values |= {each.cell: int(evaluate(each.value, before)) for each in twin.updates}
+        values |= {update.cell: int(evaluate(update.value, before)) for update in original_step.updates}
         if not all(value in self.copy.cells[cell].domain.codes() for cell, value in values.items()):
             return None
         return tuple(values.get(cell, value) for cell, value in enumerate(after))
@@ -149,9 +156,9 @@ def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) ->
     for cell in original.cells:
         if (cell.path, cell.domain) not in numbers:
             name = cell.path._variable
-            what = "changes the domain of" if cells_of(copy, name) else "lacks"
+            problem = "changes the domain of" if cells_of(copy, name) else "lacks"
             raise ModelError(
-                f"the machine {what} the variable {name}",
+                f"the machine {problem} the variable {name}",
                 where=place,
                 why="Kafka's properties and lemmas read the original's variables",
                 instead="Declare it as the original does, even if it is unused. You may add others",
@@ -160,14 +167,14 @@ def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) ->
 
 
 def _want_parameters(original: Protocol, copy: Protocol) -> None:
-    """Raise `ModelError` unless each of Kafka's actions begins with the original's parameters, which find its twins."""
+    """Raise `ModelError` unless Kafka's actions begin with the original's parameters, by which steps are matched."""
     for action in copy.actions:
         if action.name not in original.action_named:
             continue
-        usual = [each.name for each in original.action_named[action.name].parameters]
-        if [each.name for each in action.parameters[: len(usual)]] != usual:
+        original_names = [parameter.name for parameter in original.action_named[action.name].parameters]
+        if [parameter.name for parameter in action.parameters[: len(original_names)]] != original_names:
             raise ModelError(
                 f"{action.name} lacks the original's parameters",
                 where=action.place,
-                instead=f"Start them with state, {', '.join(usual)}, or give the action another name",
+                instead=f"Start them with state, {', '.join(original_names)}, or give the action another name",
             )

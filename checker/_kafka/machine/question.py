@@ -1,12 +1,12 @@
-"""What a copy must leave alone for its verdict to mean what the original's does. This is trusted code.
+"""Finds the edits of a Kafka state machine that change what its verdict means.
 
-An edit can make a property hold without fixing anything. For example, if a commit no longer sets `acknowledged`, then
-no acknowledged record is ever lost. Such an edit *changes the question*, and the spec must declare it.
+An edit can make a property hold without fixing anything. For example, if a commit no longer sets the history variable
+`acknowledged`, then no acknowledged record is ever lost. A spec must declare such an edit.
 
-`_core/restrictions` finds the original's steps that a copy blocks. The rules here are for the steps that it takes,
-including new ones and those that the original would refuse. Each gives the states from which a step breaks it, as a
-`Weakening`, and the caller asks SAT whether there is such a state, reachable or not. For a step that takes a record or
-a high watermark from a message, `carried.py` leaves out some unreachable ones.
+`pair` has the user's edited copy and the shipped original. `_core/restrictions` finds the original's steps that the
+copy blocks. The rules here are for the steps that the copy takes, including new steps. Each finding has the states from
+which a step would break a rule, as an expression over cells (the scalars of a state). The caller asks SAT whether there
+is such a state, reachable or not.
 
 The rules read the machines' variables. `quorum` is the controller, `requests` its announcement of each leader epoch,
 and `unread` the metadata log. A leader's `proposal` is its ISR request, which `stands` while its partition epoch is
@@ -63,15 +63,15 @@ def _commits(state: Any, after: Any) -> Iterator[tuple[Truth, Any, Any]]:
         old = state.replicas[replica]
         new = after.replicas[replica]
         leads = (old.leader == replica) | (new.leader == replica)
-        for at in new.log.offsets:
-            yield all_of(leads, old.high_watermark <= at, at < new.high_watermark), new.log, at
+        for offset in new.log.offsets:
+            yield all_of(leads, old.high_watermark <= offset, offset < new.high_watermark), new.log, offset
 
 
 def _acknowledges(state: Any, after: Any, record: Any) -> Truth:
     """Whether the step commits the record, and `acknowledged` then has it at that offset."""
     return any_of(
-        all_of(is_commit, log.has(at), log[at].id == record, after.acknowledged[record] == at)
-        for is_commit, log, at in _commits(state, after)
+        all_of(is_commit, log.has(offset), log[offset].id == record, after.acknowledged[record] == offset)
+        for is_commit, log, offset in _commits(state, after)
     )
 
 
@@ -79,8 +79,10 @@ def commits_are_acknowledged(state: Any, after: Any) -> Truth:
     """Each offset that the step commits has a record, which the step acknowledges."""
     records = [(record, _acknowledges(state, after, record)) for record in state.acknowledged]
     return all_of(
-        implies(is_commit, log.has(at) & any_of((log[at].id == record) & is_done for record, is_done in records))
-        for is_commit, log, at in _commits(state, after)
+        implies(
+            is_commit, log.has(offset) & any_of((log[offset].id == record) & is_acked for record, is_acked in records)
+        )
+        for is_commit, log, offset in _commits(state, after)
     )
 
 
@@ -99,14 +101,16 @@ def _crashes(state: Any, after: Any, replica: Any) -> Truth:
 
 def crashes_are_counted(state: Any, after: Any) -> Truth:
     """`crashes_left` changes only by one, when a broker crashes."""
-    return any_of(after.crashes_left == state.crashes_left, *(_crashes(state, after, each) for each in state.replicas))
+    return any_of(
+        after.crashes_left == state.crashes_left, *(_crashes(state, after, replica) for replica in state.replicas)
+    )
 
 
 def losses_are_counted(state: Any, after: Any) -> Truth:
     """`losses_left` changes only by one, when a crash shortens a log."""
     loses = any_of(
-        _crashes(state, after, each) & (after.replicas[each].log.length < state.replicas[each].log.length)
-        for each in state.replicas
+        _crashes(state, after, replica) & (after.replicas[replica].log.length < state.replicas[replica].log.length)
+        for replica in state.replicas
     )
     return any_of(after.losses_left == state.losses_left, loses & (after.losses_left == state.losses_left - 1))
 
@@ -114,11 +118,11 @@ def losses_are_counted(state: Any, after: Any) -> Truth:
 def recovery_ends_in_the_isr(state: Any, after: Any) -> Truth:
     """A broker is `recovering` from its crash until it is up and joins the ISR, and at no other time."""
 
-    def is_recovering(each: Any) -> Truth:
-        rejoins = all_of(~state.quorum.isr.has(each), after.quorum.isr.has(each), after.replicas[each].up)
-        return any_of(state.recovering.has(each), _crashes(state, after, each)) & ~rejoins
+    def is_recovering(replica: Any) -> Truth:
+        rejoins = all_of(~state.quorum.isr.has(replica), after.quorum.isr.has(replica), after.replicas[replica].up)
+        return any_of(state.recovering.has(replica), _crashes(state, after, replica)) & ~rejoins
 
-    return all_of(after.recovering.has(each) == is_recovering(each) for each in state.replicas)
+    return all_of(after.recovering.has(replica) == is_recovering(replica) for replica in state.replicas)
 
 
 def new_records_have_new_ids(state: Any, after: Any) -> Truth:
@@ -128,24 +132,27 @@ def new_records_have_new_ids(state: Any, after: Any) -> Truth:
     """
 
     def has_right_id(leader: Any, at: Any) -> Truth:
-        own = after.replicas[leader]
-        record = own.log[at].id
+        broker = after.replicas[leader]
+        record = broker.log[at].id
         old_end = state.replicas[leader].log.length
-        is_known = any_of(each.log.has(at) & (each.log[at].id == record) for each in state.replicas.values())
+        is_known = any_of(holder.log.has(at) & (holder.log[at].id == record) for holder in state.replicas.values())
         # Records that are appended in one step take the next ids in order.
         is_new = all_of(old_end <= at, record == state.next_record + at - old_end, record < after.next_record)
-        return implies((own.leader == leader) & own.log.has(at), is_known | is_new)
+        return implies((broker.leader == leader) & broker.log.has(at), is_known | is_new)
 
-    ids_are_right = (has_right_id(each, at) for each in state.replicas for at in state.replicas[each].log.offsets)
+    ids_are_right = (
+        has_right_id(replica, offset) for replica in state.replicas for offset in state.replicas[replica].log.offsets
+    )
     return all_of(state.next_record <= after.next_record, *ids_are_right)
 
 
 def records_are_counted(state: Any, after: Any) -> Truth:
     """`next_record` grows only by the number of records that a leader appends."""
-    used = after.next_record - state.next_record
+    ids_used = after.next_record - state.next_record
     return any_of(
-        (used <= 0) | ((own.leader == each) & (own.log.length == state.replicas[each].log.length + used))
-        for each, own in after.replicas.items()
+        (ids_used <= 0)
+        | ((broker.leader == replica) & (broker.log.length == state.replicas[replica].log.length + ids_used))
+        for replica, broker in after.replicas.items()
     )
 
 
@@ -157,8 +164,8 @@ def elections_are_announced(state: Any, after: Any) -> Truth:
     stays = all_of(new.leader == old.leader, new.leader_epoch == old.leader_epoch, after.next_epoch == epoch)
     elects = (new.leader_epoch == epoch) & (after.next_epoch == epoch + 1)
     are_announced = (
-        after.requests[at].leader == where(elects & (epoch == at), new.leader, state.requests[at].leader)
-        for at in state.requests
+        after.requests[index].leader == where(elects & (epoch == index), new.leader, state.requests[index].leader)
+        for index in state.requests
     )
     return all_of(stays | elects, *are_announced)
 
@@ -171,19 +178,21 @@ def leaders_are_elected(state: Any, after: Any) -> Truth:
 
     def may_lead(replica: Any, epoch: Any) -> Truth:
         old = state.replicas[replica]
-        is_named = any_of((epoch == at) & (after.requests[at].leader == replica) for at in after.requests)
+        is_named = any_of((epoch == index) & (after.requests[index].leader == replica) for index in after.requests)
         return any_of((old.leader == replica) & (old.leader_epoch == epoch), is_named & (old.leader_epoch <= epoch))
 
-    return all_of(implies(new.leader == each, may_lead(each, new.leader_epoch)) for each, new in after.replicas.items())
+    return all_of(
+        implies(new.leader == replica, may_lead(replica, new.leader_epoch)) for replica, new in after.replicas.items()
+    )
 
 
 def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     """A sender cannot take a request back. It ends with a new partition epoch, a refusal, or its sender's epoch."""
-    brokers = [(state.replicas[each], after.replicas[each]) for each in state.replicas]
+    brokers = [(state.replicas[replica], after.replicas[replica]) for replica in state.replicas]
     # A new partition epoch shows in that no request stands afterwards. One sender may learn of that in the same step,
     # and forget its request.
-    forgotten = sum(where(old.proposal.isr == new.proposal.isr, 0, 1) for old, new in brokers)
-    outdates_all = all_of(forgotten <= 1, *(~new.proposal.stands for _, new in brokers))
+    forgotten_count = sum(where(old.proposal.isr == new.proposal.isr, 0, 1) for old, new in brokers)
+    outdates_all = all_of(forgotten_count <= 1, *(~new.proposal.stands for _, new in brokers))
 
     def stays_or_ends(old: Any, new: Any) -> Truth:
         request = old.proposal
@@ -204,11 +213,11 @@ def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:
     """A late copy of an ISR request stays until the follower that it names restarts, or a partition epoch begins."""
     new = after.quorum
     stays = state.quorum.late_copies.all(
-        lambda each: new.late_copies.has(each) | (~state.replicas[each].up & after.replicas[each].up)
+        lambda replica: new.late_copies.has(replica) | (~state.replicas[replica].up & after.replicas[replica].up)
     )
     # A new partition epoch leaves a record that the leader has yet to read, unless there is an election or no leader.
-    is_logged = any_of((new.leader_epoch <= at) & ~after.unread[at][0].isr.is_empty for at in after.unread)
-    has_leader = new.isr.any(lambda each: new.leader == each)
+    is_logged = any_of((new.leader_epoch <= epoch) & ~after.unread[epoch][0].isr.is_empty for epoch in after.unread)
+    has_leader = new.isr.any(lambda replica: new.leader == replica)
     return any_of(stays, is_logged, state.next_epoch != after.next_epoch, ~has_leader)
 
 
@@ -216,19 +225,21 @@ def announcements_stay_in_flight(state: Any, after: Any) -> Truth:
     """The ISR that the controller has announced for an epoch stays as it is, until a broker leads that epoch."""
 
     def is_read(epoch: Any) -> Truth:
-        return any_of((own.leader == each) & (own.leader_epoch == epoch) for each, own in after.replicas.items())
+        return any_of(
+            (broker.leader == replica) & (broker.leader_epoch == epoch) for replica, broker in after.replicas.items()
+        )
 
     return all_of(
-        any_of(after.requests[at].isr == state.requests[at].isr, state.next_epoch <= at, is_read(at))
-        for at in state.requests
+        any_of(after.requests[epoch].isr == state.requests[epoch].isr, state.next_epoch <= epoch, is_read(epoch))
+        for epoch in state.requests
     )
 
 
 def only_running_brokers_are_unfenced(state: Any, after: Any) -> Truth:
     """A broker that the step unfences is up afterwards."""
     return all_of(
-        implies(state.quorum.fenced.has(each) & ~after.quorum.fenced.has(each), after.replicas[each].up)
-        for each in state.replicas
+        implies(state.quorum.fenced.has(replica) & ~after.quorum.fenced.has(replica), after.replicas[replica].up)
+        for replica in state.replicas
     )
 
 
@@ -250,78 +261,86 @@ RULES: Final = {
 }
 
 
-def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
-    """Yield each way in which the copy may change the question, with the states in which it would."""
+def weakenings(pair: Pair, source_diff: Lines) -> Iterator[Weakening]:
+    """Yield each way in which the copy may change the verdict's meaning, with the states in which it would."""
     copy = pair.copy
-    applied = [each for each in RULES if pair.base.has_messages or each is not late_copies_stay_in_flight]
-    # To stage the rules on the copy's cells, make them the invariants of a protocol without actions.
-    staged = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
-    violations = [cast("StepInvariant", each).violations() for each in staged.invariants]
+    rules = [rule for rule in RULES if pair.base.has_messages or rule is not late_copies_stay_in_flight]
+    # To get the rules as expressions on the copy's cells, make them the invariants of a protocol without actions.
+    rule_protocol = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, rules)])
+    violations = [cast("StepInvariant", rule).violations() for rule in rule_protocol.invariants]
     cells_by_name = defaultdict(set)
     for cell in copy.cells:
         cells_by_name[declared_as(cell)].add(cell.number)
-    carried = Carried(pair)
-    yield from _initial_values(pair, lines)
+    provenance = Carried(pair)
+    yield from _initial_values(pair, source_diff)
     for step in copy.steps:
         if step.action not in pair.edited:
             continue
-        twin = pair.twin(step)
+        original_step = pair.twin(step)
         breaches: list[_Breach] = []
-        if twin:
-            breaches += _changes(pair, step, twin)
-        for rule, violation in zip(applied, violations, strict=True):
-            name, what = RULES[rule]
+        if original_step:
+            breaches += _changes(pair, step, original_step)
+        for rule, violation in zip(rules, violations, strict=True):
+            name, description = RULES[rule]
             # The original's steps break the rules only in unreachable states. There, a copy may do so too.
-            states = ex.conjunction((violation(step), ex.negate(violation(twin)) if twin else ex.TRUE))
+            states = ex.conjunction(
+                (violation(step), ex.negate(violation(original_step)) if original_step else ex.TRUE)
+            )
             if rule in (commits_are_acknowledged, new_records_have_new_ids):  # a fetched value may only seem new
-                states = ex.conjunction((states, carried.unexcused(step, name)))
-            breaches.append((name, what, states))
-        breaches += carried.inventions(step)
+                states = ex.conjunction((states, provenance.unexcused(step, name)))
+            breaches.append((name, description, states))
+        breaches += provenance.inventions(step)
         breaches += _saves(pair, step)
-        for name, what, states in breaches:
-            yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells_by_name[name]), states)
-        yield from _reads(pair, step, lines)
+        for name, description, states in breaches:
+            yield Weakening(
+                step.action, name, description, source_diff.of_effect(step, original_step, cells_by_name[name]), states
+            )
+        yield from _reads(pair, step, source_diff)
 
 
-def _initial_values(pair: Pair, lines: Lines) -> Iterator[Weakening]:
+def _initial_values(pair: Pair, source_diff: Lines) -> Iterator[Weakening]:
     """Yield a finding for each cell of history or of a counter that can start with a value that the original lacks."""
     for in_original, in_copy in enumerate(pair.shared):
         name = declared_as(pair.copy.cells[in_copy])
-        new_values = {each[in_copy] for each in pair.copy.initial}
-        new_values -= {each[in_original] for each in pair.original.initial}
+        new_values = {state[in_copy] for state in pair.copy.initial}
+        new_values -= {state[in_original] for state in pair.original.initial}
         if new_values and name in (*_HISTORY, "next_record", "next_epoch"):
-            yield Weakening(START, name, f"set another initial value of {name}", lines.behind("initial", []), ex.TRUE)
+            yield Weakening(
+                START, name, f"set another initial value of {name}", source_diff.behind("initial", []), ex.TRUE
+            )
 
 
-def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[_Breach]:
-    """Yield where the step differs from its twin in a variable that is not the design's to choose."""
+def _changes(pair: Pair, step: Step, original_step: Step) -> Iterator[_Breach]:
+    """Yield where the step differs from the original's step in a variable that is not the design's to choose."""
     step_effect = effect(step)
-    twin_effect = effect(twin)
+    original_effect = effect(original_step)
     # A crash must do the same even where the original's guard would refuse it.
-    twin_runs = ex.TRUE if step.action == "lose_power" else twin.enabled
-    both_run = ex.conjunction((step.enabled, twin_runs, has_no_error(step)))
-    for at in pair.shared:
-        if step_effect.get(at) is twin_effect.get(at):
+    original_runs = ex.TRUE if step.action == "lose_power" else original_step.enabled
+    both_run = ex.conjunction((step.enabled, original_runs, has_no_error(step)))
+    for number in pair.shared:
+        if step_effect.get(number) is original_effect.get(number):
             continue
-        cell = pair.copy.cells[at]
+        cell = pair.copy.cells[number]
         name = cell.path._variable
-        new = value_after(step, cell)
+        new_value = value_after(step, cell)
         is_harmful = ex.TRUE
         if step.action == "lose_power":
-            why = "which is part of what the fault does"
+            reason = "which is part of what the fault does"
         elif name in _FIXED:
-            why = _FIXED[name]
+            reason = _FIXED[name]
         elif step.action == "write" and name in ("replicas.log", "replicas.log.id"):
-            why = "which holds what the producer sent"
+            reason = "which holds what the producer sent"
         elif (step.action, name) == ("controller_accepts_late_copy", "quorum.isr"):
-            why = "although the controller cannot tell a late copy from another request"
+            reason = "although the controller cannot tell a late copy from another request"
         elif name == "acknowledged":  # a step may commit more records than the original's, but not fewer
-            why = "which may then lack a record"
-            is_harmful = ex.equal(new, ex.constant(cell.domain.low))  # the record has no entry
+            reason = "which may then lack a record"
+            is_harmful = ex.equal(new_value, ex.constant(cell.domain.low))  # the record has no entry
         else:
             continue
-        states = ex.conjunction((both_run, ex.negate(ex.equal(new, value_after(twin, cell))), is_harmful))
-        yield declared_as(cell), f"differ from the original in {declared_as(cell)}, {why}", states
+        states = ex.conjunction(
+            (both_run, ex.negate(ex.equal(new_value, value_after(original_step, cell))), is_harmful)
+        )
+        yield declared_as(cell), f"differ from the original in {declared_as(cell)}, {reason}", states
 
 
 def _saves(pair: Pair, step: Step) -> Iterator[_Breach]:
@@ -331,37 +350,39 @@ def _saves(pair: Pair, step: Step) -> Iterator[_Breach]:
     """
     cells = pair.copy.cells
     # What the step leaves in the original's variables.
-    surviving = {each.cell: each.value for each in step.updates if each.cell in pair.shared}
-    is_crash = step.action == "lose_power" or any(cells[at].path._variable in _BUDGETS for at in surviving)
+    surviving_values = {update.cell: update.value for update in step.updates if update.cell in pair.shared}
+    is_crash = step.action == "lose_power" or any(
+        cells[number].path._variable in _BUDGETS for number in surviving_values
+    )
     if not is_crash:
         return
-    for at, value in effect(step).items():
-        if at in surviving:
+    for number, value in effect(step).items():
+        if number in surviving_values:
             continue
-        cell = cells[at]
+        cell = cells[number]
         name = declared_as(cell)
         # The value must be the same if it is computed from what survives.
-        is_same = ex.equal(value, substituted(value, surviving))
+        is_same = ex.equal(value, substituted(value, surviving_values))
         yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(is_same)))
         if cell.path.names[0] in networks(pair.copy.variables):  # it may keep a message, or lose it
-            is_new = (ex.negate(ex.equal(value, each)) for each in (cell.read(), lowest(cell)))
+            is_new = (ex.negate(ex.equal(value, allowed)) for allowed in (cell.read(), lowest(cell)))
             yield name, f"send {name} as it crashes", ex.conjunction((step.enabled, *is_new))
 
 
-def _reads(pair: Pair, step: Step, lines: Lines) -> Iterator[Weakening]:
+def _reads(pair: Pair, step: Step, source_diff: Lines) -> Iterator[Weakening]:
     """Yield a finding for each read of history, which no broker knows.
 
     Only the guard of a crash may read the history of crashes. An assignment to history may read any history.
     """
     history = {cell.number: cell.path._variable for cell in pair.copy.cells if cell.path._variable in _HISTORY}
     guard_may_read: tuple[str, ...] = ()
-    if any(history.get(each.cell) in _BUDGETS for each in step.updates):
+    if any(history.get(update.cell) in _BUDGETS for update in step.updates):
         guard_may_read = _OF_CRASHES
     # Each use is an expression, its line, and the history that it may read.
-    uses = [(each.expr, each.place, guard_may_read) for each in step.guard]
-    uses += [(each.value, each.place, ()) for each in step.updates if each.cell not in history]
-    for expr, place, allowed in uses:
-        read = {history[at] for at in ex.cells_read(expr) if at in history}
-        for name in sorted(read.difference(allowed)):
-            what = f"read {name}, which is history that no broker knows"
-            yield Weakening(step.action, name, what, lines.behind(step.action, [place]), step.enabled)
+    uses = [(condition.expr, condition.place, guard_may_read) for condition in step.guard]
+    uses += [(update.value, update.place, ()) for update in step.updates if update.cell not in history]
+    for expr, location, allowed in uses:
+        names_read = {history[number] for number in ex.cells_read(expr) if number in history}
+        for name in sorted(names_read.difference(allowed)):
+            description = f"read {name}, which is history that no broker knows"
+            yield Weakening(step.action, name, description, source_diff.behind(step.action, [location]), step.enabled)

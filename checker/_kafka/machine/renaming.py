@@ -1,7 +1,8 @@
-"""Code as text in which the names of local variables do not count. This is trusted: it decides what is no edit.
+"""Lets two versions of a function be compared regardless of the names of their local variables.
 
-A copy's function is compared with the original's, statement by statement (`lines.py`). If the user has only renamed
-`own` to `broker`, `renamed_locals` finds that pair, and `comparable` then gives both functions the same text.
+`source_diff.py` compares each function in a user's copy of the Kafka state machine with the shipped original's. If the
+user has only renamed `own` to `broker`, `find_renamed_locals` finds that pair, and `to_comparable_text` then gives both
+functions the same text. Verdicts rely on this, since it decides what counts as no edit.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ def comparable(node: object, renamed: Mapping[str, str]) -> str:
         case ast.AST():
             return type(node).__name__ + comparable([value for _, value in ast.iter_fields(node)], renamed)
         case list():
-            return f"({', '.join(comparable(each, renamed) for each in node)})"
+            return f"({', '.join(comparable(child, renamed) for child in node)})"
     return repr(node)
 
 
@@ -38,23 +39,25 @@ def renamed_locals(edited: ast.FunctionDef, original: ast.FunctionDef) -> dict[s
     in_original = _names(original)
     if in_copy.keys() <= in_original.keys():
         return {}
-    if any(isinstance(each, ast.Nonlocal) for each in ast.walk(edited)):  # it may assign a name that is not its own
+    if any(isinstance(node, ast.Nonlocal) for node in ast.walk(edited)):  # it may assign a name that is not its own
         return {}
     global_names = _globals(symtable(ast.unparse(edited), edited.name, "exec"))
-    new = [name for name, is_bound in in_copy.items() if is_bound and name not in global_names]
-    old = [name for name, is_bound in in_original.items() if is_bound]
+    new_locals = [name for name, is_bound in in_copy.items() if is_bound and name not in global_names]
+    old_locals = [name for name, is_bound in in_original.items() if is_bound]
     # Align the two lists by the names that they share, and pair the others by position.
     pairs: list[tuple[str, str]] = []
-    for _, new_start, new_end, old_start, old_end in SequenceMatcher(None, new, old, autojunk=False).get_opcodes():
-        pairs += zip(new[new_start:new_end], old[old_start:old_end], strict=False)
-    return {name: other for name, other in pairs if name not in in_original and other not in in_copy}
+    for _, new_start, new_end, old_start, old_end in SequenceMatcher(
+        None, new_locals, old_locals, autojunk=False
+    ).get_opcodes():
+        pairs += zip(new_locals[new_start:new_end], old_locals[old_start:old_end], strict=False)
+    return {name: old_name for name, old_name in pairs if name not in in_original and old_name not in in_copy}
 
 
 def _names(function: ast.FunctionDef) -> dict[str, bool]:
     """Return the names in a function in the order of its text, each with whether the function binds it."""
     is_bound: dict[str, bool] = {}
-    nodes = (each for each in ast.walk(function) if isinstance(each, ast.Name | ast.arg))
-    for node in sorted(nodes, key=lambda each: (each.lineno, each.col_offset)):
+    nodes = (node for node in ast.walk(function) if isinstance(node, ast.Name | ast.arg))
+    for node in sorted(nodes, key=lambda node: (node.lineno, node.col_offset)):
         if isinstance(node, ast.arg):
             is_bound[node.arg] = True
         else:
@@ -64,5 +67,5 @@ def _names(function: ast.FunctionDef) -> dict[str, bool]:
 
 def _globals(table: SymbolTable) -> set[str]:
     """Return the names that are global in this scope, or in any scope inside it."""
-    here = {each.get_name() for each in table.get_symbols() if each.is_global()}
-    return here.union(*map(_globals, table.get_children()))
+    names = {symbol.get_name() for symbol in table.get_symbols() if symbol.is_global()}
+    return names.union(*map(_globals, table.get_children()))

@@ -1,7 +1,7 @@
-"""How a step of a copy differs from the original's, for its sentence and its picture.
+"""Words the steps of a trace in which a user's edited copy of the Kafka state machine differs from the original.
 
-A report tells an edited step by the original's sentence for it, and adds what the edit does besides. For example: "This
-sets B's flushed to 1."
+A report describes each step in a sentence, and users rarely write their own. So an edited step gets the shipped
+original's sentence, followed by what the edit does besides. For example: "This sets B's flushed to 1."
 """
 
 from __future__ import annotations
@@ -26,29 +26,34 @@ def edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[st
     action = copy.action_named.get(step.action)
     if not action or action.describe or action.name not in pair.edited:
         return None
-    usual = pair.effect(step, before, after)  # the state after the original's step, or None if there is no such step
+    original_after = pair.effect(step, before, after)  # None if the original has no such step
 
-    # It "sets" the variables that the original's step does not cover: the new ones, or all if there is no such step.
-    # `unset` is the next state with those variables as they were.
-    unset = tuple(before[at] if usual is None or at not in pair.shared else value for at, value in enumerate(after))
-    sets = [
-        f"{_owned(each.path)} to {each.after}"
-        for each in differences(copy, unset, after)
-        if each.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
+    # The edit "sets" the variables that the original's step does not cover: the new ones, or all if there is no such
+    # step. `without_additions` is the next state with those variables as they were.
+    without_additions = tuple(
+        before[cell] if original_after is None or cell not in pair.shared else value for cell, value in enumerate(after)
+    )
+    set_phrases = [
+        f"{_owned(change.path)} to {change.after}"
+        for change in differences(copy, without_additions, after)
+        if change.path.split(".")[0] not in networks(copy.variables)  # a trace shows messages apart
     ]
     # It "leaves" another value than the original's step would.
-    leaves = [f"{each.path}={each.after} (not {each.before})" for each in differences(copy, usual or after, after)]
-    further = ""
-    if sets:
-        further += f" This sets {listed(sets)}."
-    if leaves:
-        further += f" But the edit leaves {listed(leaves)}."
+    leave_phrases = [
+        f"{change.path}={change.after} (not {change.before})"
+        for change in differences(copy, original_after or after, after)
+    ]
+    extra_sentences = ""
+    if set_phrases:
+        extra_sentences += f" This sets {listed(set_phrases)}."
+    if leave_phrases:
+        extra_sentences += f" But the edit leaves {listed(leave_phrases)}."
 
-    twin = pair.twin(step)
+    original_step = pair.twin(step)
     # The original's sentence fits if its step has the same result, or could be taken here too.
-    is_like_original = usual == after or (twin and evaluate(twin.enabled, before))
+    is_like_original = original_after == after or (original_step and evaluate(original_step.enabled, before))
     actor = "" if action._is_fault else next(iter(pair.parties(step)), "")
-    return actor, usual if is_like_original else None, further
+    return actor, original_after if is_like_original else None, extra_sentences
 
 
 def _owned(path: str) -> str:

@@ -1,8 +1,11 @@
-"""Loads and stages the machine of a spec with `protocol = "machine.py"`, which names a file and no function.
+"""Loads a user's edited copy of a shipped Kafka state machine, for a spec with `protocol = "machine.py"`.
 
-Loading turns the file into one function, whose parameters are the bounds, and `_definition()` returns that. It is
-staged in three forms: `as_written` has only what the file says, `pair` puts the original beside that, and `protocol` is
-the *variant*, which also has Kafka's properties, lemmas and fairness.
+Loading turns the file into one function, whose parameters are the bounds, and `_definition()` returns that function.
+Calling it stages the machine: its actions run on symbolic values, and become the guards and updates of a `Protocol`.
+
+A `MachineSource` offers three results. `as_written` has only what the file says. `pair` adds the shipped machine that
+the copy began as (its original), for comparison. `protocol` is what gets checked: the copy as a variant of Kafka, with
+Kafka's properties, lemmas and fairness.
 """
 
 from __future__ import annotations
@@ -52,7 +55,7 @@ class MachineSource(UserSource):
     losing: tuple[str, ...] = ()  # further kinds of message that the network loses
     only: frozenset[str] | None = None  # it has the steps of only these actions
     is_crowd: bool = False  # in its symbolic form, the number of replicas and min ISR are unknown too
-    aids: Aids = NO_AIDS  # the history of epochs and guessed lemmas, which only a proof may use
+    aids: Aids = NO_AIDS  # history variables and auxiliary lemmas, which only a proof may use
 
     @property
     def size(self) -> dict[str, int]:
@@ -66,13 +69,13 @@ class MachineSource(UserSource):
 
     @property
     def reads_history(self) -> bool:
-        """Whether the file's lemmas need the history of epochs, or the terms that it restates for Kafka's lemmas do."""
+        """Whether the file's lemmas, or its overrides of definitions in Kafka's lemmas, read history variables."""
         file = UserSource(self.name, self.path, self.function)
         return self.base is SMALL and _imports_facts(file, self._definition())
 
     @property
     def has_own_lemmas(self) -> bool:
-        """Whether this form has the lemmas and terms of the file."""
+        """Whether this form has the file's lemmas and overrides. If they read history variables, it must have those."""
         return self.aids.has_history or not self.reads_history
 
     def pair(self) -> Pair:
@@ -86,18 +89,19 @@ class MachineSource(UserSource):
     @prints_aside()
     def as_written(self) -> Protocol:
         """Stage the copy without Kafka's properties and lemmas."""
+        # Refuse bounds that are too large before any staging.
         full_model(self.base, Bounds(**self.size))._require_size()
         copy = self._with_all_steps() if self.only is None else in_part(partial(self.called, {}), self.only)
         if self.has_own_lemmas:
             return copy
-        # They cannot be staged without the history, so drop them.
+        # The file's lemmas and overrides cannot be staged without the history variables, so drop them.
         return replace(copy, lemma_sources=(), _terms={}, _as_given=((), {}))
 
     def _with_all_steps(self) -> Protocol:
-        """Stage every step of the copy, and those that lose the messages in `losing`."""
+        """Stage every step of the copy, and the steps that lose the messages in `lossy_kinds`."""
         copy = self._called_with(self._policy())
-        # A comparison's *margin* shows whether the bounds let it come out both ways. Only an edit's is reported, so
-        # drop the others. `site[1]` has the calls that lead to the comparison.
+        # Staging records comparisons such as `offset > 5`, to warn if the bounds let one come out only one way. Only
+        # edited comparisons are reported, so drop the others. `site[1]` is a comparison's call stack.
         involves_edit = self.lines().involves_edit
         margins = {
             owner: {site: uses for site, uses in sites.items() if involves_edit(site[1])}
@@ -115,7 +119,7 @@ class MachineSource(UserSource):
         return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy()})
 
     def _policy(self) -> dict[str, Any]:
-        """Return the argument `policy`, if the copy has that parameter and gives it no default."""
+        """Return the truncation policy as the argument `policy`, if the copy has that parameter without a default."""
         is_needed = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
         return {"policy": load_policy(POLICY)} if is_needed else {}
 
@@ -133,13 +137,13 @@ class MachineSource(UserSource):
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
         Bounds(**{name: value for name, value in changes.items() if name in BOUNDS})  # refuses 0 replicas
-        # This bound raises every `per_pair`. No file declares it, so it is added on first use.
+        # This bound enlarges every message queue (`per_pair`). No file declares it, so it is added on first use.
         if EXTRA_PER_PAIR in changes and EXTRA_PER_PAIR not in self.bounds():
             return replace(self, sizes=(*self.sizes, (EXTRA_PER_PAIR, 0))).with_bounds(changes, owner)
         return super().with_bounds(changes, owner)
 
     def _parts(self) -> tuple[Pair, Protocol]:
-        """Return the pair and the variant. Two fields do not affect them, and are cleared so that they are shared."""
+        """Return the pair and the variant. Two fields do not affect them, and are cleared to share a cache entry."""
         return _staged(replace(self, is_original=False, is_crowd=False), self._definition())
 
 
@@ -152,7 +156,7 @@ def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, 
 
 @lru_cache(maxsize=2)
 def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
-    """Compare the user's files with the original. `_function` is only part of the key, as for `_staged`."""
+    """Compare the user's files with the original. `_function` is only part of the cache's key."""
     # `first=1` skips the copy's own file, and leaves those that it imports.
     return Lines(source.path, source._syntax(), [*source._syntax_of_files(first=1).items()])
 
@@ -163,39 +167,44 @@ def _imports_facts(source: UserSource, _function: Callable[..., Any]) -> bool:
 
 
 def _defaults(function: Callable[..., Any]) -> dict[str, Any]:
-    return {name: each.default for name, each in inspect.signature(function).parameters.items()}
+    return {name: parameter.default for name, parameter in inspect.signature(function).parameters.items()}
 
 
 def machine_source(name: str, path: Path) -> MachineSource:
     """Load a copy, which runs its file. Any further parameter with an integer as its default is a bound too."""
-    if any(path.resolve() == each.path.resolve() for each in (UNSTAMPED, *STAMPED.values())):
+    if any(path.resolve() == original.path.resolve() for original in (UNSTAMPED, *STAMPED.values())):
         raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
     source = MachineSource(name, path, FUNCTION)
     function = source._definition()
     if not callable(function):
         raise ModelError(f"{source.function} is no function", where=SourceLocation(str(path), 0))
-    in_copy = _defaults(function)
-    in_original = _defaults(definition_of(source.base))
-    # The machine of 0.6.0 has other defaults than `BOUNDS`. A copy may have either, and is compared with the nearer.
-    differing = ([each for each in BOUNDS if in_copy.get(each) != defaults[each]] for defaults in (BOUNDS, in_original))
-    if changed := min(differing, key=len):
-        raise _changed_bound(source, function, changed[0])
-    further = {key: value for key, value in in_copy.items() if type(value) is int and key not in in_original}
-    return replace(source, sizes=tuple((BOUNDS | further).items()))
+    copy_defaults = _defaults(function)
+    original_defaults = _defaults(definition_of(source.base))
+    # The machine of 0.6.0 has other defaults than today's. A copy may have either, and is compared with the nearer.
+    differing = (
+        [bound for bound in BOUNDS if copy_defaults.get(bound) != defaults[bound]]
+        for defaults in (BOUNDS, original_defaults)
+    )
+    if changed_bounds := min(differing, key=len):
+        raise _changed_bound(source, function, changed_bounds[0])
+    extra_bounds = {
+        key: value for key, value in copy_defaults.items() if type(value) is int and key not in original_defaults
+    }
+    return replace(source, sizes=tuple((BOUNDS | extra_bounds).items()))
 
 
 def _changed_bound(source: MachineSource, function: Callable[..., Any], bound: str) -> ModelError:
     """Return the error for a copy that has moved or removed a bound, or has changed its default."""
-    place = source.lines().behind(bound, [])
-    if bound not in _defaults(function) and place.file != str(source.path):
+    location = source.lines().behind(bound, [])
+    if bound not in _defaults(function) and location.file != str(source.path):
         return ModelError(
             f"the parameter {bound} is declared in a second module",
-            where=place,
+            where=location,
             instead=f"Move all parameters, and the types that use them, back to {source.path.name}",
         )
     return ModelError(
         f"the machine changes the parameter {bound}",
-        where=place if source.base.is_typed else definition(function),
+        where=location if source.base.is_typed else definition(function),
         why="The bounds are part of the question",
         instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
     )

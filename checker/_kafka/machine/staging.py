@@ -1,7 +1,8 @@
-"""Two ways to stage less of a machine: only some actions of a copy, and an original's steps from the cache.
+"""Saves time in building a Kafka state machine, by staging only some actions or by taking the steps from a cache.
 
-A machine's file ends by calling `protocol`, which stages all its steps. While the switch `UNSTAGED` is set to a
-function, `protocol` passes its parts to that function instead.
+To stage an action is to run its Python on symbolic values for each choice of arguments, which gives one step with a
+guard and updates. A machine's file ends by calling `protocol`, which stages all its actions. While the switch
+`UNSTAGED` is set to a function, `protocol` passes its arguments to that function instead.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.staging import protocol
 
-_KIND: Final = "originals"  # of the cache's entries
+_KIND: Final = "originals"
 
 
 class _StepsOf(frozenset[str]):
@@ -35,16 +36,16 @@ def in_part(run: Callable[[], Any], actions: Collection[str]) -> Protocol:
 
 
 def _staged(
-    only: _StepsOf, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any
+    only: _StepsOf, variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any
 ) -> Protocol:
-    """Stage `only` some steps. This takes the place of the call of `protocol` with which the file ends."""
+    """Stage only some steps. This takes the place of the call of `protocol` with which the file ends."""
     with switched(UNSTAGED, None):  # or this call would come back here
         return protocol(
             FUNCTION,
             variables=variables,
             initial=start,
             actions=actions,
-            **claims,
+            **predicates,
             domains=domains,
             mechanisms=rules,
             _only=only,
@@ -54,18 +55,18 @@ def _staged(
 def with_kept_steps(run: Callable[[], Any], *identity: object) -> Protocol:
     """Call `run`, which stages a machine, but take the steps from the cache if they are there.
 
-    This is only for a file of ours. The key covers our sources, and says no more about the file than `identity` does.
+    This is only for a shipped machine, since the key covers tidegauge's sources and `identity`, and no user's file.
     """
     cache = IN_USE.get()
     key = key_of(source_hash(), repr(identity)) if cache.directory else ""
-    if kept := cache.load(_KIND, key):
-        stepless = in_part(run, ())  # the rest is staged anew, since functions cannot be stored
-        steps, possible = pickle.loads(kept)  # the cache is trusted
-        actions = tuple(replace(each, possible=each.name in possible) for each in stepless.actions)
-        return replace(stepless, actions=actions, steps=steps)
-    staged: Protocol = run()
+    if cached_bytes := cache.load(_KIND, key):
+        without_steps = in_part(run, ())  # the rest is staged anew, since functions cannot be stored
+        steps, possible_actions = pickle.loads(cached_bytes)  # the cache is trusted
+        actions = tuple(replace(action, possible=action.name in possible_actions) for action in without_steps.actions)
+        return replace(without_steps, actions=actions, steps=steps)
+    machine: Protocol = run()
     if cache.directory:
         # An action's flag `possible` is a result of staging its steps, so it is stored with them.
-        possible = [each.name for each in staged.actions if each.possible]
-        cache.store(_KIND, key, pickle.dumps((staged.steps, possible)))
-    return staged
+        possible_actions = [action.name for action in machine.actions if action.possible]
+        cache.store(_KIND, key, pickle.dumps((machine.steps, possible_actions)))
+    return machine

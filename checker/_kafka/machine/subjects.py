@@ -1,17 +1,17 @@
-"""The comparisons from which lemmas about a copy's new messages and variables are guessed. None is trusted.
+"""Builds the templates from which lemmas about a user's new messages and variables are guessed.
 
-An *atom* is one comparison, such as `m.epoch < state.quorum.leader_epoch`. It is kept as Python, for the user to paste,
-and as an expression, for the prover. A *subject* is what one guessed lemma is about: every broker, every pair of
-brokers, or every message of one kind. It has an *instance* for each of those, and all instances have the same atoms.
+Kafka's lemmas say nothing about what a user adds to a copy of the Kafka state machine. So a proof may need a further
+lemma, such as "no message has an epoch above the controller's". A template ranges over every broker, every pair of
+brokers, or every message of one kind, and has an instance for each. It lists atoms, such as `m.epoch <
+state.quorum.leader_epoch`, where `quorum` is the controller. Each atom is kept as Python, for the user to paste, and as
+an expression for each instance, for the prover.
 
-This file only lists the atoms. `_heuristics/learn/guesses.py` combines them into clauses, and keeps those that no
-sampled state refutes. Those must then be proved like any lemma.
+`_heuristics/learn/guesses.py` combines the atoms into clauses, and keeps the clauses that no sampled state refutes.
+Those must then be proved like any lemma, so nothing here is trusted.
 
-Throughout, `path` is the names that lead to a cell, such as `("replicas", "A", "up")`, and `text` is the Python for it,
-such as `state.replicas[replica].up`.
-
-An instance's *parties* are the brokers that it is about. A value is *new* if the copy has added it. A broker's *floor*
-is the oldest epoch in which it may still act. A *fact* is a function that reads the history of epochs.
+Throughout, `path` leads to a cell (a scalar of the state), as `("replicas", "A", "up")` does, and `text` is the Python
+for it, such as `state.replicas[replica].up`. A value is new if the user has added it. `FACTS` are the functions by
+which lemmas read the history variables about earlier epochs.
 """
 
 from __future__ import annotations
@@ -42,10 +42,10 @@ _LAST_EPOCH: Final = DISTINCT["epochs"] - 1
 #: The largest value of each type of number, at those bounds.
 _TYPES: Final = {"Epoch": _LAST_EPOCH, "Offset": DISTINCT["log_size"], "RecordId": DISTINCT["records"] - 1}
 _IMPORTS: Final = {
-    **dict.fromkeys(("floor", "may_start", *(each.__name__ for each in FACTS)), ARGUMENT),
+    **dict.fromkeys(("floor", "may_start", *(fact.__name__ for fact in FACTS)), ARGUMENT),
     "lemma": "tidegauge.model.plain",
 }
-#: Of the original's variables, those that new ones are compared with.
+#: The shipped variables that new variables are compared with.
 _COMPARED: Final = ("log", "high_watermark", "leader", "leader_epoch", "up", "isr", "positions", "epoch_start")
 #: The source of a lemma. Its clauses go between the doubled braces, once they are guessed.
 _LEMMA: Final = """\
@@ -64,20 +64,20 @@ class _Value(NamedTuple):
 
     text: str
     expr: ex.Expr
-    domain: Scalar  # at the `DISTINCT` bounds
+    domain: Scalar  # at `DISTINCT_BOUNDS`
     is_new: bool  # whether the copy has added it
 
 
-#: The brokers of one instance, each by its *role*, which is the Python for it: `{"m.sender": "A", "m.receiver": "B"}`.
+#: The brokers of one instance, each by its role, which is the Python for it: `{"m.sender": "A", "m.receiver": "B"}`.
 _Parties = Mapping[str, str]
 #: Each atom's Python, with its expression in one instance.
 _Atoms = dict[Atom, ex.Expr]
 
 
 class Subjects:
-    """Iterates over the subjects of a copy. `variables` are the copy's at the `DISTINCT` bounds.
+    """Iterates over the templates for a copy. `variables` are the copy's at `DISTINCT_BOUNDS`.
 
-    `to_prove` is the protocol to be proved. If it has the history of epochs, the facts about that are atoms too.
+    If the protocol `to_prove` has the history variables, the calls of `FACTS` are atoms too.
     """
 
     def __init__(self, pair: Pair, variables: Mapping[str, Domain], to_prove: Protocol) -> None:
@@ -87,7 +87,7 @@ class Subjects:
         self._pair = pair
         self._variables = variables
         #: The names of the file's lemmas, and of those guessed so far.
-        self._taken = {each.function.__name__ for each in pair.copy._as_given[0]}
+        self._taken = {lemma.function.__name__ for lemma in pair.copy._as_given[0]}
         self._new = {cell.path.names for cell in pair.added}
         self._cells = {cell.path.names: cell for cell in pair.copy.cells}
         self._replica = self._cells["quorum", "leader"].domain.without_none
@@ -100,27 +100,27 @@ class Subjects:
         within_brokers = (name for path in self._new if path[0] == "replicas" for name in path[2:])
         domains = (self._cells[path].domain.without_none for path in self._new if path[0] == "replicas")
         if any(name in brokers for name in within_brokers) or self._replica in domains:
-            pairs = [{"replica": one, "other": other} for one, other in permutations(brokers, 2)]
+            pairs = [{"replica": broker, "other": other} for broker, other in permutations(brokers, 2)]
             loops = "for replica in state.replicas for other in state.replicas if other != replica"
             yield self._of_brokers("pairs", pairs, loops)
         for variable, domain in networks(self._pair.copy.variables).items():
             yield from (self._of_messages(variable, kind) for kind in domain._kinds.values())
 
     def _unchanging(self, brokers: list[str]) -> Subject:
-        """Return the subject whose atoms say that a field of the controller or of a broker has its lowest value.
+        """Return the template whose atoms say that a field of the controller or of a broker has its lowest value.
 
         An edit may leave any variable unused, such as the eligible replicas.
         """
 
         def atoms(broker: str) -> _Atoms:
-            of_controller = self._lowest(self._record("quorum"), ("quorum",), "state.quorum")
-            of_broker = self._lowest(self._record("replicas"), ("replicas", broker), "state.replicas[replica]")
-            return dict((*of_controller, *of_broker))
+            controller_atoms = self._lowest(self._record("quorum"), ("quorum",), "state.quorum")
+            broker_atoms = self._lowest(self._record("replicas"), ("replicas", broker), "state.replicas[replica]")
+            return dict((*controller_atoms, *broker_atoms))
 
         all_fit = "all(fits(replica) for replica in state.replicas)"
         source = _LEMMA.format(name=self._unused("constants"), parameters="replica: Replica", all_fit=all_fit)
-        # Without `has_pairs`, each clause has one literal.
-        return replace(_subject(source, [(ex.TRUE, atoms(each)) for each in brokers]), has_pairs=False)
+        # Each clause of this template has only one literal.
+        return replace(_subject(source, [(ex.TRUE, atoms(broker)) for broker in brokers]), has_pairs=False)
 
     def _lowest(self, domain: Domain, path: tuple[str, ...], text: str) -> Iterator[tuple[Atom, ex.Expr]]:
         """Yield for each set and scalar in a record the atom that it has its lowest value."""
@@ -135,17 +135,17 @@ class Subjects:
             yield _equality(text, repr(domain.to_json(domain.low))), is_lowest
 
     def _of_brokers(self, name: str, choices: list[dict[str, str]], loops: str) -> Subject:
-        """Return the subject of each `replica`, or of each `replica` and `other`. `loops` is the Python for that."""
+        """Return the template over each `replica`, or each `replica` and `other`. `loops` is the Python for that."""
         instances = []
-        for parties in choices:
-            atoms = self._atoms(self._of_parties(parties), parties)
+        for roles in choices:
+            atoms = self._atoms(self._of_parties(roles), roles)
             # Add whether the replica is in the controller's epoch, and in the other broker's.
             epochs = {"state.quorum": self._read("quorum", "leader_epoch")}
-            if "other" in parties:
-                epochs["state.replicas[other]"] = self._epoch_of(parties["other"])
+            if "other" in roles:
+                epochs["state.replicas[other]"] = self._epoch_of(roles["other"])
             for text, epoch in epochs.items():
                 atom = _equality(f"{text}.leader_epoch", "state.replicas[replica].leader_epoch", is_new=False)
-                atoms[atom] = ex.equal(epoch, self._epoch_of(parties["replica"]))
+                atoms[atom] = ex.equal(epoch, self._epoch_of(roles["replica"]))
             instances.append((ex.TRUE, atoms))
         source = _LEMMA.format(
             name=self._unused(name),
@@ -155,31 +155,37 @@ class Subjects:
         return _subject(source, instances)
 
     def _of_messages(self, variable: str, kind: Kind) -> Subject:
-        """Return the subject of each message `m` of one kind. An instance is one key, if a message has that key."""
-        distinct = networks(self._variables)[variable]._kinds[kind.name]
+        """Return the template over each message `m` of one kind. It has an instance for each value of the key
+        fields.
+        """
+        distinct_kind = networks(self._variables)[variable]._kinds[kind.name]
         instances = []
         for key in kind.every_key():
-            codes = dict(zip(kind.address, key, strict=False))  # without its position under `per_pair`
-            slot = (variable, kind.name, *(each.show(code) for each, code in zip(kind.keys.values(), key, strict=True)))
-            # A key field that names a broker is a party. Any other is a constant in this instance.
-            parties = {}
+            codes = dict(zip(kind.address, key, strict=False))  # without its position in a queue
+            slot = (
+                variable,
+                kind.name,
+                *(key_domain.show(code) for key_domain, code in zip(kind.keys.values(), key, strict=True)),
+            )
+            # A key field that names a broker is a role. Any other is a constant in this instance.
+            roles = {}
             fields = []
             for name, code in codes.items():
                 if kind.keys[name] == self._replica:
-                    parties[f"m.{name}"] = self._replica.show(code)
+                    roles[f"m.{name}"] = self._replica.show(code)
                 else:
                     constant = ex.constant(code, kind.keys[name].sort)
-                    fields.append(_Value(f"m.{name}", constant, distinct.keys[name], is_new=True))
-            for name, domain in distinct.payload.items():
-                fields += self._parts(domain, (*slot, name), f"m.{name}", parties)
+                    fields.append(_Value(f"m.{name}", constant, distinct_kind.keys[name], is_new=True))
+            for name, domain in distinct_kind.payload.items():
+                fields += self._parts(domain, (*slot, name), f"m.{name}", roles)
 
-            atoms = self._atoms(fields + self._of_parties(parties), parties)
-            for each in fields:
-                if each.domain.sort == INT and each.domain.high == _LAST_EPOCH:
-                    atoms |= self._about_epoch(each, parties)
-            atoms = {atom._replace(is_new=True): each for atom, each in atoms.items()}  # all are about the message
-            is_there = ex.less(ex.constant(0), self._read(*slot, COPIES))
-            instances.append((is_there, atoms))
+            atoms = self._atoms(fields + self._of_parties(roles), roles)
+            for field in fields:
+                if field.domain.sort == INT and field.domain.high == _LAST_EPOCH:
+                    atoms |= self._about_epoch(field, roles)
+            atoms = {atom._replace(is_new=True): expr for atom, expr in atoms.items()}  # all are about the message
+            is_in_flight = ex.less(ex.constant(0), self._read(*slot, COPIES))
+            instances.append((is_in_flight, atoms))
         all_fit = f"state.{variable}.{kind.name}.all(fits)"
         return _subject(_LEMMA.format(name=self._unused(kind.name), parameters="m", all_fit=all_fit), instances)
 
@@ -190,26 +196,28 @@ class Subjects:
         self._taken.add(f"guessed_{name}")
         return name
 
-    def _about_epoch(self, epoch: _Value, parties: _Parties) -> _Atoms:
+    def _about_epoch(self, epoch: _Value, roles: _Parties) -> _Atoms:
         """Return the atoms about an epoch in a message: who is in it, who was elected for it, and who may start it."""
         is_current = ex.equal(self._read("quorum", "leader_epoch"), epoch.expr)
         atoms = {_equality("state.quorum.leader_epoch", epoch.text): is_current}
-        for role, broker in parties.items():
-            own = self._epoch_of(broker)
-            atoms[_equality(f"state.replicas[{role}].leader_epoch", epoch.text)] = ex.equal(own, epoch.expr)
+        for role, broker in roles.items():
+            broker_epoch = self._epoch_of(broker)
+            atoms[_equality(f"state.replicas[{role}].leader_epoch", epoch.text)] = ex.equal(broker_epoch, epoch.expr)
             if isinstance(epoch.domain, Option):  # None is no index of `requests`
                 continue
             epochs = range(self._cells["next_epoch",].domain.high)
-            leaders = ((at, self._read("requests", str(at), "leader")) for at in epochs)
+            leaders = ((index, self._read("requests", str(index), "leader")) for index in epochs)
             is_elected = ex.disjunction(
-                ex.conjunction((ex.equal(epoch.expr, ex.constant(at)), self._is(leader, broker)))
-                for at, leader in leaders
+                ex.conjunction((ex.equal(epoch.expr, ex.constant(index)), self._is(leader, broker)))
+                for index, leader in leaders
             )
             atoms[_equality(f"state.requests[{epoch.text}].leader", role)] = is_elected
             # As `may_lead` and `may_start` in `kafka/argument.py`.
             may_lead = is_elected, self._read("replicas", broker, "up"), ex.at_most(self._floor(broker), epoch.expr)
             call = f"may_start(state, {role}, {epoch.text})"
-            atoms[Atom(call, f"not {call}", is_new=True)] = ex.conjunction((*may_lead, ex.less(own, epoch.expr)))
+            atoms[Atom(call, f"not {call}", is_new=True)] = ex.conjunction(
+                (*may_lead, ex.less(broker_epoch, epoch.expr))
+            )
         return atoms
 
     # Values
@@ -232,13 +240,13 @@ class Subjects:
             self._read("quorum", "leader_epoch"),
         )
 
-    def _of_parties(self, parties: _Parties) -> list[_Value]:
+    def _of_parties(self, roles: _Parties) -> list[_Value]:
         """Return the values of the controller and of these brokers, with each broker's `floor`."""
-        values = [*self._values(("quorum",), "state.quorum", parties)]
-        epoch = next(each.domain.without_none for each in values if each.text == "state.quorum.leader_epoch")
-        for role, broker in parties.items():
-            values += self._values(("replicas", broker), f"state.replicas[{role}]", parties)
-            values.append(_Value(f"floor(state, {role})", self._floor(broker), epoch, is_new=False))
+        values = [*self._values(("quorum",), "state.quorum", roles)]
+        epoch_domain = next(value.domain.without_none for value in values if value.text == "state.quorum.leader_epoch")
+        for role, broker in roles.items():
+            values += self._values(("replicas", broker), f"state.replicas[{role}]", roles)
+            values.append(_Value(f"floor(state, {role})", self._floor(broker), epoch_domain, is_new=False))
         return values
 
     def _record(self, variable: str) -> Record:
@@ -246,33 +254,33 @@ class Subjects:
         domain = self._variables[variable]
         return cast("Record", domain.value if isinstance(domain, Map) else domain)
 
-    def _values(self, path: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
-        """Yield those values of the controller, or of one broker, that are new or in `_COMPARED`."""
+    def _values(self, path: tuple[str, ...], text: str, roles: _Parties) -> Iterator[_Value]:
+        """Yield those values of the controller, or of one broker, that are new or in `_COMPARED_FIELDS`."""
         for name, domain in self._record(path[0]).fields.items():
-            parts = self._parts(domain, (*path, name), f"{text}.{name}", parties)
+            parts = self._parts(domain, (*path, name), f"{text}.{name}", roles)
             is_compared = name in _COMPARED or (self._has_history and name == "truncating")
-            yield from (each for each in parts if each.is_new or is_compared)
+            yield from (value for value in parts if value.is_new or is_compared)
 
-    def _parts(self, domain: Domain, path: tuple[str, ...], text: str, parties: _Parties) -> Iterator[_Value]:
-        """Yield the scalars in a field. Of a list, that is its length, and of a set or dict, the parties' entries."""
+    def _parts(self, domain: Domain, path: tuple[str, ...], text: str, roles: _Parties) -> Iterator[_Value]:
+        """Yield the scalars in a field: a list's length, and in a set or dict the entries of the brokers in `roles`."""
         match domain:
             case Record(fields=fields):
                 for name, part in fields.items():
-                    yield from self._parts(part, (*path, name), f"{text}.{name}", parties)
+                    yield from self._parts(part, (*path, name), f"{text}.{name}", roles)
             case Sequence(capacity=capacity):
-                yield from self._parts(Range(0, capacity), (*path, "length"), f"len({text})", parties)
+                yield from self._parts(Range(0, capacity), (*path, "length"), f"len({text})", roles)
             case Set(element) if element == self._replica:
-                for role, broker in parties.items():
-                    yield from self._parts(Bool(), (*path, broker), f"({role} in {text})", parties)
+                for role, broker in roles.items():
+                    yield from self._parts(Bool(), (*path, broker), f"({role} in {text})", roles)
             case Map(key, value) if key == self._replica:
-                for role, broker in parties.items():
+                for role, broker in roles.items():
                     entry = f"{text}.get({role})" if domain._is_sparse else f"{text}[{role}]"
-                    yield from self._parts(value, (*path, broker), entry, parties)
+                    yield from self._parts(value, (*path, broker), entry, roles)
             case Scalar():
                 yield _Value(text, self._read(*path), domain, path in self._new)
 
-    def _atoms(self, values: list[_Value], parties: _Parties) -> _Atoms:
-        """Return the atoms about each of these values, about each two numbers, and about each two parties."""
+    def _atoms(self, values: list[_Value], roles: _Parties) -> _Atoms:
+        """Return the atoms about each of these values, about each two numbers, and about each two roles."""
         atoms: _Atoms = {}
         for text, expr, domain, is_new in values:
             # Whether it is true, or whether a new value is None or the lowest number.
@@ -283,51 +291,59 @@ class Subjects:
                 atoms[Atom(f"{text} is None", f"{text} is not None", is_new)] = is_none
             elif domain.sort == INT and is_new:
                 atoms[_equality(text, str(domain.low))] = ex.equal(expr, ex.constant(domain.low))
-            # Which party it names, or which member of a new enumeration it is.
+            # Which role's broker it names, or which member of a new enumeration it is.
             if domain.without_none == self._replica:
-                for role, broker in parties.items():
+                for role, broker in roles.items():
                     atoms[_equality(text, role, is_new)] = self._is(expr, broker)
             elif domain.sort not in (BOOL, INT) and is_new:
                 for code in domain.without_none.codes():
                     atoms[_equality(text, f'"{domain.show(code)}"')] = ex.equal(expr, ex.constant(code, expr.sort))
 
         # A broker's new flag, set or name may remember a comparison between two of its old values.
-        own = [each for each in values if "state.replicas[replica]" in each.text]
-        remembered = {*own} if any(each.is_new and each.domain.sort != INT for each in own) else set()
-        for one, other in permutations((each for each in values if each.domain.sort == INT), 2):
+        replica_values = [value for value in values if "state.replicas[replica]" in value.text]
+        remembered = (
+            {*replica_values} if any(value.is_new and value.domain.sort != INT for value in replica_values) else set()
+        )
+        for lower, upper in permutations((value for value in values if value.domain.sort == INT), 2):
             # Compare an epoch only with an epoch, an offset with an offset, and so on.
-            is_new = one.is_new or other.is_new
-            is_of_interest = is_new or {one, other} <= remembered
-            if is_of_interest and one.domain.high == other.domain.high:
-                left = _as_number(one)
-                right = _as_number(other)
-                atoms[Atom(f"{left} < {right}", f"{right} <= {left}", is_new)] = ex.less(one.expr, other.expr)
+            is_new = lower.is_new or upper.is_new
+            is_of_interest = is_new or {lower, upper} <= remembered
+            if is_of_interest and lower.domain.high == upper.domain.high:
+                lower_text = _as_number(lower)
+                upper_text = _as_number(upper)
+                atoms[Atom(f"{lower_text} < {upper_text}", f"{upper_text} <= {lower_text}", is_new)] = ex.less(
+                    lower.expr, upper.expr
+                )
 
-        for first, second in combinations(sorted(parties), 2):
-            atoms[_equality(first, second, is_new=False)] = ex.truth(parties[first] == parties[second])
+        for first_role, second_role in combinations(sorted(roles), 2):
+            atoms[_equality(first_role, second_role, is_new=False)] = ex.truth(roles[first_role] == roles[second_role])
         if self._has_history:
-            atoms |= self._facts(values, parties)
+            atoms |= self._facts(values, roles)
         return atoms
 
-    def _facts(self, values: list[_Value], parties: _Parties) -> _Atoms:
+    def _facts(self, values: list[_Value], roles: _Parties) -> _Atoms:
         """Return each fact about the history, applied to the new values in every way that their types allow."""
-        new = [each for each in values if each.is_new and each.domain.sort == INT]
-        if new and all(each.domain.high != _LAST_EPOCH for each in new):  # then they may be of a party's epoch
-            new += (each for each in values if each.text.startswith("floor("))
-        typed = {
-            name: [(each.text, each.expr) for each in new if each.domain.high == high] for name, high in _TYPES.items()
+        numbers = [value for value in values if value.is_new and value.domain.sort == INT]
+        # then they may be of a broker's epoch
+        if numbers and all(value.domain.high != _LAST_EPOCH for value in numbers):
+            numbers += (value for value in values if value.text.startswith("floor("))
+        arguments_by_type = {
+            name: [(value.text, value.expr) for value in numbers if value.domain.high == high]
+            for name, high in _TYPES.items()
         }
         replica = self._replica
-        typed["Replica"] = [(role, ex.constant(replica.code_of(name), replica.sort)) for role, name in parties.items()]
+        arguments_by_type["Replica"] = [
+            (role, ex.constant(replica.code_of(name), replica.sort)) for role, name in roles.items()
+        ]
         atoms: _Atoms = {}
         for fact, types in FACTS.items():
-            for arguments in product(*(typed[each] for each in types)):
+            for arguments in product(*(arguments_by_type[type_name] for type_name in types)):
                 texts, exprs = zip(*arguments, strict=True)
                 if len({*texts}) == len(texts):  # no argument twice
                     call = f"{fact.__name__}(state, {', '.join(texts)})"
                     # A fact about a message's fields alone stays true, but a restart ends `had_reached`.
-                    lasts = fact is not had_reached and all(each.startswith("m.") for each in texts)
-                    atoms[Atom(call, f"not {call}", is_new=True, lasts=lasts)] = self._fact(fact, *exprs)
+                    stays_true = fact is not had_reached and all(text.startswith("m.") for text in texts)
+                    atoms[Atom(call, f"not {call}", is_new=True, lasts=stays_true)] = self._fact(fact, *exprs)
         return atoms
 
     def _staged_fact(self, fact: Callable[..., Any], *arguments: ex.Expr) -> ex.Expr:
@@ -336,7 +352,7 @@ class Subjects:
         draft.mechanisms = {"rules": SimpleNamespace(has_history=True)}
         replica = self._replica
         with being_staged(draft):
-            values = (Member(each, replica) if each.sort == replica.sort else number(each) for each in arguments)
+            values = (Member(expr, replica) if expr.sort == replica.sort else number(expr) for expr in arguments)
             return cast("ex.Expr", fact(view(Record(**self._to_prove.variables), draft, 0), *values).expr)
 
 
@@ -350,14 +366,14 @@ def _equality(left: str, right: str, is_new: bool = True) -> Atom:
 
 
 def _subject(source: str, instances: list[tuple[ex.Expr, _Atoms]]) -> Subject:
-    """Make a subject of a lemma's source and its instances, each with the condition that it exists."""
+    """Make a template from a lemma's source and its instances, each with the condition that it exists."""
     atoms = [*instances[0][1]]
     # A clause may be limited to when two epochs are equal, or to when a broker leads.
     contexts = [
-        at
-        for at, each in enumerate(atoms)
-        if ".leader_epoch == " in each.true or each.true.endswith(".leader == replica")
+        index
+        for index, atom in enumerate(atoms)
+        if ".leader_epoch == " in atom.true or atom.true.endswith(".leader == replica")
     ]
-    to_itself = next((at for at, each in enumerate(atoms) if each.true == "m.receiver == m.sender"), None)
-    values = [(premise, [*each.values()]) for premise, each in instances]
+    to_itself = next((index for index, atom in enumerate(atoms) if atom.true == "m.receiver == m.sender"), None)
+    values = [(premise, [*exprs.values()]) for premise, exprs in instances]
     return Subject(_IMPORTS, source, atoms, contexts, values, to_itself=to_itself)

@@ -1,10 +1,11 @@
-"""A copy in symbolic form: its file, run with unknown bounds, and Kafka's properties, lemmas and hints.
+"""Runs a user's edited copy of the Kafka state machine with symbolic bounds, for proofs for all sizes and TLA+ export.
 
-A `Form` holds variables and unstaged functions, for the proof for all sizes and the export to TLA+. Its *claims* are
-the invariants and lemmas, and its *mechanisms* the rules that functions may take as arguments. A *term* is a notion of
-Kafka's lemmas, such as `electable`, which a copy may restate.
+Ordinarily the file's last statement, `protocol(...)`, stages its actions: it turns their Python into expressions, at
+fixed bounds. Here that call only collects the variables and functions in a `Form`. `symbolic_machine` then adds Kafka's
+properties, lemmas and proof hints, and the mechanisms (rules that functions may take as arguments).
 
-The form must mean what ordinary staging does, so the first half of this file refuses code that could tell them apart.
+A proof about the form is worthless if the file behaves differently with symbolic bounds, as `if isinstance(log_size,
+int)` would. So the first half of this module refuses code that could tell the difference.
 """
 
 from __future__ import annotations
@@ -37,9 +38,9 @@ from tidegauge.model.language.domains import Map
 from tidegauge.model.language.marks import PredicateFunction, Role
 
 
-def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
+def _unstaged(variables: Any, start: Any, actions: Any, predicates: Any, domains: Any, rules: Any) -> Form:
     """Collect the parts unstaged. This takes the place of the call of `protocol` with which the file ends."""
-    functions = [*claims["invariants"], *claims["lemmas"]]
+    functions = [*predicates["invariants"], *predicates["lemmas"]]
     return Form(variables_of(variables), start, [*actions], functions, domains or {}, rules or {})
 
 
@@ -56,7 +57,7 @@ def _want_one_meaning(source: MachineSource, _function: object) -> None:
 
     `_function` is only part of the key, since an edit of any of the files gives another."""
     trees = source._syntax_of_files()
-    refused = (
+    forbidden_code = (
         # These two can learn that a bound is unknown.
         (_is_try, "the file has a try statement", "Test with if"),
         (_tests_type, "the file tests a Python type", "Test a value"),
@@ -64,9 +65,9 @@ def _want_one_meaning(source: MachineSource, _function: object) -> None:
         (_defines_protocol, "the file defines its own protocol", "Use another name"),
     )
     for path, tree in trees.items():
-        for is_refused, what, instead in refused:
+        for is_refused, problem, instead in forbidden_code:
             if node := next(filter(is_refused, ast.walk(tree)), None):
-                raise _refusal(path, node, what, instead)
+                raise _refusal(path, node, problem, instead)
     _want_protocol_last(source, next(iter(trees.values())))
 
 
@@ -76,33 +77,33 @@ def _want_protocol_last(source: MachineSource, tree: ast.Module) -> None:
     Ordinary staging runs the actions inside that call, but this form runs them after the whole file. So anything that
     happens after the call would change them in this form alone.
     """
-    last = tree.body[-1]
+    last_statement = tree.body[-1]
     if not source.base.is_typed:  # the machine of 0.6.0 is one function
-        for each in tree.body:
-            if isinstance(each, ast.FunctionDef) and each.name == FUNCTION:
-                last = each.body[-1]
-    called = getattr(getattr(last, "value", None), "func", None)  # the `f` of `x = f(...)` or `return f(...)`
-    if getattr(called, "id", "") != "protocol":
-        what = "the machine does not end with protocol(...)"
-        raise _refusal(source.path, last, what, "Move other statements before that call")
+        for statement in tree.body:
+            if isinstance(statement, ast.FunctionDef) and statement.name == FUNCTION:
+                last_statement = statement.body[-1]
+    callee = getattr(getattr(last_statement, "value", None), "func", None)  # the `f` of `x = f(...)` or `return f(...)`
+    if getattr(callee, "id", "") != "protocol":
+        problem = "the machine does not end with protocol(...)"
+        raise _refusal(source.path, last_statement, problem, "Move other statements before that call")
 
     # In `name: annotation = protocol(...)`, the annotation runs after the call.
-    if isinstance(last, ast.AnnAssign) and not isinstance(last.annotation, ast.Name | ast.Constant):
-        what = "the annotation of the last statement is code"
-        raise _refusal(source.path, last, what, "Write one name, or put it in quotes")
+    if isinstance(last_statement, ast.AnnAssign) and not isinstance(last_statement.annotation, ast.Name | ast.Constant):
+        problem = "the annotation of the last statement is code"
+        raise _refusal(source.path, last_statement, problem, "Write one name, or put it in quotes")
 
     # The assignment to `name` comes after the call too, so no other code may use `name`. Nor may any use `protocol`.
-    parts = [called, getattr(last, "target", None), *getattr(last, "targets", ())]
-    reserved = {node: node.id for part in filter(None, parts) for node in _names(part)}
+    parts = [callee, getattr(last_statement, "target", None), *getattr(last_statement, "targets", ())]
+    reserved_names = {node: node.id for part in filter(None, parts) for node in _names(part)}
     for node in _names(tree):
-        if node.id in reserved.values() and node not in reserved:
-            what = f"the machine uses {node.id} before its end"
-            raise _refusal(source.path, node, what, "Use that name in the last statement only")
+        if node.id in reserved_names.values() and node not in reserved_names:
+            problem = f"the machine uses {node.id} before its end"
+            raise _refusal(source.path, node, problem, "Use that name in the last statement only")
 
 
-def _refusal(path: Path, node: ast.AST, what: str, instead: str) -> ModelError:
+def _refusal(path: Path, node: ast.AST, problem: str, instead: str) -> ModelError:
     return ModelError(
-        what,
+        problem,
         where=SourceLocation(str(path), getattr(node, "lineno", 0)),
         why="Proofs for all sizes and the export to TLA+ run the file without values for its bounds",
         instead=instead,
@@ -131,7 +132,7 @@ def _defines_protocol(node: ast.AST) -> bool:
 
 
 def _names(tree: ast.AST) -> list[ast.Name]:
-    return [each for each in ast.walk(tree) if isinstance(each, ast.Name)]
+    return [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
 
 
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
@@ -143,44 +144,52 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     _want_one_meaning(MachineSource(source.name, source.path, source.function), source._definition())
     base = source.base
     size = Bounds(**source.size)
-    unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
+    symbolic_bounds = unknown_bounds(full_model(base, size).variant, size, fixed)
     if source.is_crowd:
-        unknown |= {CROWD: 1, QUORUM: 1}  # the number of brokers and min ISR, each at least 1
-    copy = unstaged_copy(source, {name: bound(name, least) for name, least in unknown.items()})
+        symbolic_bounds |= {CROWD: 1, QUORUM: 1}  # the number of brokers and min ISR, each at least 1
+    copy = unstaged_copy(source, {name: bound(name, minimum) for name, minimum in symbolic_bounds.items()})
     if source.is_crowd and not cast("Map", copy.variables["replicas"]).key._is_crowd:
         raise ModelError("the number of brokers is not `replicas`", where=SourceLocation(str(source.path), 0))
 
-    # The lemmas and the main properties are Kafka's. A term that the copy restates is no claim: it goes into the rules.
-    on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
-    kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)
-    kafkas_claims = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]
-    # If the file's lemmas and terms need the history of epochs, a form without that leaves them out.
-    written = [each for each in copy.functions if source.has_own_lemmas or not _is_for_proofs(each)]
-    own_claims = [each for each in written if each.name not in MAIN and not isinstance(each, Restated)]
-    terms = Terms(terms_among(written))
+    # The lemmas and the main properties come from the configurable model of Kafka that the unedited machine equals.
+    on_fetch = truncates_on_fetch({action.function.__name__ for action in copy.action_functions})
+    kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, symbolic_bounds, requested=MAIN)
+    kafka_claims = [
+        predicate for predicate in kafka.functions if predicate.role is Role.LEMMA or predicate.name in MAIN
+    ]
+    # The file may have lemmas, and may restate terms of Kafka's lemmas, such as `electable`. If these need history
+    # variables that this form lacks, they are left out. A restated term is no claim, and goes into the mechanisms.
+    user_functions = [
+        predicate for predicate in copy.functions if source.has_own_lemmas or not _is_for_proofs(predicate)
+    ]
+    user_claims = [
+        predicate for predicate in user_functions if predicate.name not in MAIN and not isinstance(predicate, Restated)
+    ]
+    terms = Terms(terms_among(user_functions))
     mechanisms = {**with_terms(kafka.mechanisms, terms, source.aids.has_history), **copy.mechanisms}
 
-    def readings() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
-        """Return the variants of Kafka's lemmas by name, each with its mechanisms."""
-        lemmas = [each for each in kafkas_claims if each.role is Role.LEMMA]
+    def lemma_variants() -> dict[str, tuple[PredicateFunction, Mapping[str, object]]]:
+        """Return variants of Kafka's lemmas to try if those fail, by name and each with its mechanisms."""
+        lemmas = [predicate for predicate in kafka_claims if predicate.role is Role.LEMMA]
         variants = other_readings(source.pair(), lemmas, mechanisms)
         # With the lemma that counts replicas, z3 takes minutes and often gives up.
-        return {name: (each, rules) for name, each, rules in variants if each is not enough_replicas_keep_commits}
+        return {name: (lemma, rules) for name, lemma, rules in variants if lemma is not enough_replicas_keep_commits}
 
+    # Kafka's lemmas need the history variable `visible`: the record that was first committed at each offset.
     form = Form(
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,
-        [noting_visible(each, base.is_typed) for each in copy.action_functions],
-        kafkas_claims + further_lemmas(source.aids) + own_claims,
+        [noting_visible(action, base.is_typed) for action in copy.action_functions],
+        kafka_claims + further_lemmas(source.aids) + user_claims,
         {**kafka.domains, **copy.domains},
         mechanisms,
         kafka.meanings,
         kafka.hint_functions,
-        readings,
+        lemma_variants,
     )
     if source.aids.has_history:
         form = _with_history(form)
-    return form, unknown
+    return form, symbolic_bounds
 
 
 def _is_for_proofs(function: PredicateFunction) -> bool:
@@ -188,10 +197,12 @@ def _is_for_proofs(function: PredicateFunction) -> bool:
 
 
 def _with_history(form: Form) -> Form:
-    """Return the form with the history of epochs, which its initial state and each action then update."""
+    """Add the history variables about earlier epochs, which the initial state and each action then update."""
     return replace(
         form,
         variables={**form.variables, **history_variables(form.variables)},
         start=form.start and noting_history(form.start),
-        action_functions=[replace(each, function=noting_history(each.function)) for each in form.action_functions],
+        action_functions=[
+            replace(action, function=noting_history(action.function)) for action in form.action_functions
+        ],
     )

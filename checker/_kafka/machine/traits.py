@@ -1,11 +1,11 @@
-"""What the checker asks about an edited machine.
+"""Answers the generic checker's questions about a user's edited copy of a shipped Kafka state machine.
 
-The checker knows nothing of Kafka, and asks through two interfaces in `spec/_internal/`. `MachineTraits` answers
-`Traits`, about the spec, mostly as Kafka's full model does. `MachineEdits` answers `Edits`, about how the user's copy
-differs from its original.
+The checker knows nothing of Kafka, and asks through two interfaces. `MachineTraits` answers questions about the spec,
+such as its defaults. `MachineEdits` says how the copy differs from its original, the shipped machine that it began as:
+which actions are edited, which edits change what a verdict means, and which edits a counterexample depends on.
 
-A `Weakening` is a way in which an edit may change what a verdict means, such as a commit that is not recorded. A
-`Deviation` is an edit by which one step of a trace departs from the original, with the state if that edit is undone.
+Most answers compare the two machines after staging, which turns their Python into steps over cells (the scalars of a
+state). Every original is typed, meaning that it names each action's actor, except that of release 0.6.0.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ _LAGGING = (
 
 
 class MachineTraits(Traits):
-    """The answers for a spec whose protocol is a copy of a machine. `Traits` documents the methods."""
+    """The answers for a spec whose protocol is a copy of a machine."""
 
     source: MachineSource
     glosses = KafkaTraits.glosses
@@ -70,10 +70,11 @@ class MachineTraits(Traits):
 
     @property
     def _kafka(self) -> KafkaTraits:
-        """The answers for the variant of the full model that the original equals."""
+        """The answers for the variant of the full, configurable model (`model/kafka`) that the original equals."""
         return KafkaTraits(full_model(self.source.base, Bounds(**self.source.size)))
 
     def stretched_bounds(self) -> dict[str, str]:
+        """Return the bounds that `--stretch` raises."""
         return self._kafka.stretched_bounds()
 
     def bounds_table(self) -> KafkaBounds:
@@ -83,6 +84,7 @@ class MachineTraits(Traits):
         return self._kafka.smaller_bounds()
 
     def merged_steps(self) -> list[str]:
+        """List the steps of real Kafka that the machine merges into one, although that can hide a loss."""
         merged = _WITH_MESSAGES if self.source.base.has_messages else ["a fetch and its response"]
         return [*self._kafka.merged_steps(), *merged]
 
@@ -90,6 +92,7 @@ class MachineTraits(Traits):
         return self._kafka.unreleased_fixes()
 
     def without_code(self, _document: Document) -> MachineSource:
+        """Return the unedited machine."""
         return replace(self.source, is_original=True)
 
     def for_induction(self, actions: Collection[str] | None, /) -> MachineSource:
@@ -101,43 +104,45 @@ class MachineTraits(Traits):
         return symbolic_machine(self.source, fixed)
 
     def require_sizeless(self) -> None:
-        """Refuse nothing: code without a symbolic form gets a bounded verdict."""
+        """Accept any copy for the method `all-sizes`: code without a symbolic form gets a bounded verdict."""
 
     def edits(self) -> MachineEdits:
         return MachineEdits(self.source)
 
     def completed(self, document: Document) -> Document:
         """Fill in the spec's defaults: each property of the file is checked and must hold, and nothing is declared."""
-        in_file = self.source.vocabulary()
-        shipped = spec_of(self.source.base)
+        vocabulary = self.source.vocabulary()
+        shipped_spec = spec_of(self.source.base)
         # The default is a proof for all sizes, unless one of these keys shows that the spec is about certain sizes.
-        sized = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
-        is_sizeless = self.source.base.is_typed and not any(each in document.lines for each in sized)
+        size_keys = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
+        is_for_all_sizes = self.source.base.is_typed and not any(key in document.lines for key in size_keys)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
-            "method": SIZELESS if is_sizeless else QUICK,
-            INVARIANTS: [*in_file.invariants],
-            PROGRESS: [RECOVERABILITY, *in_file.progress],
-            "reachable": [*in_file.witnesses],
-            "never_enabled": [name for name in shipped.data.get("never_enabled", ()) if name in in_file.actions],
+            "method": SIZELESS if is_for_all_sizes else QUICK,
+            INVARIANTS: [*vocabulary.invariants],
+            PROGRESS: [RECOVERABILITY, *vocabulary.progress],
+            "reachable": [*vocabulary.witnesses],
+            "never_enabled": [
+                name for name in shipped_spec.data.get("never_enabled", ()) if name in vocabulary.actions
+            ],
             RESTRICTS: [],
         }
         data = {**defaults, **document.data}
         # A value of another type is left as it is, for the loader to report.
-        if isinstance(chosen := data[INVARIANTS], list):  # naming one's own must not drop Durability
-            data[INVARIANTS] = [*chosen, *(name for name in MAIN if name not in chosen)]
+        if isinstance(invariants := data[INVARIANTS], list):  # naming one's own must not drop Durability
+            data[INVARIANTS] = [*invariants, *(name for name in MAIN if name not in invariants)]
         liveness = data[PROGRESS]
         if isinstance(liveness, list) and liveness and RECOVERABILITY not in liveness:  # only [] leaves it out
             data[PROGRESS] = [*liveness, RECOVERABILITY]
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
-        if isinstance(stated := data.get(EXPECT, {}), dict):
-            data[EXPECT] = {str(name): "holds" for names in lists for name in names} | stated
-        inherited = {key: place for key, place in shipped.lines.items() if key[0] == "never_enabled"}
-        return replace(document, data=data, lines={**inherited, **document.lines})
+        if isinstance(expectations := data.get(EXPECT, {}), dict):
+            data[EXPECT] = {str(name): "holds" for names in lists for name in names} | expectations
+        inherited_lines = {key: place for key, place in shipped_spec.lines.items() if key[0] == "never_enabled"}
+        return replace(document, data=data, lines={**inherited_lines, **document.lines})
 
 
 class MachineEdits:
-    """How a copy differs from its original. `Edits` documents the methods."""
+    """How a copy differs from its original."""
 
     lagging: Sequence[tuple[str, ...]] = (_LAGGING,)
 
@@ -149,6 +154,8 @@ class MachineEdits:
         self.is_edited = self._lines.is_edited
         self.diff = self._lines.diff
         self.quote = self._lines.quote
+        # Stored advice from the original: its plans of recovery, what its proof needed, and runs that refute its
+        # mutants.
         self.sketch = self._lines.original.sketch
         self.records = self._lines.original.records
         self.mined = Path(__file__).parent / "runs" / self.sketch.name
@@ -163,19 +170,21 @@ class MachineEdits:
         return replace(self._source, is_crowd=True) if self._lines.original is SMALL else None
 
     def with_aids(self, aids: Aids) -> MachineSource:
+        """Return the copy with the history variables and auxiliary lemmas that a proof adds."""
         return replace(self._source, aids=aids)
 
     def reads_history(self) -> bool:
         return self._source.reads_history
 
     def can_use_history(self) -> bool:
+        """Whether history variables exist for this original, have new state to explain, and clash with no name."""
         pair = self._pair
         return pair.base is SMALL and bool(pair.added) and VARIABLES.keys().isdisjoint(pair.copy.variables)
 
     def without_steps_of(self, actions: Collection[str]) -> MachineSource:
         """Return the copy without the steps of these actions, unless they are crashes."""
-        kept = self._pair.copy.action_named.keys() - actions
-        return replace(self._source, only=frozenset(kept | self.world().crashes()))
+        remaining_actions = self._pair.copy.action_named.keys() - actions
+        return replace(self._source, only=frozenset(remaining_actions | self.world().crashes()))
 
     def crash_line(self) -> SourceLocation:
         return self.line("lose_power", None)
@@ -184,8 +193,8 @@ class MachineEdits:
         """Return a warning if the crashes have Kafka's guard in this cluster, but perhaps not in others."""
         from tidegauge.checker._kafka.machine.crash_guard import has_original_guard
 
-        world = self.world()
-        if world.has_usual_assumption() and not has_original_guard(self._source, world.crashes(), fixed):
+        fault_model = self.world()
+        if fault_model.has_usual_assumption() and not has_original_guard(self._source, fault_model.crashes(), fixed):
             return "in others, the condition on recovering in lose_power, or in another crash, may not be Kafka's."
         return ""
 
@@ -194,7 +203,7 @@ class MachineEdits:
         pair = self._pair
         if not pair.base.is_typed:
             return ()
-        # The actions with a step that only one of the two has. A missing step is not custom, so `edited` lacks those.
+        # The actions with a step that only one of the two has. A missing step does not count as edited.
         differing = {action for action, _ in pair.copy.step_numbers.keys() ^ pair.original.step_numbers.keys()}
         return pair.original.action_named.keys() - pair.edited - differing
 
@@ -223,25 +232,30 @@ class MachineEdits:
         numbers += (value for name, value in self._source.sizes if name not in size)
 
         # The new domains, of values and of keys. Those that the original has too grow with the bounds.
-        usual = {cell.domain.without_none for cell in self._pair.original.cells}
+        original_domains = {cell.domain.without_none for cell in self._pair.original.cells}
         for cell in self._pair.added:
             domains = (cell.domain, *(getattr(part, "domain", cell.domain) for part in cell.path.parts))
-            numbers += (each.high for each in domains if each.without_none not in usual)
+            numbers += (domain.high for domain in domains if domain.without_none not in original_domains)
 
         # The constants in edited comparisons, which may be computed or come from another file.
-        comparisons = (each for sites in self._pair.copy._margins.values() for uses in sites.values() for each in uses)
-        for left, _, right, _ in comparisons:
-            constants = (abs(each.value) for each in (left, right) if each.is_constant)
-            numbers += (each for each in constants if each > max(size.values()))  # smaller ones are mostly the bounds
+        comparisons = (use for sites in self._pair.copy._margins.values() for uses in sites.values() for use in uses)
+        for left_side, _, right_side, _ in comparisons:
+            constants = (abs(operand.value) for operand in (left_side, right_side) if operand.is_constant)
+            numbers += (
+                constant for constant in constants if constant > max(size.values())
+            )  # smaller ones are mostly the bounds
         return max(numbers)
 
     def world(self) -> World:
+        """Return what the copy assumes of crashes, the disk and the network."""
         return World(self._pair)
 
     def losing(self, kinds: Collection[str]) -> MachineSource:
+        """Return the copy on a network that also loses these kinds of message."""
         return replace(self._source, losing=tuple(kinds))
 
     def with_one_more_per_pair(self) -> UserSource:
+        """Return the copy with room for one more message in each queue between two actors."""
         extra = self._source.bounds().get(EXTRA_PER_PAIR, 0)
         return self._source.with_bounds({EXTRA_PER_PAIR: extra + 1}, self._source.name)
 
@@ -271,7 +285,7 @@ class MachineEdits:
         return iter(_weakenings_of(self._source, self._pair))
 
     def _found_weakenings(self) -> Iterator[Weakening]:
-        """Yield the edits that change what is asked, and those that use what their actor cannot know."""
+        """Yield the edits that change what a verdict means, and the edits that use what their actor cannot know."""
         from tidegauge.checker._kafka.machine.locality import remote_uses
 
         yield from weakenings(self._pair, self._lines)
@@ -279,76 +293,87 @@ class MachineEdits:
         if self.world().per_pair():
             # A loss is also looked for with room for one more message between two actors, so check the edits there too.
             # With room for only one, to take a message back and send another looks just like sending.
-            edited = frozenset((*self.actions(), *self._pair.edited))
-            with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited)
+            edited_actions = frozenset((*self.actions(), *self._pair.edited))
+            with_room = replace(cast("MachineSource", self.with_one_more_per_pair()), only=edited_actions)
             yield from remote_uses(with_room.pair(), self._lines, has_spare_slot=True)
 
     def is_of_the_question(self, variable: str) -> bool:
+        """Whether a verdict's meaning rests on this variable, as it does on `acknowledged`."""
         return variable in OF_THE_QUESTION
 
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
+        """Return the edited line to blame for a difference that shows at this line of the action."""
         return self._lines.behind(action, [place])
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
-        """Yield each edit by which a step of this trace departs from the original. Steps are numbered from 1."""
+        """Yield each edit by which a step of this trace departs from the original, with the state if it is undone.
+
+        Steps are numbered from 1.
+        """
         pair = self._pair
-        if steps and tuple(states[0][at] for at in pair.shared) not in pair.original.initial:
+        if steps and tuple(states[0][cell] for cell in pair.shared) not in pair.original.initial:
             yield Deviation(1, self.line("initial", None), None, "The original does not start in the state before it.")
         for number, (step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
             # The state without the edit. The original has none of the new variables, so they stay as they were.
-            usual = pair.effect(step, before, after) or before
-            unedited = [usual[at] if at in pair.shared else before[at] for at in range(len(pair.copy.cells))]
-            differing = [at for at, value in enumerate(unedited) if value != after[at]]
-            if twin := pair.twin(step):
-                yield from self._refusals(number, step, twin, before)
-                lines = {at: self._lines.of_effect(step, twin, [at]) for at in differing}
-                for place, undone in _undone_by_line(lines, unedited, after):
-                    yield Deviation(number, place, undone)
-            elif differing:  # a new step is one edit as a whole
-                undone = (*unedited, *after[len(unedited) :])
-                guards = tuple(each.expr for each in step.guard)
+            original_after = pair.effect(step, before, after) or before
+            unedited = [
+                original_after[cell] if cell in pair.shared else before[cell] for cell in range(len(pair.copy.cells))
+            ]
+            differing_cells = [cell for cell, value in enumerate(unedited) if value != after[cell]]
+            if original_step := pair.twin(step):
+                yield from self._refusals(number, step, original_step, before)
+                lines = {cell: self._lines.of_effect(step, original_step, [cell]) for cell in differing_cells}
+                for place, reverted_state in _undone_by_line(lines, unedited, after):
+                    yield Deviation(number, place, reverted_state)
+            elif differing_cells:  # a new step is one edit as a whole
+                reverted_state = (*unedited, *after[len(unedited) :])
+                guards = tuple(condition.expr for condition in step.guard)
                 details = tuple(self._details(number, step, before, after))
-                yield Deviation(number, self.line(step.action, None), undone, "", guards, details)
+                yield Deviation(number, self.line(step.action, None), reverted_state, "", guards, details)
 
-    def _refusals(self, number: int, step: Step, twin: Step, before: State) -> Iterator[Deviation]:
-        """Yield a deviation for each condition of the twin's guard that is false before the step."""
-        added = [each.expr for each in step.guard if all(each.expr is not other.expr for other in twin.guard)]
-        for each in twin.guard:
-            if evaluate(each.expr, before):
+    def _refusals(self, number: int, step: Step, original_step: Step, before: State) -> Iterator[Deviation]:
+        """Yield a deviation for each condition of the original's guard that is false before the step."""
+        added_conditions = [
+            condition.expr
+            for condition in step.guard
+            if all(condition.expr is not other.expr for other in original_step.guard)
+        ]
+        for condition in original_step.guard:
+            if evaluate(condition.expr, before):
                 continue
-            place = self.line(step.action, each.place)
+            place = self.line(step.action, condition.place)
             text = "The original refuses this step."
             # Quote the condition, unless the diff of the edit shows its line anyway.
-            if each.place and each.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
-                text = f"The original refuses this step by `{quoted(each.place)}`."
-            yield Deviation(number, place, before, text, (each.expr, *added))
+            if condition.place and condition.place.source().partition("  #")[0] not in " ".join(self.diff(place)):
+                text = f"The original refuses this step by `{quoted(condition.place)}`."
+            yield Deviation(number, place, before, text, (condition.expr, *added_conditions))
 
     def _details(self, number: int, step: Step, before: State, after: State) -> Iterator[Deviation]:
         """Yield a deviation for each line by which a new step changes the state."""
-        changes = (each for each in step.updates if before[each.cell] != after[each.cell])
-        lines = {each.cell: self._lines.within(step.action, each.place) for each in changes}
-        for place, undone in _undone_by_line(lines, before, after):
-            yield Deviation(number, place, undone)
+        changes = (update for update in step.updates if before[update.cell] != after[update.cell])
+        lines = {update.cell: self._lines.within(step.action, update.place) for update in changes}
+        for place, reverted_state in _undone_by_line(lines, before, after):
+            yield Deviation(number, place, reverted_state)
 
     def lacking(self, state: State) -> list[str]:
         """Return the actions that the copy has removed, and that the original could take in this state."""
         pair = self._pair
-        removed = (each for each in pair.twins() if each.action not in pair.copy.action_named)
-        return [*dict.fromkeys(each.action for each in removed if evaluate(each.enabled, state))]
+        removed_steps = (step for step in pair.twins() if step.action not in pair.copy.action_named)
+        return [*dict.fromkeys(step.action for step in removed_steps if evaluate(step.enabled, state))]
 
 
 @lru_cache(maxsize=4)
 def _weakenings_of(source: MachineSource, _pair: Pair) -> list[Weakening]:
-    """Find them once, since both a proof and the report ask. `_pair` is part of the key: an edit gives another."""
+    """Cache the findings, since both a proof and the report ask. `_pair` is in the key: an edit gives another."""
     return [*MachineEdits(source)._found_weakenings()]
 
 
 def _undone_by_line(
-    lines: Mapping[int, SourceLocation | None], usual: Sequence[int], after: State
+    lines: Mapping[int, SourceLocation | None], old_values: Sequence[int], after: State
 ) -> Iterator[tuple[SourceLocation, State]]:
-    """Yield each line, with the state `after` in which the cells that this line sets have their `usual` values.
+    """Yield each line, with the state `after` in which the cells that this line sets have their `old_values`.
 
     `lines` has the line that sets each cell, by the cell's number.
     """
     for place in filter(None, dict.fromkeys(lines.values())):
-        yield place, tuple(usual[at] if lines.get(at) == place else value for at, value in enumerate(after))
+        yield place, tuple(old_values[cell] if lines.get(cell) == place else value for cell, value in enumerate(after))

@@ -1,8 +1,13 @@
 """Adds the history variable `visible`, which has the record that was first committed at each offset.
 
-Kafka's lemmas need it, and no step or property depends on it. Both stagings derive it from the copy's steps, and the
-audit compares the two. A typed machine reads it off the high watermarks, which also serves a step that commits several
-records. A copy from 0.6.0 reads it off `acknowledged`, as its stored traces and checkpoints have it.
+Kafka's lemmas need the variable, but no step or property depends on it. So a user's edited copy of the Kafka state
+machine leaves it out, and its updates are derived here. `with_visible` does so at fixed bounds, where steps are
+expressions over cells (the scalars of a state). `add_visible_updates` wraps the Python of an action, for the proof with
+symbolic bounds. That proof checks by SAT that the two agree at small bounds.
+
+If `is_typed`, the copy is from after release 0.6.0, and commits are read off the high watermarks, which also serves a
+step that commits several records. An older copy reads them off `acknowledged` (each record's committed offset), as its
+stored traces and checkpoints have it.
 """
 
 from __future__ import annotations
@@ -24,40 +29,42 @@ VISIBLE: Final = "visible"
 
 
 def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
-    """Return the staged copy with the variable, and with its updates in each step that assigns `acknowledged`."""
-    wider = replace(copy, variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]}, _hidden=(VISIBLE,))
-    visible = wider.cells[len(copy.cells) :]  # one cell for each offset
+    """Return the copy with the variable, and with its updates in each step that assigns `acknowledged`."""
+    extended_copy = replace(copy, variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]}, _hidden=(VISIBLE,))
+    visible = extended_copy.cells[len(copy.cells) :]  # one cell for each offset
     acknowledged = cells_of(copy, "acknowledged")  # one cell for each record
     high_watermarks = cells_of(copy, "replicas.high_watermark")
     by_path = {cell.path.names: cell for cell in copy.cells}
 
-    def commits(step: Step, offset: int) -> Iterator[tuple[ex.Expr, ex.Expr]]:
+    def commit_cases(step: Step, offset: int) -> Iterator[tuple[ex.Expr, ex.Expr]]:
         """Yield the conditions that the step commits the offset, each with its record. The last that holds counts."""
-        at = ex.constant(offset)
+        offset_expr = ex.constant(offset)
         if is_typed:
-            for mark in reversed(high_watermarks):  # so the first broker counts, as in the symbolic form
-                passes = ex.conjunction((ex.at_most(mark.read(), at), ex.less(at, value_after(step, mark))))
-                record = by_path[*mark.path.names[:2], "log", str(offset), "id"]  # in the same broker's log
+            for watermark in reversed(high_watermarks):  # so the first broker counts, as in the symbolic form
+                passes = ex.conjunction(
+                    (ex.at_most(watermark.read(), offset_expr), ex.less(offset_expr, value_after(step, watermark)))
+                )
+                record = by_path[*watermark.path.names[:2], "log", str(offset), "id"]  # in the same broker's log
                 yield passes, value_after(step, record)
         else:
             for number, cell in enumerate(acknowledged):
-                yield ex.equal(value_after(step, cell), at), ex.constant(number)
+                yield ex.equal(value_after(step, cell), offset_expr), ex.constant(number)
 
-    def updates(step: Step) -> Iterator[Update]:
+    def visible_updates(step: Step) -> Iterator[Update]:
         """Yield the updates of `visible`. An offset that has a record keeps it."""
         if effect(step).keys().isdisjoint(cell.number for cell in acknowledged):
             return
         for offset, cell in enumerate(visible):
-            none = ex.constant(cell.domain.low)
-            committed = none
-            for condition, record in commits(step, offset):
-                committed = ex.choose(condition, record, committed)
-            value = ex.choose(ex.equal(cell.read(), none), committed, cell.read())
+            no_record = ex.constant(cell.domain.low)
+            committed_record = no_record
+            for condition, record in commit_cases(step, offset):
+                committed_record = ex.choose(condition, record, committed_record)
+            value = ex.choose(ex.equal(cell.read(), no_record), committed_record, cell.read())
             yield Update(cell.number, value, None, proved=True)
 
-    steps = tuple(replace(step, updates=(*step.updates, *updates(step))) for step in copy.steps)
-    empty = [cell.domain.low for cell in visible]
-    return replace(wider, steps=steps, initial=tuple((*state, *empty) for state in copy.initial))
+    steps = tuple(replace(step, updates=(*step.updates, *visible_updates(step))) for step in copy.steps)
+    initial_values = [cell.domain.low for cell in visible]
+    return replace(extended_copy, steps=steps, initial=tuple((*state, *initial_values) for state in copy.initial))
 
 
 def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
@@ -66,9 +73,9 @@ def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
     That is, `visible[offset] == record` just if `acknowledged[record] == offset`.
     """
     return ex.conjunction(
-        ex.equal(ex.equal(entry.read(), ex.constant(record)), ex.equal(at.read(), ex.constant(offset)))
+        ex.equal(ex.equal(entry.read(), ex.constant(record)), ex.equal(acked_offset.read(), ex.constant(offset)))
         for offset, entry in enumerate(cells_of(protocol, VISIBLE))
-        for record, at in enumerate(cells_of(protocol, "acknowledged"))
+        for record, acked_offset in enumerate(cells_of(protocol, "acknowledged"))
     )
 
 
@@ -85,15 +92,15 @@ def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
         if before._domain.key._is_crowd:  # the number of brokers is unknown, so no loop can list them
             _note_crowd(state, before)
         elif is_typed:
-            for each in list(before):
-                _note_broker(state, before[each].high_watermark, state.replicas[each])
+            for replica in list(before):
+                _note_broker(state, before[replica].high_watermark, state.replicas[replica])
         else:
             _note_acknowledged(state)
 
     return replace(action, function=step)
 
 
-# In each of these, `entry` gives the new value of `visible` at the offset `at`, from the `old` one.
+# In each of these, `entry` gives the new value of `visible` at an offset, from the `old` value.
 
 
 def _note_broker(state: Any, start: Any, broker: Any) -> None:
@@ -108,17 +115,17 @@ def _note_broker(state: Any, start: Any, broker: Any) -> None:
 def _note_crowd(state: Any, before: Any) -> None:
     """Note what any broker has committed, when their number is unknown. `before` is the brokers before the step."""
 
-    def commit(each: Any, at: Any) -> tuple[Any, Any]:
-        broker = state.replicas[each]
-        return (before[each].high_watermark <= at) & (at < broker.high_watermark), broker.log[at].id
+    def commit(replica: Any, at: Any) -> tuple[Any, Any]:
+        broker = state.replicas[replica]
+        return (before[replica].high_watermark <= at) & (at < broker.high_watermark), broker.log[at].id
 
     def entry(at: Any, old: Any) -> Any:
-        return where(old.is_none, first((commit(each, at) for each in before), otherwise=old), old)
+        return where(old.is_none, first((commit(replica, at) for replica in before), otherwise=old), old)
 
     # `PUT(before, broker, value)` is the formula for a change of one broker. That needs no quantifier.
-    now = state.replicas._term
-    if now.op is Op.PUT and now.args[0] is before._term:
-        broker = wrap(now.args[1])
+    replicas_formula = state.replicas._term
+    if replicas_formula.op is Op.PUT and replicas_formula.args[0] is before._term:
+        broker = wrap(replicas_formula.args[1])
         _note_broker(state, before[broker].high_watermark, state.replicas[broker])
     else:
         state.visible = state.visible.mapped(entry)
@@ -129,6 +136,6 @@ def _note_acknowledged(state: Any) -> None:
     offsets = state.acknowledged
 
     def entry(at: Any, old: Any) -> Any:
-        return where(old.is_none, maximum(where(offsets[each] == at, each, -1) for each in offsets), old)
+        return where(old.is_none, maximum(where(offsets[record] == at, record, -1) for record in offsets), old)
 
     state.visible = state.visible.mapped(entry)

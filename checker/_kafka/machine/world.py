@@ -1,11 +1,12 @@
-"""What a copy assumes of the disk and the network, which a design cannot choose. This is trusted code.
+"""Works out what a user's edited copy of the Kafka state machine assumes of crashes, the disk and the network.
 
 A copy makes such assumptions without saying so. A new variable that a crash does not reset behaves as if it were on
-disk, and a message that no step can lose always arrives. `World` reads these off the staged steps, so that the verdict
-can state them: "assuming that a crash keeps replicas.flushed".
+disk, and a message that no step can lose always arrives. `FaultModel` reads these assumptions off the steps, so that
+the verdict can state them: "assuming that a crash keeps replicas.flushed".
 
-A cell's *path* is the names that lead to it, such as `("replicas", "A", "up")`. A `Place` is the cells of one message,
-whose *ends* are its sender and its receiver. A `Pair` is the copy beside its original.
+`pair` has the copy and the shipped original that it began as. A cell is one scalar of the state, and has a path such as
+`("replicas", "A", "up")`. The original assumes that a broker crashes only while fewer than min ISR brokers are
+`recovering` from a crash.
 """
 
 from __future__ import annotations
@@ -43,7 +44,7 @@ class World:
         #: Each crash with its effect, which has the new values by the path of their cell.
         self._crashes: list[tuple[Step, dict[tuple[str, ...], ex.Expr]]] = []
         for step in self._copy.steps:
-            effect = {self._copy.cells[each.cell].path.names: each.value for each in step.updates}
+            effect = {self._copy.cells[update.cell].path.names: update.value for update in step.updates}
             if step.action == "lose_power" or ("crashes_left",) in effect:
                 self._crashes.append((step, effect))
         #: The cells that the copy adds to the brokers' own state.
@@ -51,14 +52,14 @@ class World:
             cell for cell in pair.added if cell.path.names[0] == "replicas" and declared_as(cell) not in _IN_FLIGHT
         ]
 
-    def assumptions(self, usual: str) -> str:
-        """Return the text that completes "assuming that …". `usual` is the original's assumption on crashes."""
-        texts = [self._on_crashes(usual)]
-        stored = (cell for cell in self._pair.added if cell.path.names[0] not in networks(self._copy.variables))
-        if kept := [*dict.fromkeys(cell.path._variable for cell in stored if self._survives(cell))]:
-            texts.append(f"a crash keeps {listed(kept)}")
-        if trusted := self._names(self._read_by_crashes()):
-            texts.append(f"{listed(trusted)} {agreeing(len(trusted), 'are')} the truth about the disk")
+    def assumptions(self, original_text: str) -> str:
+        """Return the text that completes "assuming that …". `original_text` is the original's assumption on crashes."""
+        texts = [self._on_crashes(original_text)]
+        stored_cells = (cell for cell in self._pair.added if cell.path.names[0] not in networks(self._copy.variables))
+        if surviving_names := [*dict.fromkeys(cell.path._variable for cell in stored_cells if self._survives(cell))]:
+            texts.append(f"a crash keeps {listed(surviving_names)}")
+        if trusted_names := self._names(self._read_by_crashes()):
+            texts.append(f"{listed(trusted_names)} {agreeing(len(trusted_names), 'are')} the truth about the disk")
         if kinds := self.lossless():
             texts.append(f"every {listed(kinds)} arrives")
         if kinds := self.dropped_kinds():
@@ -73,27 +74,29 @@ class World:
 
     def elections(self) -> set[str]:
         """Return the actions that begin a leader epoch."""
-        epoch = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
-        return {step.action for step in self._copy.steps if any(each.cell in epoch for each in step.updates)}
+        epoch_cells = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
+        return {step.action for step in self._copy.steps if any(update.cell in epoch_cells for update in step.updates)}
 
     def has_usual_assumption(self) -> bool:
         """Whether every crash has the original's condition on the recovering brokers, at these bounds."""
         steps = [step for step, _ in self._crashes]
-        twins = filter(None, map(self._pair.twin, steps))
-        usual = {each for twin in twins for each in self._on_recovering(twin)}
-        return all(self._on_recovering(step) & usual for step in steps if self._pair.is_custom(step))
+        original_steps = filter(None, map(self._pair.twin, steps))
+        original_conditions = {
+            condition for original_step in original_steps for condition in self._on_recovering(original_step)
+        }
+        return all(self._on_recovering(step) & original_conditions for step in steps if self._pair.is_custom(step))
 
     def _on_recovering(self, step: Step) -> set[ex.Expr]:
         """Return the parts of the step's guard that read `recovering`."""
         recovering = {cell.number for cell in cells_of(self._copy, "recovering")}
-        return {each for each in conjuncts(step.enabled) if recovering & read_by([each])}
+        return {condition for condition in conjuncts(step.enabled) if recovering & read_by([condition])}
 
-    def _on_crashes(self, usual: str) -> str:
+    def _on_crashes(self, original_text: str) -> str:
         """Return the copy's assumption on crashes in words, or "" if it has none."""
         if self.has_usual_assumption():
-            return usual
-        if limited := [*dict.fromkeys(step.action for step, _ in self._crashes if self._on_recovering(step))]:
-            return f"a condition on the recovering brokers limits {listed(limited)}"
+            return original_text
+        if limited_actions := [*dict.fromkeys(step.action for step, _ in self._crashes if self._on_recovering(step))]:
+            return f"a condition on the recovering brokers limits {listed(limited_actions)}"
         return ""
 
     # The disk
@@ -103,16 +106,16 @@ class World:
         return self._names(self._of_brokers)
 
     def on_disk(self) -> list[str]:
-        """Return those of them that a crash keeps or reads, and that therefore stand for the disk."""
+        """Return the brokers' new variables that a crash keeps or reads, and that therefore stand for the disk."""
         return self._names([*filter(self._survives, self._of_brokers), *self._read_by_crashes()])
 
     def _names(self, cells: Collection[Cell]) -> list[str]:
-        """Return the names of the cells' variables, as `durable` lists them.
+        """Return the names of the cells' variables, as a spec lists them under `durable`.
 
         A new struct has one name. A new field of the original's `Entry` has its own, such as `replicas.log.flushed`.
         """
-        usual = {declared_as(cell) for cell in self._pair.original.cells}
-        names = (cell.path._variable if declared_as(cell) in usual else declared_as(cell) for cell in cells)
+        original_names = {declared_as(cell) for cell in self._pair.original.cells}
+        names = (cell.path._variable if declared_as(cell) in original_names else declared_as(cell) for cell in cells)
         return [*dict.fromkeys(names)]
 
     def _survives(self, cell: Cell) -> bool:
@@ -121,18 +124,20 @@ class World:
         For a cell that belongs to no broker, all crashes count.
         """
         effects = [effect for _, effect in self._crashes]
-        its_broker_up = ("replicas", *cell.path.names[1:2], "up")
-        of_its_broker = [effect for effect in effects if its_broker_up in effect]
+        up_path = ("replicas", *cell.path.names[1:2], "up")
+        broker_effects = [effect for effect in effects if up_path in effect]
         # The values that those crashes leave in the cell.
-        left = {effect.get(cell.path.names, cell.read()) for effect in of_its_broker or effects}
-        return len(left) > 1 or not all(each.is_constant for each in left)
+        values_after = {effect.get(cell.path.names, cell.read()) for effect in broker_effects or effects}
+        return len(values_after) > 1 or not all(value.is_constant for value in values_after)
 
     def _read_by_crashes(self) -> list[Cell]:
         """Return the brokers' new cells that decide which crashes there are, or what one leaves of Kafka's cells."""
         roots = [step.enabled for step, _ in self._crashes]
-        roots += (each.value for step, _ in self._crashes for each in step.updates if each.cell in self._pair.shared)
-        read = read_by(roots)
-        return [cell for cell in self._of_brokers if cell.number in read]
+        roots += (
+            update.value for step, _ in self._crashes for update in step.updates if update.cell in self._pair.shared
+        )
+        read_cells = read_by(roots)
+        return [cell for cell in self._of_brokers if cell.number in read_cells]
 
     def without_crash(self) -> dict[str, ex.Expr]:
         """Return for each broker the states in which only its new variables rule out every crash that can lose records.
@@ -152,31 +157,38 @@ class World:
         That is, the conditions that do not read them allow such a crash, and so does the original.
         """
         new_cells = {cell.number for cell in self._of_brokers if cell.path.names[1] == broker}
-        stops = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
-        lossy = [step for step, effect in stops if step.action == "lose_power" or any("log" in path for path in effect)]
+        broker_crashes = ((step, effect) for step, effect in self._crashes if ("replicas", broker, "up") in effect)
+        lossy_steps = [
+            step
+            for step, effect in broker_crashes
+            if step.action == "lose_power" or any("log" in path for path in effect)
+        ]
         could_otherwise = ex.disjunction(
-            ex.conjunction(each for each in conjuncts(step.enabled) if new_cells.isdisjoint(ex.cells_read(each)))
-            for step in lossy
+            ex.conjunction(
+                condition for condition in conjuncts(step.enabled) if new_cells.isdisjoint(ex.cells_read(condition))
+            )
+            for step in lossy_steps
         )
         original_can = ex.disjunction(
-            twin.enabled
-            for twin in self._pair.twins()
-            if twin.action == "lose_power" and self._pair.original.arguments(twin)["replica"] == broker
+            original_step.enabled
+            for original_step in self._pair.twins()
+            if original_step.action == "lose_power"
+            and self._pair.original.arguments(original_step)["replica"] == broker
         )
-        return ex.conjunction((could_otherwise, original_can, *(ex.negate(step.enabled) for step in lossy)))
+        return ex.conjunction((could_otherwise, original_can, *(ex.negate(step.enabled) for step in lossy_steps)))
 
     # The network
 
     def _kinds(self) -> list[Kind]:
         """Return the kinds of message of all the copy's `Messages` variables."""
-        return [kind for each in networks(self._copy.variables).values() for kind in each._kinds.values()]
+        return [kind for network in networks(self._copy.variables).values() for kind in network._kinds.values()]
 
     def lossless(self) -> list[str]:
         """Return the kinds of message that always arrive."""
         return [*dict.fromkeys(kind.name for kind in self._kinds() if not kind.is_lossy)]
 
     def drops(self) -> Iterator[tuple[Step, str, Place]]:
-        """Yield (crash, broker, place) for each message to a broker that its crash drops.
+        """Yield (crash, broker, message slot) for each message to a broker that its crash drops.
 
         A crash closes its broker's connections, so what is on its way there may be lost. The crash must drop all of a
         kind, in every state, or it could choose what to keep. What the broker has sent is beyond its reach.
@@ -184,15 +196,15 @@ class World:
         kinds = new_kinds(self._pair).values()
         for step, effect in self._crashes:
             for broker in _stopped_by(effect):
-                for places in kinds:
-                    incoming = [each for each in places if _is_only(each, RECEIVER, broker)]
-                    if all(effect.get(cell.path.names) is lowest(cell) for each in incoming for cell in each.cells):
-                        yield from ((step, broker, each) for each in incoming)
+                for slots in kinds:
+                    incoming = [slot for slot in slots if _is_only(slot, RECEIVER, broker)]
+                    if all(effect.get(cell.path.names) is lowest(cell) for slot in incoming for cell in slot.cells):
+                        yield from ((step, broker, slot) for slot in incoming)
 
     def dropped_kinds(self) -> list[str]:
         """Return the kinds of message that a crash drops on their way from another actor to its broker."""
-        places = (place for _, broker, place in self.drops() if not _is_only(place, SENDER, broker))
-        return [*dict.fromkeys(place.cells[0].path.names[1] for place in places)]
+        slots = (slot for _, broker, slot in self.drops() if not _is_only(slot, SENDER, broker))
+        return [*dict.fromkeys(slot.cells[0].path.names[1] for slot in slots)]
 
     def message_kinds(self) -> list[str]:
         return [kind.name for kind in self._kinds()]
@@ -211,7 +223,10 @@ def _stopped_by(effect: Mapping[tuple[str, ...], ex.Expr]) -> Iterator[str]:
 
 
 def _is_only(place: Place, end: str, broker: str) -> bool:
-    """Whether the broker is always this end of the place. If a kind names no such end, the controller is it too."""
+    """Whether the broker is always the slot's `end`, its sender or receiver.
+
+    If a kind of message names no such end, every actor matches. Testing the controller rules that case out.
+    """
     return place.ends[end, broker] is ex.TRUE and place.ends[end, CONTROLLER] is ex.FALSE
 
 
@@ -220,13 +235,13 @@ def with_losses(copy: Protocol, kinds: Collection[str]) -> Protocol:
     actions = [*copy.actions]
     steps = [*copy.steps]
     for variable, domain in networks(copy.variables).items():
-        for kind, declared in domain._kinds.items():
-            if kind not in kinds or declared.is_lossy:
+        for kind, declaration in domain._kinds.items():
+            if kind not in kinds or declaration.is_lossy:
                 continue
             # The language adds the action to any protocol in which the kind is lossy, so take it from an empty one.
             network = protocol("network", variables={**copy.variables, variable: domain.lossy(kind)}, actions=[])
             name = f"lose {variable}.{kind}"  # with a space, so that no action of the user's has this name
             actions.append(replace(network.action_named[f"lose_{kind}"], name=name))
-            steps += (replace(each, action=name) for each in network.steps if each.action == f"lose_{kind}")
-    numbered = (replace(step, number=number) for number, step in enumerate(steps))
-    return replace(copy, actions=tuple(actions), steps=tuple(numbered))
+            steps += (replace(step, action=name) for step in network.steps if step.action == f"lose_{kind}")
+    numbered_steps = (replace(step, number=number) for number, step in enumerate(steps))
+    return replace(copy, actions=tuple(actions), steps=tuple(numbered_steps))
