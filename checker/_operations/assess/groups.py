@@ -214,12 +214,12 @@ def _require_alike(name: str, topic: Topic, group: Group, other: Topic, others: 
     """Refuse a topic that a file declares with other settings than another file or Kafka's tools show."""
     if all(earlier_group.settings != group.settings for earlier_group in others):
         values = group.settings.as_kafka()
-        earlier_values = others[0].settings.as_kafka()
-        key = next(key for key in values | earlier_values if values.get(key) != earlier_values.get(key))
+        old_values = others[0].settings.as_kafka()
+        key = next(key for key in values | old_values if values.get(key) != old_values.get(key))
         place = other.declared or next((factor.where for factor in other.factors.values()), None)
         raise UsageError(
             f"topic {name} has {key}={values.get(key, _DEFAULTS.get(key))} here, "
-            f"but {earlier_values.get(key, _DEFAULTS.get(key))} {f'at {place}' if place else 'according to kafka-configs'}",
+            f"but {old_values.get(key, _DEFAULTS.get(key))} {f'at {place}' if place else 'according to kafka-configs'}",
             key=key,
             where=topic.declared,
             instead=f"Assess the files separately, or choose with --set {key}=VALUE",

@@ -44,9 +44,9 @@ class Mount:
     name: str = ""
 
     def overlaps(self, other: Mount) -> bool:
-        for left, right in ((self, other), (other, self)):  # without a name, Docker knows a volume as PROJECT_KEY
-            if left.name and (
-                left.name == right.name if right.name else right.is_new and left.name.endswith(f"_{right.source}")
+        for volume, peer in ((self, other), (other, self)):  # without a name, Docker knows a volume as PROJECT_KEY
+            if volume.name and (
+                volume.name == peer.name if peer.name else peer.is_new and volume.name.endswith(f"_{peer.source}")
             ):
                 return True
         outer_path, inner_path = sorted((f"{self.source}/", f"{other.source}/"))

@@ -37,9 +37,9 @@ def plan(assessment: Assessment) -> list[Step]:
     failure. Among equals, changes of settings come first.
     """
     ranked_steps = sorted((*_changes(assessment), *_precautions(assessment)), key=lambda pair: pair[0])
-    follower_text, watermark_text, truncation_text = LOG_SIGNS
+    follower, watermark, truncation = LOG_SIGNS
     watch = (
-        f'Watch the logs for "{truncation_text}" below the "{watermark_text}" in that partition\'s last "{follower_text}" line. '
+        f'Watch the logs for "{truncation}" below the "{watermark}" in that partition\'s last "{follower}" line. '
         "Their absence proves nothing."
     )
     return [*(step for _, step in ranked_steps), *_kept(assessment), Step("watch", watch)]

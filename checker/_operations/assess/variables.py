@@ -148,10 +148,10 @@ def properties(inputs: Inputs, variables: Mapping[str, Setting], image: Image | 
             if key in NODE_SETTINGS and key in settings and not isinstance(settings[key], Unknown):
                 _require_equal(settings[key], setting, key)
             settings[key] = setting
-            if key not in NODE_SETTINGS and (intended_name := meant(key, _MODELLED)):
+            if key not in NODE_SETTINGS and (real_name := meant(key, _MODELLED)):
                 inputs.note(
                     where,
-                    f"a broker ignores {intended_name if intended_name == key else f'this spelling of {intended_name}'}",
+                    f"a broker ignores {real_name if real_name == key else f'this spelling of {real_name}'}",
                 )
     if image is None:
         _require_one_reading(variables, key_by_variable)
