@@ -199,7 +199,8 @@ class _Text:
             self._want_harmless(node, free, is_plain=is_plain)
         self._note_columns(tree)
         Metered().visit(module)
-        scope, hooks = self.scope, Budget(_is_plain=is_plain).hooks()
+        scope = self.scope
+        hooks = Budget(_is_plain=is_plain).hooks()
         module, names = as_plain(module, self.file, scope, hooks) if cautions is None else as_explicit(module, cautions)
         namespace: dict[str, Any] = {"__builtins__": {}, **scope, **hooks, **names}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)
@@ -215,7 +216,10 @@ class _Text:
         except SyntaxError as error:
             column = error.offset or len(self.text) + 1
             is_assigned = self.text[column - 1 : column] == "="
-            instead = "Write == to compare" if is_assigned else "" if self.text else "Write a condition of the state"
+            if is_assigned:
+                instead = "Write == to compare"
+            else:
+                instead = "" if self.text else "Write a condition of the state"
             self._refuse(column, f"this is not a Python expression: {error.msg}", instead=instead)
         except (ValueError, RecursionError, MemoryError):  # NUL bytes, or nested far too deep
             self._refuse(1, "this cannot be parsed as Python")
@@ -249,7 +253,8 @@ class _Text:
                     self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
                 known = [STATE, "True", "False", *self.scope, *BUILT_IN_NAMES]
-                known += self.protocol.action_named if self.file == f"--reach {name!r}" else ()
+                if self.file == f"--reach {name!r}":  # The user may have misspelled an action.
+                    known += self.protocol.action_named
                 instead = f"Write {STATE}.{name}" if is_variable else nearest(name, known)
                 self._refuse_node(node, f"there is no {name!r} here", instead)
             case ast.Attribute(attr=name, value=value) if name not in _ATTRIBUTES and name not in self._fields:

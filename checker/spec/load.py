@@ -131,13 +131,19 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
 
 
 def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabulary) -> None:
-    traits, names = traits_of(source), top.values[RESTRICTS]
+    traits = traits_of(source)
+    names = top.values[RESTRICTS]
     if not (edits := traits.edits()) and not traits.is_shipped:
         raise top.error("a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key")
-    known = [*vocabulary.actions, *vocabulary.properties, START, *([ANY_CRASH] if edits else [])]
-    if isinstance(names, list) and any(name not in known for name in names):  # perhaps an action that it has removed
-        known += plain.vocabulary().actions if (plain := traits.without_code(top.document)) else ()
-        known += [f"{at}:{name}" for at in (*vocabulary.actions, START) for name in edits.variables()] if edits else []
+    known = [*vocabulary.actions, *vocabulary.properties, START]
+    if edits:
+        known.append(ANY_CRASH)
+    if isinstance(names, list) and any(name not in known for name in names):
+        # The name may be an action that the user's code has removed, or have the form ACTION:VARIABLE.
+        if unmodified_source := traits.without_code(top.document):
+            known += unmodified_source.vocabulary().actions
+        if edits:
+            known += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
     top.names(RESTRICTS, dict.fromkeys(known), "action", [])
 
 
@@ -207,7 +213,9 @@ def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
     }
     for key, (kind, known) in lists.items():
         values = top.values.get(key)
-        for place, name in enumerate(values if isinstance(values, list) else ()):
+        if not isinstance(values, list):
+            continue
+        for place, name in enumerate(values):
             belongs = next((other for other, (_, names) in lists.items() if name in names), key)
             if name not in known and belongs != key:
                 raise top.error(f"there is no {kind} {name!r}", key, place, instead=f"List it under {belongs}")
@@ -216,20 +224,27 @@ def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
 def _properties(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
     """The properties that a spec checks: the invariants and liveness properties that it lists, and deadlock freedom if
     it asks for that."""
-    no_deadlock = (NO_DEADLOCK,) if top.flag(DEADLOCK) else ()
-    with blaming(top.place(PROGRESS)):
-        require_recoverable(listed if isinstance(listed := top.values.get(PROGRESS), list) else (), vocabulary)
+    no_deadlock = [NO_DEADLOCK] if top.flag(DEADLOCK) else []
+    listed_progress = top.values.get(PROGRESS)
+    if isinstance(listed_progress, list):
+        with blaming(top.place(PROGRESS)):
+            require_recoverable(listed_progress, vocabulary)
     progress = top.names(PROGRESS, vocabulary.progress, "liveness property", [])
-    invariants = top.names(INVARIANTS, vocabulary.invariants, "invariant", [] if progress or no_deadlock else None)
+    # Without a default, the key is required: a spec must check something.
+    default: list[str] | None = [] if progress or no_deadlock else None
+    invariants = top.names(INVARIANTS, vocabulary.invariants, "invariant", default)
     return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress, *_expected_beyond_base(top, vocabulary))))
 
 
 def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
     """A shipped spec may check less in a later release. What a spec that extends it expects is still checked."""
-    expect, place = top.table(EXPECT), top.place(INVARIANTS)
+    expect = top.table(EXPECT)
+    place = top.place(INVARIANTS)
     if expect is None or place is None or place.file == str(top.document.files[0]):
         return []
-    known = (*vocabulary.invariants, *vocabulary.progress) if shipped_name(Path(place.file)) else ()
+    if not shipped_name(Path(place.file)):
+        return []
+    known = (*vocabulary.invariants, *vocabulary.progress)
     return [name for name in expect.values if name in known]
 
 
@@ -250,7 +265,8 @@ def load_shipped(is_trusted: bool = False) -> tuple[Spec, ...]:
     """Every shipped spec of the Kafka protocol, in the order to read them in; those that have no place in it come last,
     by name. A caller that only lists them may trust that the model has the names they use, which tests ensure: that
     takes a tenth of the time."""
-    placed, names = list(reading_order()), [name for name in shipped_specs() if not name.startswith(EXAMPLES)]
+    placed = list(reading_order())
+    names = [name for name in shipped_specs() if not name.startswith(EXAMPLES)]
     ordered = [*(name for name in placed if name in names), *(name for name in names if name not in placed)]
     return _all_loaded(ordered, is_trusted)
 
@@ -308,7 +324,8 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     if not isinstance(bounds, dict):
         raise TraceError("bounds must be a table of names and values")
     top = Table(Document(name), (), dict(document))
-    begun, queries = _begun(source.with_bounds(bounds, name), top), queries_of(document)
+    begun = _begun(source.with_bounds(bounds, name), top)
+    queries = queries_of(document)
     blank = Spec(name, begun, properties, queries=queries, document=top.document)
     if spec is not None:
         notes = spec.notes if spec.all_bounds() == blank.all_bounds() else spec._general_notes
@@ -336,7 +353,8 @@ def _is_older(traced: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
 
 def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
     """A spec may have been renamed or changed since the trace was stored, but one of another variant does not apply."""
-    variant, known = document.get(VARIANT), spec.model_document().get(VARIANT)
+    variant = document.get(VARIANT)
+    known = spec.model_document().get(VARIANT)
     if (
         variant is not None
         and known is not None
@@ -364,4 +382,5 @@ def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: K
     if spec is not None and PROTOCOL in spec.model_document():
         what = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
         raise TraceError(what, instead="Pass the spec that produced the trace")
-    return shipped_model().source_of_trace(document, spec.protocol_source.code if spec else (), known.policy)
+    code_files = spec.protocol_source.code if spec else ()
+    return shipped_model().source_of_trace(document, code_files, known.policy)

@@ -44,14 +44,16 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
         raise table.error(f"[{CERTIFY}] has no invariant to prove", instead="Select one that is expected to hold")
     bounds = table.table("bounds")
     request = ProofRequest(source if bounds is None else source.with_bounds_table(bounds), tuple(names))
-    wanted, kept = table.values.get(ALL_SIZES, False), table.names(_FIXED, COUNTS, "count", [])
+    wanted = table.values.get(ALL_SIZES, False)
+    kept = table.names(_FIXED, COUNTS, "count", [])
     if kept and not wanted:
         raise table.error(f"{_FIXED} is for a proof for all sizes", _FIXED, instead=f"Add {ALL_SIZES}, or remove it")
     if isinstance(wanted, list):
         return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=kept)
     if not isinstance(wanted, bool):
         raise table.error(f"{ALL_SIZES} is {shown(wanted)}", ALL_SIZES, instead="Give true, or a list of invariants")
-    kept += () if bounds is None else tuple(bounds.values)
+    if bounds is not None:
+        kept += tuple(bounds.values)
     for name in (name for name in SIZES if wanted and name in kept):
         instead = f"Remove it, or list invariants in {ALL_SIZES} to ask for both proofs"
         raise table.error(f"a proof for all sizes takes no number for {name}", "bounds", name, instead=instead)

@@ -64,7 +64,8 @@ def with_queries(
 ) -> Protocol:
     """The protocol with the queries after its own invariants and witnesses. They may use those, the members of its
     domains, and further `names`. Raises `UsageError`, with the column, for an error in a query."""
-    never, reach = list[Predicate](), list[Predicate]()
+    never = list[Predicate]()
+    reach = list[Predicate]()
     for query in queries:
         is_action = query.kind == REACH and query.text in protocol.action_named
         text = f"enabled({query.text!r})" if is_action else query.text
@@ -104,7 +105,10 @@ def queries_of(document: Mapping[str, Any]) -> tuple[Query, ...]:
     text = document.get(QUERY)
     if text is not None and not isinstance(text, str):
         raise TraceError(f"{QUERY} must be a string")
-    return () if text is None else (Query(REACH if "witness" in document else NEVER, text),)
+    if text is None:
+        return ()
+    kind = REACH if "witness" in document else NEVER
+    return (Query(kind, text),)
 
 
 def denied(formula: Formula) -> Formula:

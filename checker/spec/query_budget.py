@@ -20,7 +20,10 @@ MAX_OPERATIONS: Final = 20_000
 _ELEMENTS_PER_OPERATION: Final = 10
 
 # These are not identifiers, so a query cannot rebind them.
-_VALUE, _LEFT, _RIGHT, _DIVIDEND = "<value>", "<left>", "<right>", "<dividend>"
+_VALUE = "<value>"
+_LEFT = "<left>"
+_RIGHT = "<right>"
+_DIVIDEND = "<dividend>"
 
 
 class Metered(ast.NodeTransformer):
@@ -30,7 +33,8 @@ class Metered(ast.NodeTransformer):
         self.generic_visit(node)
         match node:
             case ast.BinOp(op=ast.Mult()):
-                node.left, node.right = _call(_LEFT, node.left), _call(_RIGHT, node.right)
+                node.left = _call(_LEFT, node.left)
+                node.right = _call(_RIGHT, node.right)
             case ast.BinOp(op=ast.Mod()):
                 node.left = _call(_DIVIDEND, node.left)
             case ast.Starred() | ast.Set():  # plain Python must find these in place; their parts are charged
@@ -107,8 +111,9 @@ def _number(value: Any) -> Any:
     """In plain Python the state may choose the operands, so a repetition cannot be charged beforehand."""
     if isinstance(value, str | bytes | list | tuple):
         raise ModelError("in a plain query, * and % take only numbers", instead="Write the items out")
-    for each in (value.then, value.otherwise) if isinstance(value, Either) else ():
-        _number(each)
+    if isinstance(value, Either):
+        _number(value.then)
+        _number(value.otherwise)
     return value
 
 

@@ -89,7 +89,8 @@ class _Scanner:
     def _header(self, is_element: bool) -> KeyPath:
         """A line such as `[a.b]` or `[[a.b]]`: the path of the table that it opens."""
         table: KeyPath = ()
-        line, keys = self._line(), self._dotted_key()
+        line = self._line()
+        keys = self._dotted_key()
         for number, key in enumerate(keys, start=1):
             table = (*table, key)
             self.lines.setdefault(table, line)

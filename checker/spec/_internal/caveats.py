@@ -25,38 +25,43 @@ class CaveatKind(enum.StrEnum):
 
     def __new__(cls, value: str, shown: Shown = Shown.ON_REQUEST, notice: str = "") -> Self:
         kind = str.__new__(cls, value)
-        kind._value_, kind.shown, kind.notice = value, shown, notice
+        kind._value_ = value
+        kind.shown = shown
+        kind.notice = notice
         return kind
 
-    # From the spec
+    # These follow from the spec and its code.
     ASSUMES = "assumes"
-    IN_FLIGHT = "messages in flight"  # the bound that `per_pair` sets, which is printed with each verdict
-    FIXES = "fixes"
-    MERGES = "merges"
-    MERGED = "merged"
-    WEAKENED = "weakened"
-    SKIPS = "skips"
-    FALLBACK = "merged steps", Shown.WARNING, "merged steps"
+    IN_FLIGHT = "messages in flight"  # The number of messages between two nodes is limited.
+    FIXES = "fixes"  # The model includes fixes that Kafka has not released.
+    # The model may merge several of Kafka's steps into one atomic step, which can hide a bug.
+    MERGES = "merges"  # a summary of all merged steps
+    MERGED = "merged"  # one group of merged steps
+    WEAKENED = "weakened"  # Steps are merged although the spec's name suggests otherwise.
+    SKIPS = "skips"  # An invariant leaves out cases that a stronger invariant covers.
+    FALLBACK = "merged steps", Shown.WARNING, "merged steps"  # Steps are merged although nobody asked for that.
     MISNAMED = "wrong name", Shown.WARNING, "wrong name"
     AMBIGUOUS = "ambiguous code", Shown.ON_REQUEST, "ambiguous code"
     UNLIMITED = "bound ignored", Shown.WARNING, "bound ignored"
     OLDER_RULES = "older rules", Shown.WARNING
+    # Custom code is compared with the built-in model, to find behaviour that it rules out.
     NOT_COMPARED = "not compared", Shown.ON_REQUEST, "custom code not compared"
-    RESTRICTED = "restricted"
-    UNDECLARED = "undeclared assumption", Shown.WARNING, "undeclared assumption"  # named by the key to list it under
+    RESTRICTED = "restricted"  # If this action never runs, custom code may be the reason.
+    # This caveat's `name` is the key of the spec under which to declare the assumption.
+    UNDECLARED = "undeclared assumption", Shown.WARNING, "undeclared assumption"
 
-    # From the check
-    SIZES = "sizes"
-    OTHER_CLUSTER = "other cluster", Shown.ASIDE
+    # These are found during the check.
+    SIZES = "sizes"  # what is known beyond the checked bounds
+    OTHER_CLUSTER = "other cluster", Shown.ASIDE  # about another number of replicas or min ISR
     LARGER_BOUNDS = "restricted at larger bounds", Shown.ASIDE
     LOSSES_OPEN = "open with lost messages", Shown.ASIDE
     STALL = "stuck state", Shown.ASIDE
-    UNUSED_RUN = "unused run", Shown.ASIDE, "code not used"
-    UNEXERCISED = "not exercised", Shown.HEADLINE
-    IDLE = "never enabled", Shown.HEADLINE
-    UNSEEN = "not seen", Shown.HEADLINE
-    NEVER_WRITTEN = "never written", Shown.HEADLINE
-    CANNOT_FAIL = "cannot fail", Shown.HEADLINE, "cannot fail"
+    UNUSED_RUN = "unused run", Shown.ASIDE, "code not used"  # about a counterexample that the spec lists
+    UNEXERCISED = "not exercised", Shown.HEADLINE  # The bounds are too small to reach a case that matters.
+    IDLE = "never enabled", Shown.HEADLINE  # An action is proved never to run.
+    UNSEEN = "not seen", Shown.HEADLINE  # No search has seen an action run.
+    NEVER_WRITTEN = "never written", Shown.HEADLINE  # No step changes a variable.
+    CANNOT_FAIL = "cannot fail", Shown.HEADLINE, "cannot fail"  # An invariant is true whatever the state.
 
 
 class Caveat(NamedTuple):

@@ -19,14 +19,15 @@ PLUGIN: Final = "tidegauge.checker._kafka.plugin"
 class ShippedModel(NamedTuple):
     """The model of a spec or trace that names no custom protocol. A `Spec` is `Any` here, as it imports this module."""
 
-    source: Callable[[Table], ProtocolSource]
+    source: Callable[[Table], ProtocolSource]  # reads a spec's TOML
+    #: Reads a stored trace, given the user's code files and the file of a log truncation policy.
     source_of_trace: Callable[[Mapping[str, Any], Sequence[Path], Path | None], ProtocolSource]
-    traits: Callable[[ProtocolSource], Traits]  # also of a custom protocol, which may borrow from the model
-    missing_features: Callable[[Any], Iterable[dict[str, str]]]
-    policies: Collection[str]
-    policy_spec: Callable[[str], Any]
-    other_meaning: Callable[[str, Any], str]
-    machine: Callable[[str, Path], Any]  # the `UserSource` of an edited copy of the small state machine
+    traits: Callable[[ProtocolSource], Traits]  # also serves custom protocols, which may borrow from the model
+    missing_features: Callable[[Any], Iterable[dict[str, str]]]  # suggests features that a spec may need
+    policies: Collection[str]  # the names of the built-in truncation policies
+    policy_spec: Callable[[str], Any]  # gives the spec that checks a truncation policy
+    other_meaning: Callable[[str, Any], str]  # gives a note for a name that could mean a policy or a spec
+    machine: Callable[[str, Path], Any]  # loads a user's edited copy of the one-file model of Kafka
     warm_up: Callable[[str], None]  # prepares for checks of a file with this text, without running it
 
 

@@ -18,7 +18,8 @@ def properties_in(path: Path, taken: tuple[str, ...]) -> list[PredicateFunction]
     marked = dict.fromkeys(value for value in namespace.values() if isinstance(value, PredicateFunction))
     properties = [each for each in marked if _place(each).file == str(path)]
     if not properties:
-        what, instead = "the file defines no invariant", "Write @invariant or @reachable above a function of the state"
+        what = "the file defines no invariant"
+        instead = "Write @invariant or @reachable above a function of the state"
         raise ModelError(what, where=SourceLocation(str(path), 0), instead=instead)
     for each in properties:
         if each.name in taken:

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from typing import Final
 
-VARIANT: Final = "variant"
-FEATURES: Final = "features"
-FALLBACK: Final = "fallback"  # in a trace
-INITIAL: Final = "initial"
-MECHANISMS: Final = "mechanisms"
-RESTRICTS: Final = "restricts"
+VARIANT: Final = "variant"  # a named version of Kafka's protocol
+FEATURES: Final = "features"  # single rules that replace those of the variant
+FALLBACK: Final = "fallback"  # in a trace: the features that fell back to a simpler rule
+INITIAL: Final = "initial"  # the initial state
+MECHANISMS: Final = "mechanisms"  # the user's Python files that extend the model
+RESTRICTS: Final = "restricts"  # the behaviour of Kafka that the user's code rules out on purpose
 START: Final = "start"  # under `restricts`: the initial state
 ANY_CRASH: Final = "any_crash"  # under `restricts`: a broker's own variables may keep it from crashing
-MERGED_REQUEST: Final = "merged-request"  # under `restricts`, after an action; no variable can have this name
-DURABLE: Final = "durable"
-RELIABLE: Final = "reliable"
-SCENARIOS: Final = "scenarios"
+#: Under `restricts`, after an action that models a request and its response as one step. No variable can be named so.
+MERGED_REQUEST: Final = "merged-request"
+DURABLE: Final = "durable"  # the user's new variables that are assumed to survive a crash
+RELIABLE: Final = "reliable"  # the kinds of message that are assumed never to be lost
+SCENARIOS: Final = "scenarios"  # runs that the user has written out as tests

@@ -35,7 +35,7 @@ def caveats_of(spec: Spec) -> list[Caveat]:
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.world().per_pair()) if edits else ""
     merged = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
     skips = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
-    return [*_warnings(spec), *(Caveat(*each) for each in texts.items() if each[1]), *merged, *skips]
+    return [*_warnings(spec), *(Caveat(kind, text) for kind, text in texts.items() if text), *merged, *skips]
 
 
 def idle_caveats(idle: Sequence[str], unseen: Sequence[str]) -> Iterator[Caveat]:
@@ -75,7 +75,8 @@ def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
     if names and (spec.code or not traits.is_shipped):
         staged = _staged(spec)
         ours = {each.name for each in staged.properties if each.place and each.place.is_ours} if staged else set()
-        ours.update(staged._unrequested if staged else ())
+        if staged:
+            ours.update(staged._unrequested)  # These are built in too, but are added only when a spec selects them.
         names = [name for name in names if {name, traits.stronger[name][1]} <= ours]
     return {name: "skips {}; {} does not".format(*traits.stronger[name]) for name in names}
 

@@ -43,7 +43,9 @@ def staged_at(spec: Spec, bounds: Mapping[str, int], actions: Collection[str]) -
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:
     """The form, and the least value of each bound that is unknown in it. The others, which include `fixed` and the
     number of replicas, have the spec's values. Raises `UsageError` for a spec that has no such form."""
-    own = [] if spec.user_invariants is None else properties_in(spec.user_invariants.path, ())
+    own = []
+    if spec.user_invariants is not None:
+        own = properties_in(spec.user_invariants.path, ())
     requested = {*spec._requested} - {each.name for each in own}
     form, unknown = traits_of(spec.protocol_source).symbolic_form(fixed, requested, spec.place)
     return replace(form, functions=[*form.functions, *own]), unknown

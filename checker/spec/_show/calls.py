@@ -41,14 +41,18 @@ def key_of(code: CodeType) -> Key:
 
 def runs_custom_code(stage: Callable[[], object] | None) -> bool:
     """Whether it calls a function of the user's. Generated code, such as a dataclass's, is in the file `<string>`."""
-    files = {file for file, _, _ in calls(stage, lambda _: False)} - {"<string>"} if stage else ()
+    if not stage:
+        return False
+    files = {file for file, _, _ in calls(stage, lambda _: False)}
+    files.discard("<string>")  # This is generated code, such as the methods of a dataclass.
     return not all(SourceLocation(file, 0).is_ours for file in files)
 
 
 def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) -> dict[Key, Called]:
     """In the order of their first calls, without the language and the standard library."""
     called: dict[Key, Called] = {}
-    is_wanted, wants_contexts = cache(is_the_authors), cache(wants_contexts)
+    is_wanted = cache(is_the_authors)
+    wants_contexts = cache(wants_contexts)
 
     def observe(frame: FrameType, _event: str, _: object) -> None:
         if is_wanted((code := frame.f_code).co_filename):

@@ -53,7 +53,9 @@ class Printer:
     endings: ClassVar[Sequence[tuple[Any, str]]] = ()
 
     def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
-        self.listing, self.called, self.definition = listing, called, node
+        self.listing = listing
+        self.called = called
+        self.definition = node
 
     @staticmethod
     def rewrites(_file: str) -> bool:
@@ -69,9 +71,11 @@ class Printer:
         return [(function, None)]
 
     def printed(self) -> Function:
-        node, file = self.definition, self.called.code.co_filename
+        node = self.definition
+        file = self.called.code.co_filename
         start = min([node.lineno, *(each.lineno for each in _wrappers(node))])
-        source = textwrap.dedent("\n".join(parsed(file, source_text(file))[0][start - 1 : node.end_lineno]))
+        file_lines = parsed(file, source_text(file))[0]
+        source = textwrap.dedent("\n".join(file_lines[start - 1 : node.end_lineno]))
         return Function(getattr(node, "name", "lambda"), SourceLocation(file, start), tuple(source.split("\n")))
 
 
@@ -80,7 +84,8 @@ class Listing:
     A function has one text, which holds for all these parts. One inside another is left out."""
 
     def __init__(self, stagers: Mapping[str, Callable[[], object]], printer: type[Printer]) -> None:
-        self._stagers, self._printer = stagers, printer
+        self._stagers = stagers
+        self._printer = printer
         self.called: dict[Key, Called] = {}
         ran = self._ran = {name: self._watch(stage) for name, stage in stagers.items()}
         observed = set(self.called)
@@ -102,12 +107,20 @@ class Listing:
         """The calls that make up a step: those of the action and of the handlers before and after it, if it has any."""
         stager: Any = self._stagers[action]
         runs = self._printer.runs(stager.args[-1].function)
-        endings = (each for each in self._printer.endings if key_of(each[0].__code__) in self._ran[action])
-        lines, last = [], [f"{function.__name__}({given})" for function, given in endings]
-        for code, taken in ((each.__code__, taken) for each, taken in runs if runs[1:] or last):
-            file = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" if self.names[code.co_name] > 1 else ""
-            lines.append(f"{code.co_name}({', '.join(arguments[:taken])}){file}")
-        return lines + last
+        final_lines = [
+            f"{function.__name__}({argument_text})"
+            for function, argument_text in self._printer.endings
+            if key_of(function.__code__) in self._ran[action]
+        ]
+        if len(runs) <= 1 and not final_lines:
+            return []
+        lines = []
+        for function, argument_count in runs:
+            code = function.__code__
+            is_ambiguous = self.names[code.co_name] > 1
+            file_comment = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" if is_ambiguous else ""
+            lines.append(f"{code.co_name}({', '.join(arguments[:argument_count])}){file_comment}")
+        return lines + final_lines
 
     def function(self, key: Key) -> Function | None:
         if key not in self._printed:
@@ -118,7 +131,8 @@ class Listing:
 
     def _watch(self, stage: Callable[[], object]) -> list[Key]:
         found = calls(stage, self._printer.rewrites)
-        nodes = {key: node for key in found if not self._printer.is_plumbing(key) and (node := definition(key))}
+        definitions = {key: definition(key) for key in found if not self._printer.is_plumbing(key)}
+        nodes = {key: node for key, node in definitions.items() if node}
         inner = {each for node in nodes.values() for each in ast.walk(node) if each is not node}
         keys = [key for key, node in nodes.items() if node not in inner]
         for key in keys:
@@ -140,7 +154,9 @@ def definition(key: Key) -> Definition | None:
 
 def _wrappers(node: Definition) -> Iterator[ast.expr]:
     """The decorators that may change what a function does: all but the language's marks."""
-    for each in node.decorator_list if isinstance(node, ast.FunctionDef) else ():
+    if not isinstance(node, ast.FunctionDef):
+        return
+    for each in node.decorator_list:
         if f"@{ast.unparse(each).partition('(')[0]}" not in _MARKS:
             yield each
 

@@ -48,7 +48,9 @@ class Pruner(Printer):
         lines: list[str] = []
         for each in body:
             kept = self.statement(each)
-            lines += [*self._comments_above(each), *kept] if kept else []
+            if kept:
+                lines += [*self._comments_above(each), *kept]
+            # If pruning has made a `return` unconditional, the rest of the block is dead.
             if isinstance(each, ast.If) and any(re.match(rf" {{{each.col_offset}}}return\b", line) for line in kept):
                 break
         return lines
@@ -73,22 +75,24 @@ class Pruner(Printer):
                 if names_in(target) <= self.unused:
                     return []
                 if isinstance(target, ast.Tuple) and isinstance(value, ast.Tuple):
-                    pairs = [
-                        each for each in zip(target.elts, value.elts, strict=True) if names_in(each[0]) - self.unused
-                    ]
-                    return [
-                        margin(node) + " = ".join(", ".join(map(self.text, side)) for side in zip(*pairs, strict=True))
-                    ]
+                    # Turn `a, b = x, y` into `a = x` if `b` is unused.
+                    pairs = zip(target.elts, value.elts, strict=True)
+                    used_pairs = [pair for pair in pairs if names_in(pair[0]) - self.unused]
+                    sides = (", ".join(map(self.text, side)) for side in zip(*used_pairs, strict=True))
+                    return [margin(node) + " = ".join(sides)]
         return self._lines(node.lineno, node.end_lineno or 0, _parts(node))
 
     def _if(self, node: ast.If) -> list[str]:
         test = self._truth(node.test)
         chain = [each for each in node.orelse if isinstance(each, ast.If) and each.col_offset == node.col_offset]
-        rest = [] if test is True else self.block(node.orelse)
+        rest: list[str] = []
+        if test is not True:
+            rest = self.block(node.orelse)
         if test is False:
             return rest if chain else dedented(rest)
         body = self.block(node.body)
-        head = self._head(node, [] if test else [node.test])
+        conditions = [] if test else [node.test]
+        head = self._head(node, conditions)
         if test:
             comments = [f"{margin(node)}#{each.partition('  #')[2]}" for each in head if "  #" in each]
             return body and [*comments, *dedented(body)]
@@ -97,7 +101,10 @@ class Pruner(Printer):
             rest = [re.sub(rf"^({margin(node)})if\b", r"\1elif", each) for each in rest]
         elif rest:
             rest = [f"{margin(node)}else:", *(f"    {each}" if chain else each for each in rest)]
-        return [*head, *(body or [f"{margin(node)}    pass"]), *rest] if body or rest else []
+        if not body and not rest:
+            return []
+        body = body or [f"{margin(node)}    pass"]
+        return [*head, *body, *rest]
 
     def _head(self, node: Any, parts: Iterable[ast.expr]) -> list[str]:
         first = node.body[0]
@@ -118,9 +125,12 @@ class Pruner(Printer):
         if (value := self.fixed(node)) is not UNKNOWN:
             return repr(value).replace("'", '"')
         match node:
-            case ast.IfExp(test, body, orelse) if (truth := self._truth(test)) is not None:
-                text = self.text(taken := body if truth else orelse)
-                return f"({text})" if "\n" in text and not isinstance(taken, ast.Call) else text
+            case ast.IfExp(test, body, orelse):
+                truth = self._truth(test)
+                if truth is not None:
+                    taken = body if truth else orelse
+                    text = self.text(taken)
+                    return f"({text})" if "\n" in text and not isinstance(taken, ast.Call) else text
             case ast.BoolOp(operator, values) if any(self._truth(each) is not None for each in values):
                 return self._junction(isinstance(operator, ast.And), values)
             case ast.Call(ast.Name(name), arguments) if name in _NEUTRAL:
@@ -130,17 +140,26 @@ class Pruner(Printer):
         return self.edited(node, [(each, self.text(each)) for each in _parts(node)])
 
     def _junction(self, is_and: bool, values: list[ast.expr]) -> str:
-        kept = list(takewhile(lambda each: self._truth(each) is not (not is_and), values))
-        kept = [each for each in kept if self._truth(each) is None] + values[len(kept) :][:1] or values[-1:]
-        loose = ast.BoolOp | ast.IfExp if len(kept) > 1 else ()
-        texts = (f"({self.text(each)})" if isinstance(each, loose) else self.text(each) for each in kept)
+        deciding_value = not is_and
+        evaluated = list(takewhile(lambda operand: self._truth(operand) is not deciding_value, values))
+        remaining = [operand for operand in evaluated if self._truth(operand) is None]
+        remaining += values[len(evaluated) :][:1]
+        remaining = remaining or values[-1:]
+        texts = []
+        for operand in remaining:
+            needs_brackets = len(remaining) > 1 and isinstance(operand, ast.BoolOp | ast.IfExp)
+            texts.append(f"({self.text(operand)})" if needs_brackets else self.text(operand))
         return (" and " if is_and else " or ").join(texts)
 
     def _truth(self, node: ast.expr) -> bool | None:
         if isinstance(node, ast.BoolOp):
-            truths, deciding = list(map(self._truth, node.values)), isinstance(node.op, ast.Or)
-            return deciding if deciding in truths else None if None in truths else not deciding
-        return None if (value := self.fixed(node)) is UNKNOWN else bool(value)
+            truths = list(map(self._truth, node.values))
+            deciding = isinstance(node.op, ast.Or)
+            if deciding in truths:
+                return deciding
+            return None if None in truths else not deciding
+        value = self.fixed(node)
+        return None if value is UNKNOWN else bool(value)
 
     def edited(self, node: ast.expr, edits: Iterable[tuple[ast.expr, str]]) -> str:
         return self._edited(*self._span(node), edits)
@@ -151,7 +170,8 @@ class Pruner(Printer):
     def _edited(self, start: int, end: int, edits: Iterable[tuple[ast.expr, str]]) -> str:
         text = ""
         for (low, high), new in sorted((self._span(node), new) for node, new in edits):
-            text, start = text + self._bytes[start:low].decode() + new, high
+            text = text + self._bytes[start:low].decode() + new
+            start = high
         return text + self._bytes[start:end].decode()
 
 
@@ -165,7 +185,9 @@ def dedented(lines: list[str]) -> list[str]:
 
 def _parts(node: ast.AST) -> list[ast.expr]:
     """The outermost expressions inside. Those of an f-string have no reliable positions."""
-    children = () if isinstance(node, ast.JoinedStr) else ast.iter_child_nodes(node)
+    if isinstance(node, ast.JoinedStr):
+        return []
+    children = ast.iter_child_nodes(node)
     return [part for each in children for part in ([each] if isinstance(each, ast.expr) else _parts(each))]
 
 

@@ -32,9 +32,11 @@ def _parts(key: str, path: str, domain: Domain, meanings: Mapping[str, str]) -> 
             meaning = f"{meanings.get(key, '') if at == 0 else ''} {meanings.get(f'{key}.{name}', '')}"
             yield Variable(f"{path}.{name}", kind, " ".join(meaning.split()))
         return
-    inner, inner_path = domain, path
+    inner = domain
+    inner_path = path
     while isinstance(inner, Map):
-        inner_path, inner = f"{inner_path}[{domain_text(inner.key)}]", inner.value
+        inner_path = f"{inner_path}[{domain_text(inner.key)}]"
+        inner = inner.value
     if isinstance(inner, Record) and (key not in meanings or any(each.startswith(f"{key}.") for each in meanings)):
         for name, part in inner.fields.items():
             yield from _parts(f"{key}.{name}", f"{inner_path}.{name}", part, meanings)
@@ -46,7 +48,9 @@ def domain_text(domain: Domain | Kind) -> str:
     """`set of Replica`, `0..2 or none`."""
     match domain:
         case Kind():
-            words = ["lossy"] if domain.is_lossy else []
+            words = []
+            if domain.is_lossy:
+                words.append("lossy")
             if domain.is_duplicating:
                 words.append("duplicating")
             if domain.per_pair:
