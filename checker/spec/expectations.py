@@ -1,4 +1,12 @@
-"""What a spec expects: `[expect]`, `[expect.counts]` and `[gate]`."""
+"""Reads the results that a spec expects, which `tidegauge gate` (the CI check) compares with the actual results.
+
+    [expect]
+    WeakIsr = "holds"
+    StrongIsr = { violated = 7 }
+
+`[expect.counts]` can also pin the size of the state space. `load.py` calls these functions with `top`, the spec's
+top-level table, and they raise `SpecError` with the line of any mistake.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +23,16 @@ from tidegauge.model.errors import nearest
 HOLDS: Final = "holds"
 VIOLATED: Final = "violated"
 VIOLATED_BY: Final = "violated_by"
-EXACT: Final = "exact"  # what [gate] may ask of counts
+EXACT: Final = "exact"
 
 
 @dataclass(frozen=True, slots=True)
 class Expectation:
-    """What is expected of one invariant. `steps` is the length of its shortest violation, or of the one that the
-    spec lists; none if it holds."""
+    """The expected verdict on one invariant.
+
+    `steps` is None if the invariant should hold. Otherwise it is the length of the shortest counterexample, or of the
+    counterexample that the spec lists under `violated_by`, whose steps are then in `_run`.
+    """
 
     steps: int | None = None
     _run: tuple[str, ...] = field(default=(), repr=False, kw_only=True)
@@ -37,8 +48,11 @@ class Expectation:
 
 @dataclass(frozen=True, slots=True)
 class ExpectedCounts:
-    """Exact sizes, without any reduction: states, states up to symmetry of the replicas, levels (the initial state is
-    at depth 1) and successors. None where the spec gives no figure."""
+    """The expected size of the unreduced state space, with None where the spec gives no figure.
+
+    `distinct` counts states, `orbits` states up to a renaming of the replicas, and `generated` all successors. `depth`
+    counts breadth-first levels, with the initial state at depth 1.
+    """
 
     distinct: int | None = None
     orbits: int | None = None
@@ -50,7 +64,7 @@ LEAST_COUNT: Final = {"distinct": 1, "orbits": 1, "depth": 1, "generated": 0}
 
 
 def expectations(top: Table, checked: Sequence[str], known: Sequence[str]) -> dict[str, Expectation]:
-    """What a spec expects of its invariants: those `checked`, of all that are `known`. Raises `SpecError`."""
+    """Read `[expect]`. Each name must be `known` to the protocol and `checked` by the spec."""
     table = top.table(EXPECT)
     if table is None:
         return {}
@@ -82,13 +96,13 @@ def _expectation(table: Table, name: str) -> Expectation:
     steps = value[VIOLATED] if isinstance(value, dict) and list(value) == [VIOLATED] else None
     if type(steps) is int and steps > 0:
         return Expectation(steps)
-    given = shown(value) if steps is None else f"violated in {shown(steps)} steps"
+    value_text = shown(value) if steps is None else f"violated in {shown(steps)} steps"
     instead = f'Write "{HOLDS}", or {{ {VIOLATED} = n }} if the shortest counterexample has n steps (at least 1)'
-    raise table.error(f"the expectation of {name} is {given}", name, instead=instead)
+    raise table.error(f"the expectation of {name} is {value_text}", name, instead=instead)
 
 
 def expected_counts(top: Table) -> ExpectedCounts | None:
-    """The sizes that a spec expects; none if it says nothing of them. Raises `SpecError`."""
+    """Read `[expect.counts]`, or return None if the spec has no such table."""
     expect = top.table(EXPECT)
     table = expect.table(COUNTS) if expect else None
     if table is None:
@@ -96,16 +110,16 @@ def expected_counts(top: Table) -> ExpectedCounts | None:
     table.want_only(LEAST_COUNT)
     if not table.values:
         raise table.error("[expect.counts] is empty", instead=f"Give some of {', '.join(LEAST_COUNT)}, or remove it")
-    return ExpectedCounts(**{name: table.count(name, least) for name, least in LEAST_COUNT.items()})
+    return ExpectedCounts(**{name: table.count(name, minimum) for name, minimum in LEAST_COUNT.items()})
 
 
 def wants_exact_counts(top: Table) -> bool:
-    """Whether `gate` is to judge every count, by a second search if need be. Raises `SpecError`."""
+    """Return whether `[gate]` asks the CI check to verify every count, even if that takes a second search."""
     table = top.table("gate")
     if table is None:
         return False
     table.want_only([COUNTS])
     if table.values.get(COUNTS, EXACT) != EXACT:
-        what = f"{COUNTS} is {shown(table.values[COUNTS])}"
-        raise table.error(what, COUNTS, instead=f'Write {COUNTS} = "{EXACT}", or remove it')
+        problem = f"{COUNTS} is {shown(table.values[COUNTS])}"
+        raise table.error(problem, COUNTS, instead=f'Write {COUNTS} = "{EXACT}", or remove it')
     return COUNTS in table.values

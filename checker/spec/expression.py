@@ -1,10 +1,14 @@
-"""A condition given as text: an expression over `state`, such as `--never` takes.
+"""Turns the text of a query, such as the argument of `--never`, into a formula over the protocol's state.
 
     sum(is_true_leader(state, replica) for replica in state.replicas) > 1
 
-It is plain Python, unless the explicit dialect accepts it: released queries keep their meaning.
-It can name only what it is given, and look only at what values of the language and parts of the state are called. So it
-reaches nothing beyond the protocol, and a stored trace may carry one.
+The text is parsed, checked, compiled, and then staged: run once on a symbolic state, which gives the formula. A stored
+trace may carry a query, so the text is untrusted. It may use only listed syntax, names and attributes, and its work is
+limited.
+
+There are two dialects. The plain dialect is ordinary Python. The older, explicit dialect writes `&`, `~` and
+`all_of(…)`, and treats None as a number. A text that is valid in both is read as explicit, so that queries written for
+earlier releases keep their meaning.
 """
 
 from __future__ import annotations
@@ -38,7 +42,7 @@ from tidegauge.model.lint import slips
 
 STATE: Final = "state"
 
-#: Characters of a condition that an error repeats.
+#: An error quotes at most this many characters of a condition.
 LONGEST_SHOWN: Final = 200
 MAX_LENGTH: Final = 10_000
 
@@ -47,7 +51,7 @@ _OF_THE_LANGUAGE: Final = (
     *("minimum", "none", "quiet", "where"),
 )
 
-#: What every condition may name.
+#: The names that every condition may use.
 VOCABULARY: Final[Mapping[str, Any]] = {
     **{name: getattr(language, name) for name in _OF_THE_LANGUAGE},
     "exists": language.any_of,
@@ -64,7 +68,6 @@ _VALUES: Final = (
 )
 _INNER: Final = ("domain", "expr", "fixed", "formula")
 
-#: What can be asked of values.
 _ATTRIBUTES: Final = {name for kind in _VALUES for name in dir(kind) if not name.startswith("_")}.difference(_INNER)
 
 _ALLOWED: Final = (
@@ -74,7 +77,7 @@ _ALLOWED: Final = (
     *(ast.boolop, ast.cmpop, ast.expr_context, ast.operator, ast.unaryop),
 )
 
-#: What only plain Python has, besides `is` and chained comparisons.
+#: Only the plain dialect has this syntax, besides `is` and chained comparisons.
 _PLAIN: Final = (ast.BoolOp, ast.Dict, ast.IfExp, ast.NamedExpr, ast.Not, ast.Slice, ast.Starred)
 
 #: The names and attributes by which a query shows that it is meant to be explicit.
@@ -92,17 +95,21 @@ _ENDLESS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 *
 def condition(
     text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _run: Callable[..., Any] | None = None
 ) -> Formula:
-    """The condition, staged over the state of a protocol. `scope` has further names, and `label` is what errors call
-    where it stands: `--never`. Raises `UsageError`, with the column, for whatever is wrong in it.
+    """Return the text as a formula over the protocol's state, or raise `UsageError` with the column of the mistake.
 
-    With `_run`, the text is plain Python. That is given a function which computes its value, and returns the condition.
+    `scope` has further names that the text may use, and `label` names the text's origin in errors, such as `--never`.
+    With `_run`, the text is read as plain Python. `_run` gets a function that computes the text's value, and must
+    return the condition.
     """
     return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_run)
 
 
 class _Text:
-    """The compiler notes for all it makes the line that it is made of. This text has one line, so its columns, from 1,
-    are noted in their place: then whatever is staged, and every error, says where in the text it comes from."""
+    """Compiles one query.
+
+    Tracebacks and formulas record line numbers, but a query has only one line. So each node's column is stored as its
+    line number, and every error can then point into the text.
+    """
 
     def __init__(self, text: str, scope: Mapping[str, Any], protocol: Protocol, label: str) -> None:
         self.text = in_one_line(text)
@@ -111,21 +118,28 @@ class _Text:
         self.label = label
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
-    def staged(self, run: Callable[..., Any] | None) -> Formula:
+    def staged(self, wrapper: Callable[..., Any] | None) -> Formula:
+        """Choose the dialect and stage the text. Warn if it looks like Python, but means something else as it is
+        read.
+        """
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parsed()))
-        free = _free(nodes)
-        if any(map(_is_plain, nodes)) or (free & BUILT_IN_NAMES.keys()).difference(self.scope):
-            return self._staged(None, run)
-        words = (free & VOCABULARY.keys()) | ({getattr(node, "attr", "") for node in nodes} - self._fields)
-        is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
-        if run:
-            return self._on_one_state(run, may_be_explicit=is_explicit and self.label == "eval")
+        free_names = _free(nodes)
+        if any(map(_is_plain, nodes)) or (free_names & BUILT_IN_NAMES.keys()).difference(self.scope):
+            return self._staged(None, wrapper)
+        language_names = (free_names & VOCABULARY.keys()) | (
+            {getattr(node, "attr", "") for node in nodes} - self._fields
+        )
+        is_explicit = bool(language_names & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
+        if wrapper:
+            return self._on_one_state(wrapper, may_be_explicit=is_explicit and self.label == "eval")
         cautions: list[Caution] = []
         try:
             formula = self._staged(cautions)
         except UsageError as error:
-            if not is_explicit or "len" in words or USE_PLAIN in error.instead:  # the plain error fits better
+            # Try the plain dialect. If that fails too, report the error of the dialect that the user seems to have
+            # meant.
+            if not is_explicit or "len" in language_names or USE_PLAIN in error.instead:
                 return self._staged(None)
             with suppress(UsageError):
                 return self._staged(None)
@@ -135,14 +149,16 @@ class _Text:
         warn(cautions)
         return formula
 
-    def _on_one_state(self, run: Callable[..., Any], may_be_explicit: bool) -> Formula:
-        """Stage it as Python. `eval` also takes the explicit dialect, in which the full model is written."""
+    def _on_one_state(self, wrapper: Callable[..., Any], may_be_explicit: bool) -> Formula:
+        """Stage the text as plain Python. The explorer's `eval` falls back on the explicit dialect, which Kafka's
+        model uses.
+        """
         try:
-            return self._staged(None, run)
+            return self._staged(None, wrapper)
         except UsageError:
             if may_be_explicit:
                 with suppress(UsageError):
-                    formula = self._staged([], run)
+                    formula = self._staged([], wrapper)
                     warn([Caution(SourceLocation(self.file, 0), _DIFFERS)])
                     return formula
             raise
@@ -153,14 +169,18 @@ class _Text:
             return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
         return False
 
-    def _staged(self, cautions: list[Caution] | None, run: Callable[..., Any] | None = None) -> Formula:
-        """In the explicit dialect, which adds to the `cautions`; without them, as plain Python."""
+    def _staged(self, cautions: list[Caution] | None, wrapper: Callable[..., Any] | None = None) -> Formula:
+        """Stage the text as plain Python if `cautions` is None, and else in the explicit dialect, collecting
+        warnings there.
+        """
         try:
-            with warnings.catch_warnings(action="ignore"):  # Python has its own about what is refused here or harmless
+            # Python's own warnings are about things that are refused here or are harmless.
+            with warnings.catch_warnings(action="ignore"):
                 compute = self._compiled(cautions)
-        except ModelError as error:  # a := that the rewriting cannot place
+        except ModelError as error:  # The text has a `:=` that the rewriting cannot place.
             self._refuse(_column_of(error, self.file), error.what, instead="Write the value out in each place")
-        except SyntaxError as error:  # which only the compiler finds
+        # Some syntax errors are found only by the compiler, and not by the parser.
+        except SyntaxError as error:
             self._refuse(error.lineno or 1, f"this is not a Python expression: {error.msg}")
         except RecursionError:
             self._refuse(
@@ -168,35 +188,38 @@ class _Text:
             )
 
         def the_condition(state: Any) -> Any:
-            result = run(partial(compute, state)) if run else compute(state)
-            return result if isinstance(result, Truth | bool) else _refuse_other(result)
+            value = wrapper(partial(compute, state)) if wrapper else compute(state)
+            return value if isinstance(value, Truth | bool) else _refuse_other(value)
 
-        the_condition.__name__ = "the condition"  # as messages have it
+        the_condition.__name__ = "the condition"  # Error messages quote this name.
         try:
             predicate = adding(self.protocol.selecting([], []), [PredicateFunction(the_condition)]).invariants[0]
         except ModelError as error:
             self._refuse(_column_of(error, self.file), error.what, error.why, error.instead)
         return _without_places(replace(predicate.formula, place=None), self.file)
 
-    def _refuse(self, column: int, what: str, why: str = "", instead: str = "") -> NoReturn:
-        raise UsageError(f"in column {column} of {self.file}: {what}", why=why, instead=instead)
+    def _refuse(self, column: int, problem: str, why: str = "", instead: str = "") -> NoReturn:
+        raise UsageError(f"in column {column} of {self.file}: {problem}", why=why, instead=instead)
 
-    def _refuse_node(self, node: ast.AST, what: str, instead: str) -> NoReturn:
-        self._refuse(self._column(node), what, instead=instead)
+    def _refuse_node(self, node: ast.AST, problem: str, instead: str) -> NoReturn:
+        self._refuse(self._column(node), problem, instead=instead)
 
     # From text to a function of the state
 
     def _compiled(self, cautions: list[Caution] | None) -> Callable[[Any], Any]:
+        """Validate the text, add the hooks that limit its work, and compile it to a function of the state without
+        builtins.
+        """
         tree = self._parsed()
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
         is_plain = cautions is None
-        for slip in slips(module, _is_plain=is_plain):
-            self._refuse_node(slip.node, slip.what, slip.instead)
+        for mistake in slips(module, _is_plain=is_plain):
+            self._refuse_node(mistake.node, mistake.what, mistake.instead)
         nodes = list(ast.walk(tree))
-        free = _free(nodes)
+        free_names = _free(nodes)
         for node in nodes:
-            self._want_harmless(node, free, is_plain=is_plain)
+            self._want_harmless(node, free_names, is_plain=is_plain)
         self._note_columns(tree)
         Metered().visit(module)
         scope = self.scope
@@ -204,13 +227,13 @@ class _Text:
         module, names = as_plain(module, self.file, scope, hooks) if cautions is None else as_explicit(module, cautions)
         namespace: dict[str, Any] = {"__builtins__": {}, **scope, **hooks, **names}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)
-        made: Callable[[Any], Any] = namespace["condition"]
-        return made
+        function: Callable[[Any], Any] = namespace["condition"]
+        return function
 
     def _parsed(self) -> ast.expr:
         if len(self.text) > MAX_LENGTH:
-            what = f"the condition is longer than the limit of {MAX_LENGTH:,} characters"
-            self._refuse(MAX_LENGTH + 1, what, instead="Define it in a file named by own_invariants")
+            problem = f"the condition is longer than the limit of {MAX_LENGTH:,} characters"
+            self._refuse(MAX_LENGTH + 1, problem, instead="Define it in a file named by own_invariants")
         try:
             return ast.parse(self.text, mode="eval").body
         except SyntaxError as error:
@@ -225,7 +248,9 @@ class _Text:
             self._refuse(1, "this cannot be parsed as Python")
 
     def _column(self, node: ast.AST) -> int:
-        """Where a node begins, or the part of it that may be wrong: the name of an attribute, the key of a map."""
+        """Return the column (from 1) of a node, or of the part that is likeliest to be wrong, such as an
+        attribute's name.
+        """
         match node:
             case ast.Attribute(attr=name, end_col_offset=int(end)):
                 offset = end - len(name.encode())
@@ -243,36 +268,41 @@ class _Text:
 
     # What is refused
 
-    def _want_harmless(self, node: ast.AST, free: Collection[str], *, is_plain: bool) -> None:
+    def _want_harmless(self, node: ast.AST, free_names: Collection[str], *, is_plain: bool) -> None:
+        """Refuse any name, attribute or syntax that is not explicitly allowed, and suggest what the user may have
+        meant.
+        """
         match node:
-            case ast.Name(id=name) | ast.arg(arg=name) if is_plain and name.startswith("__"):  # as the rewriting's are
+            # The rewriting of plain Python reserves such names for its own helpers.
+            case ast.Name(id=name) | ast.arg(arg=name) if is_plain and name.startswith("__"):
                 self._refuse_node(node, f"there is no {name!r} here", "Choose a name that does not begin with __")
-            case ast.Name(id=name) if name in free and name not in (STATE, *self.scope, *BUILT_IN_NAMES):
-                if name in (*_OF_RUNS, *(each.name for each in self.protocol.progress)):
+            case ast.Name(id=name) if name in free_names and name not in (STATE, *self.scope, *BUILT_IN_NAMES):
+                if name in (*_OF_RUNS, *(liveness.name for liveness in self.protocol.progress)):
                     instead = "Declare it in the protocol with @progress"
                     self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
-                known = [STATE, "True", "False", *self.scope, *BUILT_IN_NAMES]
+                suggestions = [STATE, "True", "False", *self.scope, *BUILT_IN_NAMES]
                 if self.file == f"--reach {name!r}":  # The user may have misspelled an action.
-                    known += self.protocol.action_named
-                instead = f"Write {STATE}.{name}" if is_variable else nearest(name, known)
+                    suggestions += self.protocol.action_named
+                instead = f"Write {STATE}.{name}" if is_variable else nearest(name, suggestions)
                 self._refuse_node(node, f"there is no {name!r} here", instead)
             case ast.Attribute(attr=name, value=value) if name not in _ATTRIBUTES and name not in self._fields:
                 is_of_state = isinstance(value, ast.Name) and value.id == STATE
-                known = list(self.protocol.variables if is_of_state else _ATTRIBUTES | self._fields)
-                self._refuse_node(node, f"there is no variable or field {name!r}", nearest(name, known))
+                suggestions = list(self.protocol.variables if is_of_state else _ATTRIBUTES | self._fields)
+                self._refuse_node(node, f"there is no variable or field {name!r}", nearest(name, suggestions))
             case (
-                ast.Subscript(ast.Name(name) as at)
-                | ast.comprehension(_, ast.Name(name) as at)
-                | ast.Attribute(ast.Name(name) as at)
-            ) if name in free and name in self.protocol.variables and isinstance(self.scope.get(name), int):
-                self._refuse_node(at, f"{name} is a number here, and not the variable", f"Write {STATE}.{name}")
+                ast.Subscript(ast.Name(name) as name_node)
+                | ast.comprehension(_, ast.Name(name) as name_node)
+                | ast.Attribute(ast.Name(name) as name_node)
+            ) if name in free_names and name in self.protocol.variables and isinstance(self.scope.get(name), int):
+                # A bound and a variable can share a name, as `replicas` and `state.replicas` do.
+                self._refuse_node(name_node, f"{name} is a number here, and not the variable", f"Write {STATE}.{name}")
             case ast.BinOp(op=operator) if type(operator) in _ENDLESS:
                 sign, instead = _ENDLESS[type(operator)]
                 self._refuse_node(node, f"the language has no {sign}", instead)
             case _ if not isinstance(node, (*_ALLOWED, *_PLAIN)):
-                what = f"{ast.unparse(node)} is not allowed in a query"
-                self._refuse_node(node, what, "Write it with comparisons, and, or, not, any(...) and all(...)")
+                problem = f"{ast.unparse(node)} is not allowed in a query"
+                self._refuse_node(node, problem, "Write it with comparisons, and, or, not, any(...) and all(...)")
 
     @cached_property
     def _fields(self) -> set[str]:
@@ -284,7 +314,6 @@ def _is_plain(node: ast.AST) -> bool:
 
 
 def _free(nodes: list[ast.AST]) -> set[str]:
-    """The names that the text binds nowhere."""
     names = [node for node in nodes if isinstance(node, ast.Name)]
     bound = {node.id for node in names if isinstance(node.ctx, ast.Store)}
     return {node.id for node in names} - bound - {node.arg for node in nodes if isinstance(node, ast.arg)}
@@ -295,15 +324,15 @@ def _refuse_other(value: object) -> NoReturn:
         raise ModelError(f"this is {value!r}, not a condition", instead=value.instead)
     if callable(value):
         raise ModelError("this is a function, not a condition", instead=f"Call it: {call_text(value)}")
-    shown = "nothing" if value is None else repr(value)
-    raise ModelError(f"this is {shown}, not a condition", instead="Compare it: … == 2, … > 0")
+    value_text = "nothing" if value is None else repr(value)
+    raise ModelError(f"this is {value_text}, not a condition", instead="Compare it: … == 2, … > 0")
 
 
 def _fields(domain: Domain) -> set[str]:
-    """The names of fields that values of a domain have, at any depth."""
+    """Return the names of the fields that values of a domain have, at any depth."""
     match domain:
         case Messages(_kinds=kinds):
-            return {"count", *kinds}.union(*(_fields(each.record) for each in kinds.values()))
+            return {"count", *kinds}.union(*(_fields(kind.record) for kind in kinds.values()))
         case Record(fields=fields):
             return set(fields).union(*map(_fields, fields.values()))
         case Map(value=inner) | Sequence(element=inner):
@@ -313,18 +342,18 @@ def _fields(domain: Domain) -> set[str]:
 
 
 def _column_of(error: ModelError, file: str) -> int:
-    """Where in the text an error comes from: the innermost place that it went through, else the one it names."""
-    found = error.where.line if error.where and error.where.file == file else 1
-    for each in (error, error.__cause__):
-        traceback = each.__traceback__ if each else None
+    """Return the column of an error: the innermost frame of its traceback in the query, or else its own location."""
+    column = error.where.line if error.where and error.where.file == file else 1
+    for exception in (error, error.__cause__):
+        traceback = exception.__traceback__ if exception else None
         while traceback is not None:
-            found = traceback.tb_lineno if traceback.tb_frame.f_code.co_filename == file else found
+            column = traceback.tb_lineno if traceback.tb_frame.f_code.co_filename == file else column
             traceback = traceback.tb_next
-    return found
+    return column
 
 
 def _without_places(formula: Formula, file: str) -> Formula:
-    """The formula without source locations in the expression's text, which is not a file that could be opened."""
+    """Remove the source locations that point into the query, which is no file that a report could open."""
     if formula.place is not None and formula.place.file != file:
         return formula
     return replace(formula, place=None, parts=tuple(_without_places(part, file) for part in formula.parts))

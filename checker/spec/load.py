@@ -1,4 +1,13 @@
-"""Loads specs: from a TOML file, shipped or not, or from the description in a stored trace."""
+"""Builds a validated `Spec` from a TOML file, or from the description in a stored trace.
+
+Commands that take a spec or a trace begin here. `toml_file.py` reads the file and merges it with the specs that it
+extends. This module interprets the keys, and checks each name against the protocol's vocabulary: its invariants,
+liveness properties (`progress`), actions and witnesses (conditions that some run must reach).
+
+The protocol is Kafka's built-in model, a user's edited copy of the one-file model (a machine), or a custom protocol.
+`traits_of` answers what depends on that kind. Inside `blaming(line)`, a usage error is reported at that line of the
+spec.
+"""
 
 from __future__ import annotations
 
@@ -85,91 +94,99 @@ def load_spec(spec: str | Path) -> Spec:
 
 
 def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
-    """With a trusted spec, whatever it names is taken to be there: nothing is staged."""
+    """Load one spec. If it `is_trusted`, its names are presumed to exist, which saves building the protocol."""
     document = load_document(spec)
-    top = Table(document, (), dict(document.data))
-    top.want_only(KEYS)
-    source = _protocol_source(top)
+    root_table = Table(document, (), dict(document.data))
+    root_table.want_only(KEYS)
+    source = _protocol_source(root_table)
     with blaming(document.place("bounds")):
         document = traits_of(source).completed(document)
-    top = Table(document, (), dict(document.data))
-    blank = Spec(document.name, source, user_invariants(top), document=document)
+    root_table = Table(document, (), dict(document.data))
+    bare_spec = Spec(document.name, source, user_invariants(root_table), document=document)
     with blaming(document.place(FEATURES)):
-        blank._want_messages()
+        bare_spec._want_messages()
     with blaming(document.place("bounds")):
-        vocabulary = _named_by(top) if is_trusted else blank.vocabulary()
+        vocabulary = _named_by(root_table) if is_trusted else bare_spec.vocabulary()
     vocabulary = vocabulary._offered
-    _want_in_place(top, vocabulary)
-    if RESTRICTS in top.values and not is_trusted:
-        _want_restrictable(top, source, vocabulary)
+    _want_in_place(root_table, vocabulary)
+    if RESTRICTS in root_table.values and not is_trusted:
+        _want_restrictable(root_table, source, vocabulary)
     if not is_trusted:
-        _want_known_assumptions(top, source)
-    invariants = _properties(top, vocabulary)
-    quick = top.table("quick")
-    loaded = replace(
-        blank,
-        title=top.text("title"),
-        source=top.text("source", ""),
-        notes=top.text("notes", "", lines=True),
+        _want_known_assumptions(root_table, source)
+    invariants = _properties(root_table, vocabulary)
+    quick_table = root_table.table("quick")
+    full_spec = replace(
+        bare_spec,
+        title=root_table.text("title"),
+        source=root_table.text("source", ""),
+        notes=root_table.text("notes", "", lines=True),
         section=reading_order().get(document.name, ""),
         written_source=source if is_trusted else source.validated(),
-        quick_source=None if quick is None else source.with_bounds_table(quick),
+        quick_source=None if quick_table is None else source.with_bounds_table(quick_table),
         invariants=invariants,
-        reachable=top.names("reachable", vocabulary.witnesses, "witness", []),
-        never_enabled=_never_enabled(top, vocabulary),
-        expect=expectations(top, invariants, vocabulary.properties),
-        counts=expected_counts(top),
-        exact_counts=wants_exact_counts(top),
-        sweep=swept_bounds(top, source, document.name),
+        reachable=root_table.names("reachable", vocabulary.witnesses, "witness", []),
+        never_enabled=_never_enabled(root_table, vocabulary),
+        expect=expectations(root_table, invariants, vocabulary.properties),
+        counts=expected_counts(root_table),
+        exact_counts=wants_exact_counts(root_table),
+        sweep=swept_bounds(root_table, source, document.name),
     )
     if RECOVERABILITY in invariants and not is_trusted:
-        with blaming(top.place(PROGRESS)):  # it does not cover every feature
-            loaded.vocabulary()
-    violated = [name for name, expected in loaded.expect.items() if expected.steps is not None]
+        with blaming(root_table.place(PROGRESS)):  # Build the property now, since it refuses some features.
+            full_spec.vocabulary()
+    violated = [name for name, expected in full_spec.expect.items() if expected.steps is not None]
     provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
-    return _with_method(top, replace(loaded, proof=proof_request(top, source, provable)))
+    return _with_method(root_table, replace(full_spec, proof=proof_request(root_table, source, provable)))
 
 
 def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabulary) -> None:
+    """Check the names under `restricts`, where a user declares which of Kafka's behaviour their code rules out."""
     traits = traits_of(source)
     names = top.values[RESTRICTS]
     if not (edits := traits.edits()) and not traits.is_shipped:
         raise top.error("a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key")
-    known = [*vocabulary.actions, *vocabulary.properties, START]
+    valid_names = [*vocabulary.actions, *vocabulary.properties, START]
     if edits:
-        known.append(ANY_CRASH)
-    if isinstance(names, list) and any(name not in known for name in names):
+        valid_names.append(ANY_CRASH)
+    if isinstance(names, list) and any(name not in valid_names for name in names):
         # The name may be an action that the user's code has removed, or have the form ACTION:VARIABLE.
         if unmodified_source := traits.without_code(top.document):
-            known += unmodified_source.vocabulary().actions
+            valid_names += unmodified_source.vocabulary().actions
         if edits:
-            known += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
-    top.names(RESTRICTS, dict.fromkeys(known), "action", [])
+            valid_names += [f"{action}:{name}" for action in (*vocabulary.actions, START) for name in edits.variables()]
+    top.names(RESTRICTS, dict.fromkeys(valid_names), "action", [])
 
 
 def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:
-    for key in (each for each in (DURABLE, RELIABLE) if each in top.values):
+    """Check the variables that the spec declares `durable`, and the kinds of message that it declares `reliable`."""
+    for key in (key for key in (DURABLE, RELIABLE) if key in top.values):
         if not (edits := traits_of(source).edits()):
             raise top.error(f"{key} is only for an edited machine", key, instead="Remove the key")
         if key == DURABLE:
             names = edits.world().broker_variables()
-            top.names(key, [*names, *(each.partition(".")[2] for each in names)], "new variable of a broker", [])
+            top.names(key, [*names, *(name.partition(".")[2] for name in names)], "new variable of a broker", [])
         else:
             kinds = top.names(key, edits.world().message_kinds(), "message kind", [])
             for kind in filter(edits.world().per_pair().__contains__, kinds):
-                what = f"{kind} cannot be reliable, since per_pair loses messages"
-                raise top.error(what, key, instead="Remove it from the list, and let its sender send it again")
+                problem = f"{kind} cannot be reliable, since per_pair loses messages"
+                raise top.error(problem, key, instead="Remove it from the list, and let its sender send it again")
 
 
 def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
-    """A shipped base may list an action that the spec has replaced."""
+    """Read the actions that may never run. A list inherited from a shipped spec may name actions that are now
+    replaced.
+    """
     if top.document.base and top.document._is_shipped("never_enabled") and not top.document._is_shipped(EXTENDS):
         return tuple(name for name in top.values["never_enabled"] if name in vocabulary.actions)
     return top.names("never_enabled", vocabulary.actions, "action", [])
 
 
 def _with_method(top: Table, spec: Spec) -> Spec:
-    """Only the complete search counts states. So `auto` inherits no counts, and stated ones inherit no `auto`."""
+    """Read the spec's method, and resolve a conflict with its expected counts.
+
+    Only the complete search counts states. If another method meets expected counts, whichever was inherited gives way,
+    and it is an error if the spec's own file states both.
+    """
     method = top.text("method", SEARCH)
     if method not in (*METHODS, SIZELESS):
         instead = f'Write "{SEARCH}", "{AUTO}", "{QUICK}" or "{SIZELESS}"'
@@ -181,12 +198,13 @@ def _with_method(top: Table, spec: Spec) -> Spec:
     if any(spec._is_own(*key) for key in spec.document.lines if key[:2] in ((EXPECT, COUNTS), ("gate", COUNTS))):
         if not spec._is_own("method"):
             return spec
-        what = f"the method {method} does not count states, but the spec expects counts"
-        raise top.error(what, "method", instead=f'Remove the counts, or write method = "{SEARCH}"')
+        problem = f"the method {method} does not count states, but the spec expects counts"
+        raise top.error(problem, "method", instead=f'Remove the counts, or write method = "{SEARCH}"')
     return replace(spec, method=method, counts=None, exact_counts=False)
 
 
 def _want_no_sizes(top: Table, spec: Spec) -> None:
+    """Refuse the method `all-sizes` for a protocol that lacks it, or together with keys that only suit fixed sizes."""
     with blaming(top.place("method")):
         traits_of(spec.protocol_source).require_sizeless()
     for key in (*(("bounds", name) for name in SIZES), (SWEEP,), (INITIAL,), (EXPECT, COUNTS)):
@@ -196,7 +214,7 @@ def _want_no_sizes(top: Table, spec: Spec) -> None:
 
 
 def _named_by(top: Table) -> Vocabulary:
-    """The names that a spec uses, as if there were no others."""
+    """Return the names that a spec uses, as if the protocol had exactly those."""
     invariants, progress, witnesses, actions = (
         tuple(top.values.get(key, ())) for key in (INVARIANTS, PROGRESS, "reachable", "never_enabled")
     )
@@ -204,26 +222,25 @@ def _named_by(top: Table) -> Vocabulary:
 
 
 def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
-    """Refuse a name that belongs into another of the lists."""
+    """Refuse a name that belongs under another key, such as a liveness property under `invariants`."""
     lists = {
         INVARIANTS: ("invariant", vocabulary.invariants),
         PROGRESS: ("liveness property", vocabulary.progress),
         "reachable": ("witness", vocabulary.witnesses),
         "never_enabled": ("action", tuple(vocabulary.actions)),
     }
-    for key, (kind, known) in lists.items():
+    for key, (kind, valid_names) in lists.items():
         values = top.values.get(key)
         if not isinstance(values, list):
             continue
-        for place, name in enumerate(values):
-            belongs = next((other for other, (_, names) in lists.items() if name in names), key)
-            if name not in known and belongs != key:
-                raise top.error(f"there is no {kind} {name!r}", key, place, instead=f"List it under {belongs}")
+        for index, name in enumerate(values):
+            proper_key = next((other_key for other_key, (_, names) in lists.items() if name in names), key)
+            if name not in valid_names and proper_key != key:
+                raise top.error(f"there is no {kind} {name!r}", key, index, instead=f"List it under {proper_key}")
 
 
 def _properties(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
-    """The properties that a spec checks: the invariants and liveness properties that it lists, and deadlock freedom if
-    it asks for that."""
+    """Return the invariants and liveness properties that a spec lists, and deadlock freedom if it asks for that."""
     no_deadlock = [NO_DEADLOCK] if top.flag(DEADLOCK) else []
     listed_progress = top.values.get(PROGRESS)
     if isinstance(listed_progress, list):
@@ -237,42 +254,46 @@ def _properties(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
 
 
 def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
-    """A shipped spec may check less in a later release. What a spec that extends it expects is still checked."""
+    """Return the properties under `[expect]`, if the spec inherits its invariants from a shipped spec.
+
+    A later release may shorten the inherited list, and what the user expects must still be checked then.
+    """
     expect = top.table(EXPECT)
-    place = top.place(INVARIANTS)
-    if expect is None or place is None or place.file == str(top.document.files[0]):
+    location = top.place(INVARIANTS)
+    if expect is None or location is None or location.file == str(top.document.files[0]):
         return []
-    if not shipped_name(Path(place.file)):
+    if not shipped_name(Path(location.file)):
         return []
-    known = (*vocabulary.invariants, *vocabulary.progress)
-    return [name for name in expect.values if name in known]
+    properties = (*vocabulary.invariants, *vocabulary.progress)
+    return [name for name in expect.values if name in properties]
 
 
 def _protocol_source(top: Table) -> ProtocolSource:
     source: ProtocolSource = user_source(top) if PROTOCOL in top.values else shipped_model().source(top)
     bounds = top.table("bounds")
-    begun = _begun(source if bounds is None else source.with_bounds_table(bounds), top)
-    return traits_of(begun).fitted(top.values.get(FEATURES, ()))
+    initialised_source = _begun(source if bounds is None else source.with_bounds_table(bounds), top)
+    return traits_of(initialised_source).fitted(top.values.get(FEATURES, ()))
 
 
 def _begun(source: ProtocolSource, top: Table) -> ProtocolSource:
-    """With the initial state that the spec gives, if it gives one."""
     initial = top.table(INITIAL)
     return source if initial is None else source.with_initial(initial)
 
 
 def load_shipped(is_trusted: bool = False) -> tuple[Spec, ...]:
-    """Every shipped spec of the Kafka protocol, in the order to read them in; those that have no place in it come last,
-    by name. A caller that only lists them may trust that the model has the names they use, which tests ensure: that
-    takes a tenth of the time."""
-    placed = list(reading_order())
+    """Load every shipped spec of Kafka in the recommended reading order, followed by the unlisted specs by name.
+
+    A caller that only lists the specs may pass `is_trusted`. That skips checking their names against the model, which
+    the tests do anyway, and takes a tenth of the time.
+    """
+    reading_list = list(reading_order())
     names = [name for name in shipped_specs() if not name.startswith(EXAMPLES)]
-    ordered = [*(name for name in placed if name in names), *(name for name in names if name not in placed)]
+    ordered = [*(name for name in reading_list if name in names), *(name for name in names if name not in reading_list)]
     return _all_loaded(ordered, is_trusted)
 
 
 def load_examples(is_trusted: bool = False) -> tuple[Spec, ...]:
-    """The shipped specs of other protocols, which show how to write one; trusted as with `load_shipped`."""
+    """Load the shipped specs of other protocols, which show how to write one. `is_trusted` is as for `load_shipped`."""
     return _all_loaded([name for name in shipped_specs() if name.startswith(EXAMPLES)], is_trusted)
 
 
@@ -286,9 +307,11 @@ def _all_loaded(names: Iterable[str], is_trusted: bool) -> tuple[Spec, ...]:
 
 @dataclass(frozen=True, slots=True)
 class Known:
-    """What the user named with a trace, which never runs code by itself: its spec, or single files of code.
+    """The spec or the files of code that the user passed together with a trace, since a trace never loads code by
+    itself.
 
-    `protocol` is `FILE:NAME`. Single files take precedence over those of the spec.
+    `policy` is a file with a rule for log truncation, and `protocol` is `FILE:NAME`. Single files take precedence over
+    the files of the spec.
     """
 
     spec: Spec | None = None
@@ -302,12 +325,12 @@ NOTHING_KNOWN: Final = Known()
 
 @prints_aside()
 def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) -> Spec:
-    """The spec that a stored trace describes; its file need not exist any more. Reads the keys `spec`, `bounds`, and
-    `variant` and `features` or `protocol`.
+    """Rebuild the spec that a stored trace describes, even if the spec's file no longer exists.
 
-    Title, source and custom code come from the known spec; without one, from the shipped spec of that name, if there is
-    any. Raises `TraceError` for wrong types and for code that is not known, `UsageError` for names that the current
-    model lacks and for a policy that the trace does not use.
+    This reads the keys `spec`, `bounds`, and either `variant` and `features` or `protocol`. The title, citation and
+    custom code come from the `known` spec, or else from a shipped spec of that name. Raise `TraceError` for wrong types
+    and for code that the user did not pass, and `UsageError` for names that the current model lacks or a policy that
+    the trace does not use.
     """
     name = document.get("spec")
     if not isinstance(name, str):
@@ -317,51 +340,56 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
         _want_same_variant(document, known.spec)
     source = _protocol_source_of(document, spec, known)
     if known.policy is not None and source.policy is None:
-        what = "the trace does not use a custom truncation policy"
-        raise UsageError(what, instead="Leave out --policy")
+        problem = "the trace does not use a custom truncation policy"
+        raise UsageError(problem, instead="Leave out --policy")
     properties = user_invariants_of(document, _invariants_file(document, spec, known), source)
     bounds = document.get("bounds")
     if not isinstance(bounds, dict):
         raise TraceError("bounds must be a table of names and values")
-    top = Table(Document(name), (), dict(document))
-    begun = _begun(source.with_bounds(bounds, name), top)
+    root_table = Table(Document(name), (), dict(document))
+    initialised_source = _begun(source.with_bounds(bounds, name), root_table)
     queries = queries_of(document)
-    blank = Spec(name, begun, properties, queries=queries, document=top.document)
+    bare_spec = Spec(name, initialised_source, properties, queries=queries, document=root_table.document)
     if spec is not None:
-        notes = spec.notes if spec.all_bounds() == blank.all_bounds() else spec._general_notes
-        notes = notes if spec.all_features() == blank.all_features() else ""  # they describe its own rules
-        notes = OLDER_RULES if _is_older(blank, spec, document) else notes
-        blank = replace(blank, title=_title(spec, document), source=spec.source, notes=notes)
-        blank = replace(blank, title=f"A variant of {name}", source="") if source.code and not spec.code else blank
-    vocabulary = blank.vocabulary()
-    own = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]
-    return blank.changed(invariants=(*vocabulary.invariants, *own, *vocabulary.progress))
+        notes = spec.notes if spec.all_bounds() == bare_spec.all_bounds() else spec._general_notes
+        # The notes describe the spec's own rules, and so do not apply to other features.
+        notes = notes if spec.all_features() == bare_spec.all_features() else ""
+        notes = OLDER_RULES if _is_older(bare_spec, spec, document) else notes
+        bare_spec = replace(bare_spec, title=_title(spec, document), source=spec.source, notes=notes)
+        bare_spec = (
+            replace(bare_spec, title=f"A variant of {name}", source="") if source.code and not spec.code else bare_spec
+        )
+    vocabulary = bare_spec.vocabulary()
+    optional_properties = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]
+    return bare_spec.changed(invariants=(*vocabulary.invariants, *optional_properties, *vocabulary.progress))
 
 
 def _title(spec: Spec, document: Mapping[str, Any]) -> str:
-    """A title may call the spec's own rules safe, so it names those that the trace has instead."""
-    own = spec.all_features()
-    other = [f"{name}={rule}" for name, rule in document.get(FEATURES, {}).items() if own.get(name, rule) != rule]
-    return f"{spec.title} (but this trace has {', '.join(other)})" if other else spec.title
+    """Return the spec's title, which may call its rules safe, and add the rules that the trace has instead."""
+    spec_features = spec.all_features()
+    differences = [
+        f"{name}={rule}" for name, rule in document.get(FEATURES, {}).items() if spec_features.get(name, rule) != rule
+    ]
+    return f"{spec.title} (but this trace has {', '.join(differences)})" if differences else spec.title
 
 
-def _is_older(traced: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
+def _is_older(trace_spec: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
     """Whether the spec has gained features since the trace was stored. A newer trace without them would name them."""
-    has_gained = spec._before_messages() is not spec and traced._before_messages() is traced
+    has_gained = spec._before_messages() is not spec and trace_spec._before_messages() is trace_spec
     return has_gained and "isr_messages" not in document.get(FEATURES, ())
 
 
 def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
-    """A spec may have been renamed or changed since the trace was stored, but one of another variant does not apply."""
+    """Refuse a spec of another version of Kafka's protocol. Other changes since the trace was stored are tolerated."""
     variant = document.get(VARIANT)
-    known = spec.model_document().get(VARIANT)
+    spec_variant = spec.model_document().get(VARIANT)
     if (
         variant is not None
-        and known is not None
-        and variant not in (known, traits_of(spec.protocol_source).earlier_name())
+        and spec_variant is not None
+        and variant not in (spec_variant, traits_of(spec.protocol_source).earlier_name())
     ):
-        what = f"the trace uses the variant {variant}, but the spec uses {known}"
-        raise TraceError(what, instead="Pass the spec that produced the trace")
+        problem = f"the trace uses the variant {variant}, but the spec uses {spec_variant}"
+        raise TraceError(problem, instead="Pass the spec that produced the trace")
 
 
 def _invariants_file(document: Mapping[str, Any], spec: Spec | None, known: Known) -> UserInvariants | None:
@@ -380,7 +408,7 @@ def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: K
     if PROTOCOL in document:
         return user_source_of(document, spec.protocol_source if spec else None)
     if spec is not None and PROTOCOL in spec.model_document():
-        what = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
-        raise TraceError(what, instead="Pass the spec that produced the trace")
+        problem = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
+        raise TraceError(problem, instead="Pass the spec that produced the trace")
     code_files = spec.protocol_source.code if spec else ()
     return shipped_model().source_of_trace(document, code_files, known.policy)

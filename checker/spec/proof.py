@@ -1,4 +1,9 @@
-"""The `[certify]` table of a spec: the inductive proof that `certify` tries by default and `gate` requires."""
+"""Reads a spec's `[certify]` table, which asks for an inductive proof of its invariants.
+
+`tidegauge certify` tries this proof by default, and `tidegauge gate` (the CI check) requires it. The proof is either at
+fixed bounds, or for all sizes, which leaves bounds such as the log size arbitrary. `all_sizes = true` asks only for the
+second kind, and a list of invariants there asks for both kinds.
+"""
 
 from __future__ import annotations
 
@@ -11,20 +16,23 @@ from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import CERTIFY, INVARIANTS
 
 ALL_SIZES: Final = "all_sizes"
-#: The method of a spec that leaves its bounds to the checker.
+#: The value of `method` in a spec that leaves its bounds to the checker.
 SIZELESS: Final = "all-sizes"
 _FIXED: Final = "fixed"
-#: The bounds that a proof for all sizes always lifts, and those that it lifts unless they are 0 or given.
+#: A proof for all sizes always leaves the `SIZES` arbitrary, and the `COUNTS` of faults unless they are 0 or fixed.
 SIZES: Final = ("log_size", "records", "epochs")
 COUNTS: Final = ("crashes", "losses")
-#: Those that a proof for any cluster lifts too.
+#: A proof for any cluster leaves these bounds arbitrary too.
 CLUSTER: Final = ("replicas", "min_insync")
 
 
 @dataclass(frozen=True, slots=True)
 class ProofRequest:
-    """The protocol at the proof's bounds, and the invariants to prove there. `all_sizes` are those to prove for all
-    sizes, where the `kept` bounds stay as they are; unless it `is_bounded`, that is the only proof."""
+    """The proofs that a spec asks for.
+
+    If `is_bounded`, the `invariants` are to be proved at the bounds of `source`. The invariants in `all_sizes` are to
+    be proved for all sizes, during which the bounds in `kept` keep their values.
+    """
 
     source: ProtocolSource
     invariants: tuple[str, ...]
@@ -34,7 +42,11 @@ class ProofRequest:
 
 
 def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -> ProofRequest | None:
-    """`provable` are the spec's invariants, but for those expected to be violated. Raises `SpecError`."""
+    """Read `[certify]` from the spec's top-level table, or return None if it is absent. Raise `SpecError` for a
+    mistake.
+
+    `provable` are the spec's invariants that are not expected to be violated.
+    """
     table = top.table(CERTIFY)
     if table is None:
         return None
@@ -44,17 +56,17 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
         raise table.error(f"[{CERTIFY}] has no invariant to prove", instead="Select one that is expected to hold")
     bounds = table.table("bounds")
     request = ProofRequest(source if bounds is None else source.with_bounds_table(bounds), tuple(names))
-    wanted = table.values.get(ALL_SIZES, False)
-    kept = table.names(_FIXED, COUNTS, "count", [])
-    if kept and not wanted:
+    all_sizes = table.values.get(ALL_SIZES, False)
+    fixed_bounds = table.names(_FIXED, COUNTS, "count", [])
+    if fixed_bounds and not all_sizes:
         raise table.error(f"{_FIXED} is for a proof for all sizes", _FIXED, instead=f"Add {ALL_SIZES}, or remove it")
-    if isinstance(wanted, list):
-        return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=kept)
-    if not isinstance(wanted, bool):
-        raise table.error(f"{ALL_SIZES} is {shown(wanted)}", ALL_SIZES, instead="Give true, or a list of invariants")
+    if isinstance(all_sizes, list):
+        return replace(request, all_sizes=table.names(ALL_SIZES, provable, "provable invariant"), kept=fixed_bounds)
+    if not isinstance(all_sizes, bool):
+        raise table.error(f"{ALL_SIZES} is {shown(all_sizes)}", ALL_SIZES, instead="Give true, or a list of invariants")
     if bounds is not None:
-        kept += tuple(bounds.values)
-    for name in (name for name in SIZES if wanted and name in kept):
+        fixed_bounds += tuple(bounds.values)
+    for name in (name for name in SIZES if all_sizes and name in fixed_bounds):
         instead = f"Remove it, or list invariants in {ALL_SIZES} to ask for both proofs"
         raise table.error(f"a proof for all sizes takes no number for {name}", "bounds", name, instead=instead)
-    return replace(request, all_sizes=request.invariants, kept=kept, is_bounded=False) if wanted else request
+    return replace(request, all_sizes=request.invariants, kept=fixed_bounds, is_bounded=False) if all_sizes else request

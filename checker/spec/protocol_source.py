@@ -1,7 +1,10 @@
-"""Where a spec's protocol comes from: the Kafka family, or a custom file. Later stages see only this interface.
+"""The interface between a spec and its protocol, which is either Kafka's built-in model or a user's Python file.
 
-A `ProtocolSource` has everything that decides the protocol, bounds included. It is a value: it can be compared, hashed
-and sent to another process, and says what to stage wherever it is.
+Building a protocol means running its Python code on symbolic values (staging it), which is slow. So a `Spec` holds a
+`ProtocolSource`: a recipe with everything that determines the protocol, including the bounds. A source can be compared,
+hashed, changed and sent to another process, and is staged only when needed.
+
+This module also has the limits on a protocol's size, and errors that all kinds of source share.
 """
 
 from __future__ import annotations
@@ -21,7 +24,8 @@ from tidegauge.model.errors import ModelFault, TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate, Protocol
 
-#: Symmetry sorts individuals, but tries every order of those that look alike: 8! is 40,320 orders for one state.
+#: The most interchangeable values of one kind, such as replicas. Symmetry reduction tries every order of those that
+#: look alike, and 8! is 40,320 orders for one state.
 MOST_INDIVIDUALS: Final = 8
 
 #: The search loops are unrolled over the words of a state, so the time to compile them grows with its width.
@@ -34,28 +38,29 @@ _most_bits: ContextVar[int] = ContextVar("most_bits", default=MOST_BITS)
 
 
 def most_bits() -> int:
-    """The largest state that a source may stage now."""
+    """Return the current limit on the size of a state."""
     return _most_bits.get()
 
 
 @contextmanager
 def sized_for_proofs() -> Iterator[None]:
-    """Specs that are loaded, changed or staged inside may be too large for a search."""
+    """Raise the limit on a state's size within this block, for specs that will be proved and not searched."""
     with switched(_most_bits, MOST_BITS_IN_PROOFS):
         yield
 
 
 def beyond_limits(sizes: Iterable[tuple[int, int, str]]) -> tuple[str, ...]:
-    """`50 replicas (at most 8)`: of sizes, each with its limit and what it is of, those that make a protocol too large
-    to be checked."""
-    return tuple(f"{size:,} {what} (at most {most:,})" for size, most, what in sizes if size > most)
+    """Return a phrase such as `50 replicas (at most 8)` for each (size, limit, noun) that exceeds its limit."""
+    return tuple(f"{size:,} {noun} (at most {limit:,})" for size, limit, noun in sizes if size > limit)
 
 
 @dataclass(frozen=True, slots=True)
 class Vocabulary:
-    """The names that a spec may use. `actions` maps each action to its parameters; `predicates` has the summaries and
-    lines of properties and witnesses. Properties are invariants, liveness properties (`progress`) and deadlock
-    freedom."""
+    """The names in a protocol that a spec may use.
+
+    `witnesses` are conditions that some run should reach, and `progress` are liveness properties. `actions` maps each
+    action to its parameters. `predicates` gives the summary and the source line of each property and witness.
+    """
 
     invariants: tuple[str, ...]
     witnesses: tuple[str, ...]
@@ -71,32 +76,35 @@ class Vocabulary:
 
     @property
     def _offered(self) -> Vocabulary:
-        """With each property that is staged on request in its list."""
+        """The vocabulary with the `_on_request` names in their lists. Only recovery from faults is a liveness
+        property.
+        """
         invariants = (name for name in self._on_request if name != RECOVERABILITY)
         progress = (name for name in self._on_request if name == RECOVERABILITY)
         return replace(self, invariants=(*self.invariants, *invariants), progress=(*self.progress, *progress))
 
 
 def vocabulary_of(protocol: Protocol) -> Vocabulary:
-    """What a protocol has."""
+    """Collect the names of a staged protocol."""
     return Vocabulary(
         protocol.invariant_names,
         protocol.witness_names,
         {action.name: action.parameters for action in protocol.actions},
         {predicate.name: predicate for predicate in (*protocol.properties, *protocol.witnesses)},
-        tuple(each.name for each in protocol.progress),
+        tuple(liveness.name for liveness in protocol.progress),
         _on_request=protocol._unrequested,
     )
 
 
 def require_recoverable(names: Iterable[object], vocabulary: Vocabulary) -> None:
+    """Raise `UsageError` if the names select Kafka's property of recovery from faults, and the protocol lacks it."""
     if RECOVERABILITY in names and RECOVERABILITY not in vocabulary._offered.properties:
-        what = f"{RECOVERABILITY} is defined only for the Kafka model, and this is a custom protocol"
-        raise UsageError(what, instead="State its own goal with @always_reachable or @progress")
+        problem = f"{RECOVERABILITY} is defined only for the Kafka model, and this is a custom protocol"
+        raise UsageError(problem, instead="State its own goal with @always_reachable or @progress")
 
 
 def unknown_code(what: str, name: str, further: str = "") -> TraceError:
-    """The error for a trace of code that no spec was named for."""
+    """Return the error for a trace that needs a user's code, when the user has passed no spec that names the code."""
     return TraceError(
         f"the trace needs {what} from your code, {shown(name)}",
         why="A trace never loads code by itself",
@@ -106,7 +114,7 @@ def unknown_code(what: str, name: str, further: str = "") -> TraceError:
 
 @contextmanager
 def prints_aside() -> Iterator[None]:
-    """What the user's own code prints goes to the error stream: standard output is for results."""
+    """Send whatever the user's code prints to standard error, because standard output is for results."""
     with redirect_stdout(sys.stderr):
         yield
 
@@ -116,68 +124,75 @@ class ProtocolSource(Interface):
 
     @property
     def name(self) -> str:
-        """As specs name it: a named variant, or `my_protocol.py:protocol`."""
+        """The name as a spec gives it: a variant (a version of Kafka's protocol), or `my_protocol.py:protocol`."""
 
     @property
     def features(self) -> Mapping[str, str]:
-        """The rules in which it differs from what its name says."""
+        """The rules in which the protocol differs from its named variant, such as `{"truncation": "none"}`."""
 
     @property
     def policy(self) -> Path | None:
-        """The file of a truncation policy of the user's own, if it has one."""
+        """The user's file with a rule for log truncation, if there is one."""
 
     @property
     def code(self) -> tuple[Path, ...]:
-        """Files of the user's own that are run."""
+        """The user's files that are run to build the protocol."""
 
     def bounds(self) -> dict[str, int]:
-        """Every bound."""
+        """Return the value of every bound."""
 
     def used_bounds(self) -> dict[str, int]:
-        """The bounds that mean something to its rules."""
+        """Return only the bounds on which the protocol's rules depend."""
 
     def document(self) -> dict[str, Any]:
-        """What results and traces say of it, beside its bounds."""
+        """Return the JSON fields that identify the protocol in results and traces, apart from its bounds."""
 
     def vocabulary(self) -> Vocabulary:
-        """The names it has. Raises what `protocol` raises."""
+        """Return the names of the properties and actions. This may raise the same errors as `protocol`."""
 
     def names(self) -> Mapping[str, Any]:
-        """What a query may use besides the language and the protocol's properties: its bounds, and helpers."""
+        """Return the bounds and helper functions that a query such as `--never` may use."""
 
     def protocol(self) -> Protocol:
-        """Stage it. Raises `UsageError` for bounds too large to check, `ModelError` for errors in custom code."""
+        """Stage the protocol. Raise `UsageError` for bounds too large to check, and `ModelError` for errors in
+        custom code.
+        """
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> ProtocolSource:
-        """A copy with other bounds; error messages name `owner`. Raises `UsageError` for an unknown or unused bound,
-        and for an impossible value."""
+        """Return a copy with other bounds.
+
+        Raise a `UsageError` that names the spec `owner` for an unknown or unused bound, or an impossible value.
+        """
 
     def with_settings(self, changes: Mapping[str, str]) -> ProtocolSource:
-        """With what `--set` says: features, or bounds that have no option. Raises `UsageError`."""
+        """Return a copy with the features or bounds that `--set` gives, or raise `UsageError`."""
 
     def with_bounds_table(self, table: Table) -> ProtocolSource:
-        """With the bounds that a table of a spec gives. Raises `SpecError`, with the line."""
+        """Return a copy with the bounds in a table of a spec, or raise `SpecError` with the line."""
 
     def with_initial(self, table: Table) -> ProtocolSource:
-        """Starting from the state that a table of a spec gives. Raises `SpecError`, with the line."""
+        """Return a copy that starts from the state in a table of a spec, or raise `SpecError` with the line."""
 
     def relative_to_safe(self) -> ProtocolSource:
-        """The same protocol, under the name of the nearest one in which every property holds, so that its features are
-        the possible causes of a violation. Itself if no such protocol is known."""
+        """Describe the same protocol as changes to the nearest variant in which every property holds, if one is known.
+
+        The `features` of the result are then the possible causes of a violation.
+        """
 
     def safe_features(self) -> dict[str, str]:
-        """What each feature is in the protocol of that name."""
+        """Return the value of each feature in that safe variant."""
 
     def validated(self) -> ProtocolSource:
-        """Itself, after custom code has been tried where that is cheap, so that its errors are reported before any
-        search."""
+        """Try out custom code where that is cheap, so that its errors appear before any search, and return the
+        source.
+        """
 
     def rephrase(self, fault: ModelFault) -> ModelFault:
-        """A model error, reworded in the terms of the model's author."""
+        """Reword a model error, such as a value outside its domain, in the terms of the model's author."""
 
 
 def option_of(bound: str) -> str:
-    """`--log-size` for `log_size`."""
+    """Return a bound's command-line option, such as `--log-size` for `log_size`."""
     return f"--{bound.replace('_', '-')}"
 
 

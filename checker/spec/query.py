@@ -1,7 +1,10 @@
-"""Queries: conditions given on the command line, in addition to the properties in a spec's file.
+"""Adds queries, which are conditions given on the command line, to the properties of a protocol.
 
---never EXPR    an invariant: there is no reachable state in which the condition is true
---reach EXPR    a witness: there is one; for the name of an action, a run that ends with it
+    --never EXPR    becomes an invariant: the condition is true in no reachable state
+    --reach EXPR    becomes a witness: a condition for which the checker must find a run
+
+`--reach` also takes the name of an action, and then asks for a run that ends with that action. `Spec` calls
+`with_queries` when it builds its protocol, and `expression.py` turns each text into a formula.
 """
 
 from __future__ import annotations
@@ -43,16 +46,23 @@ class Query:
         self,
         protocol: Protocol,
         names: Mapping[str, Any],
-        flat: Mapping[str, Any],
+        file_globals: Mapping[str, Any],
         label: str,
-        run: Callable[..., Any] | None = None,
+        wrapper: Callable[..., Any] | None = None,
     ) -> Formula:
-        """Stage the condition. Of a `flat` file's names it gets the functions. Any other name hides them."""
-        from tidegauge.checker.spec.expression import condition  # slow to import, with the plain dialect
+        """Turn the text into a formula over the protocol's state.
+
+        The text may call the functions in `file_globals`, which the user's protocol file defines at its top level. Any
+        other meaning of a name takes precedence.
+        """
+        # These are imported late, because they are slow to import.
+        from tidegauge.checker.spec.expression import condition
         from tidegauge.model.language._plain.queries import BUILT_IN_NAMES
 
-        own = {name: each for name, each in flat.items() if is_rewritten(each) and name not in BUILT_IN_NAMES}
-        return condition(self.text, {**own, **_names_of(protocol), **names}, protocol, label, _run=run)
+        file_functions = {
+            name: value for name, value in file_globals.items() if is_rewritten(value) and name not in BUILT_IN_NAMES
+        }
+        return condition(self.text, {**file_functions, **_names_of(protocol), **names}, protocol, label, _run=wrapper)
 
 
 def with_queries(
@@ -62,38 +72,43 @@ def with_queries(
     *,
     _flat: Mapping[str, Any] = {},
 ) -> Protocol:
-    """The protocol with the queries after its own invariants and witnesses. They may use those, the members of its
-    domains, and further `names`. Raises `UsageError`, with the column, for an error in a query."""
-    never = list[Predicate]()
-    reach = list[Predicate]()
+    """Return the protocol with the queries appended to its invariants and witnesses.
+
+    A query may use the protocol's properties, the members of its domains, and further `names`. Raise `UsageError`, with
+    the column, for an error in a query.
+    """
+    invariants = list[Predicate]()
+    witnesses = list[Predicate]()
     for query in queries:
         is_action = query.kind == REACH and query.text in protocol.action_named
         text = f"enabled({query.text!r})" if is_action else query.text
         formula = Query(query.kind, text)._staged(protocol, names, _flat, f"--{query.kind}")
         if query.kind == NEVER:
-            never.append(Predicate(query.name, denied(formula), None, ""))
+            invariants.append(Predicate(query.name, denied(formula), None, ""))
         else:
-            reach.append((Taken if is_action else Predicate)(query.name, formula, None, ""))
-    result = replace(protocol, invariants=(*protocol.invariants, *never), witnesses=(*protocol.witnesses, *reach))
-    result.check()
-    return result
+            witnesses.append((Taken if is_action else Predicate)(query.name, formula, None, ""))
+    extended_protocol = replace(
+        protocol, invariants=(*protocol.invariants, *invariants), witnesses=(*protocol.witnesses, *witnesses)
+    )
+    extended_protocol.check()
+    return extended_protocol
 
 
 def _names_of(protocol: Protocol) -> dict[str, Any]:
-    """Members stand for themselves, domains for sets of them, and a property is a function of the state."""
-    named = [domain for domain in protocol.named_domains if isinstance(domain, Enum | Scalarset)]
-    members = {member: member for domain in named for member in domain.members}
-    predicates = {each.name: _asking(each) for each in (*protocol.invariants, *protocol.witnesses)}
-    return {**members, **{domain.name: domain for domain in named}, **predicates}
+    """Return the protocol's names for a query: members such as `A`, domains such as `Replica`, and properties."""
+    domains = [domain for domain in protocol.named_domains if isinstance(domain, Enum | Scalarset)]
+    members = {member: member for domain in domains for member in domain.members}
+    predicates = {predicate.name: _asking(predicate) for predicate in (*protocol.invariants, *protocol.witnesses)}
+    return {**members, **{domain.name: domain for domain in domains}, **predicates}
 
 
 def _asking(predicate: Predicate) -> Callable[[object], Truth]:
-    """There is only one state that it could be asked of: the one that the protocol was staged over."""
+    """Wrap a property so that a query can call it. The argument is ignored, since there is only one symbolic state."""
 
     def asking(state: object) -> Truth:  # noqa: ARG001  # as it is written: WeakIsr(state)
         if isinstance(predicate, StepInvariant):
-            what = f"{predicate.name} is an invariant of a step, and a query is about one state"
-            raise ModelError(what, instead=f"Check it with --invariant {predicate.name}")
+            problem = f"{predicate.name} is an invariant of a step, and a query is about one state"
+            raise ModelError(problem, instead=f"Check it with --invariant {predicate.name}")
         return Truth(predicate.formula)
 
     asking.__name__ = predicate.name
@@ -101,7 +116,7 @@ def _asking(predicate: Predicate) -> Callable[[object], Truth]:
 
 
 def queries_of(document: Mapping[str, Any]) -> tuple[Query, ...]:
-    """The query that a stored trace was found for, if any. Raises `TraceError`."""
+    """Return the query for which a stored trace was found, if any. Raise `TraceError` if it is malformed."""
     text = document.get(QUERY)
     if text is not None and not isinstance(text, str):
         raise TraceError(f"{QUERY} must be a string")
@@ -112,18 +127,21 @@ def queries_of(document: Mapping[str, Any]) -> tuple[Query, ...]:
 
 
 def denied(formula: Formula) -> Formula:
-    """The negation, in a shape that shows for which replica or offset it fails: "there is no leader in epoch 1 or 2"
-    fails for one of the two epochs."""
-    parts = tuple(map(denied, formula.parts))
+    """Negate a formula, and push the negation inwards by De Morgan's laws.
+
+    A report can then show for which replica or offset the result fails. For example, "there is no leader in epoch 1 or
+    2" becomes a conjunction, which fails for one of the two epochs.
+    """
+    negated_parts = tuple(map(denied, formula.parts))
     expr = negate(formula.expr)
     match formula.shape:
         case Shape.ANY:
-            return replace(formula, shape=Shape.ALL, expr=expr, parts=parts)
+            return replace(formula, shape=Shape.ALL, expr=expr, parts=negated_parts)
         case Shape.ALL:
-            return replace(formula, shape=Shape.ANY, expr=expr, parts=parts)
+            return replace(formula, shape=Shape.ANY, expr=expr, parts=negated_parts)
         case Shape.NOT:
             return replace(formula.parts[0], bindings=(*formula.bindings, *formula.parts[0].bindings))
         case Shape.IMPLIES:
-            return replace(formula, shape=Shape.ALL, expr=expr, parts=(formula.parts[0], parts[1]))
+            return replace(formula, shape=Shape.ALL, expr=expr, parts=(formula.parts[0], negated_parts[1]))
         case Shape.ATOM | Shape.STEPS:
             return replace(formula, shape=Shape.NOT, expr=expr, parts=(formula,))

@@ -1,6 +1,8 @@
-"""Bounds the work of evaluating a query. Traces carry queries, and opening a trace must not take forever.
+"""Limits the work of evaluating a query, which is a Python expression such as the argument of `--never`.
 
-Every value that the query reads or computes is charged by its size, so the limit does not depend on wall time.
+Stored traces carry queries, and opening a trace with `[0] * 9999999999` in it must not hang. So `expression.py`
+rewrites the query with `Metered`, and runs it with the hooks of a `Budget`. Every value is charged by its size, so the
+limit does not depend on wall time.
 """
 
 from __future__ import annotations
@@ -19,7 +21,7 @@ MAX_OPERATIONS: Final = 20_000
 #: Visiting an element of a value is much cheaper than a symbolic operation.
 _ELEMENTS_PER_OPERATION: Final = 10
 
-# These are not identifiers, so a query cannot rebind them.
+# The names of the hooks are not identifiers, so a query cannot rebind them.
 _VALUE = "<value>"
 _LEFT = "<left>"
 _RIGHT = "<right>"
@@ -37,7 +39,8 @@ class Metered(ast.NodeTransformer):
                 node.right = _call(_RIGHT, node.right)
             case ast.BinOp(op=ast.Mod()):
                 node.left = _call(_DIVIDEND, node.left)
-            case ast.Starred() | ast.Set():  # plain Python must find these in place; their parts are charged
+            # A later rewriting must find these nodes unwrapped. Their elements are charged anyway.
+            case ast.Starred() | ast.Set():
                 return node
         if isinstance(node, ast.expr) and not isinstance(getattr(node, "ctx", None), ast.Store):
             return _call(_VALUE, node)
@@ -49,7 +52,11 @@ def _call(hook: str, node: ast.expr) -> ast.expr:
 
 
 class Budget:
-    """What one query may still spend. Its hooks raise `ModelError` once that is used up."""
+    """The work that one query may still do. Its hooks raise `ModelError` once that is used up.
+
+    `_is_plain` says that the query is ordinary Python, in which `a if condition else b` may depend on the symbolic
+    state and give an `Either` of both values. The older dialect of queries has no such values.
+    """
 
     def __init__(self, *, _is_plain: bool = False) -> None:
         self._is_plain = _is_plain
@@ -57,7 +64,7 @@ class Budget:
         self._factors: list[Any] = []
 
     def hooks(self) -> dict[str, Callable[[Any], Any]]:
-        """The globals that a `Metered` expression needs."""
+        """Return the globals that a `Metered` expression needs."""
         if self._is_plain:
             return {_VALUE: self._value} | dict.fromkeys((_LEFT, _RIGHT, _DIVIDEND), _number)
         return {_VALUE: self._value, _LEFT: self._left, _RIGHT: self._right, _DIVIDEND: _dividend}
@@ -71,6 +78,7 @@ class Budget:
             )
 
     def _value(self, value: Any) -> Any:
+        """Charge for one operation and for everything that the value contains, and pass the value on."""
         self._spend(_ELEMENTS_PER_OPERATION)
         pending = [value]
         while pending:
@@ -86,6 +94,7 @@ class Budget:
                 case Either(then=then, otherwise=otherwise):
                     pending.append([then, otherwise])
                 case Items(is_iterator=False) as items:
+                    # This is a list whose elements depend on the state.
                     pending.append(items.make(None))
                 case dict(entries) if self._is_plain:
                     pending.append([*entries.items()])
@@ -100,15 +109,17 @@ class Budget:
 
     def _right(self, factor: Any) -> Any:
         """Charge for `[x] * n` before it is allocated."""
-        other = self._factors.pop()
-        for items, times in ((factor, other), (other, factor)):
+        left_factor = self._factors.pop()
+        for items, times in ((factor, left_factor), (left_factor, factor)):
             if isinstance(items, str | bytes | list | tuple) and isinstance(times, int):
                 self._spend(len(items) * times)
         return factor
 
 
 def _number(value: Any) -> Any:
-    """In plain Python the state may choose the operands, so a repetition cannot be charged beforehand."""
+    """Refuse a sequence as an operand. The state may choose the operands, so a repetition cannot be charged in
+    advance.
+    """
     if isinstance(value, str | bytes | list | tuple):
         raise ModelError("in a plain query, * and % take only numbers", instead="Write the items out")
     if isinstance(value, Either):
@@ -118,6 +129,7 @@ def _number(value: Any) -> Any:
 
 
 def _dividend(value: Any) -> Any:
-    if isinstance(value, str | bytes):  # a field width allocates without bound
+    # A field width such as `%9999999999d` could allocate without limit.
+    if isinstance(value, str | bytes):
         raise ModelError("a condition cannot format strings with %", instead="Write the string itself")
     return value

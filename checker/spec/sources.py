@@ -1,6 +1,7 @@
-"""Links to the sources that specs, pages and traces cite: Kafka's proposals and issues, and the published models.
+"""Turns citations such as `KIP-101`, `KAFKA-7128` and `Kip320.tla` into links.
 
-This is the one table of them: every link to a source in pages and pictures is made from it.
+Specs and traces cite Kafka's proposals, its issues and its published TLA+ models. Terminal output, pages and pictures
+all take their links from here.
 """
 
 from __future__ import annotations
@@ -40,12 +41,12 @@ _WIKI: Final = "https://cwiki.apache.org/confluence/display/KAFKA/"
 _ISSUES: Final = "https://issues.apache.org/jira/browse/"
 _DASHED: Final = 200  # the titles of older proposals have a dash after the number, later ones a colon
 
-#: A source as texts name it.
+#: This matches a citation in running text.
 NAME: Final = re.compile(r"\b(?:KIP-\d+|KAFKA-\d+|(?:Kip\w+|Kafka\w+)\.tla)\b")
 
 
 def address(name: str) -> str:
-    """Where `KIP-101`, `KAFKA-7128` or `Kip320.tla` is; of a proposal that the table lacks, the list of them all."""
+    """Return the URL of a citation. A proposal that the table lacks gets the URL of the list of all proposals."""
     if name.endswith(".tla"):
         return f"{MODELS}/blob/HEAD/{name}"
     if name.startswith("KAFKA-"):
@@ -57,12 +58,12 @@ def address(name: str) -> str:
 
 
 def pieces(text: str) -> Iterator[tuple[str, str]]:
-    """A text in pieces, each with the address of the source that it names, or none."""
+    """Split a text into (piece, URL) pairs, in which the URL is empty unless the piece is a citation."""
     end = 0
-    for found in NAME.finditer(text):
-        if found.start() > end:
-            yield text[end : found.start()], ""
-        yield found.group(), address(found.group())
-        end = found.end()
+    for citation in NAME.finditer(text):
+        if citation.start() > end:
+            yield text[end : citation.start()], ""
+        yield citation.group(), address(citation.group())
+        end = citation.end()
     if text[end:]:
         yield text[end:], ""

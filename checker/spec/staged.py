@@ -1,4 +1,8 @@
-"""A spec of a protocol that is staged already, such as one that was written in a notebook."""
+"""Wraps a `Protocol` object in a spec, so that it can be checked without a spec file.
+
+A spec normally names a file, from which the protocol is built (staged) on demand. `tidegauge.check` and the pytest
+plugin also accept a protocol that is already built, for example in a notebook.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True)
 class StagedSource(UserSource):
-    """Where no file says what the protocol is."""
+    """A source that returns a ready protocol. It has no file, and so offers no code and no helper names to queries."""
 
     staged: Protocol | None = None
 
@@ -33,7 +37,7 @@ class StagedSource(UserSource):
 
 
 def spec_of(protocol: Protocol) -> Spec:
-    """A spec with all properties and witnesses of the protocol."""
+    """Return a spec that checks all invariants, liveness properties and reachability conditions of the protocol."""
     source = StagedSource(protocol.name, Path(), "", staged=protocol)
-    names = tuple(each.name for each in (*protocol.invariants, *protocol.progress))
-    return Spec(protocol.name, source, invariants=names, reachable=protocol.witness_names)
+    property_names = tuple(predicate.name for predicate in (*protocol.invariants, *protocol.progress))
+    return Spec(protocol.name, source, invariants=property_names, reachable=protocol.witness_names)

@@ -1,4 +1,6 @@
-"""The sizes at which a spec is checked: `[sweep]` gives some bounds several values each.
+"""Reads a spec's `[sweep]` table, which lists several values for some bounds, such as `epochs = [2, 3]`.
+
+Each combination of the values is a point, and `Spec.points` makes a spec for each point.
 
 >>> [point_name(point) for point in points_of({"epochs": (2, 3), "log_size": (1,)})]
 ['epochs-2-log-size-1', 'epochs-3-log-size-1']
@@ -17,7 +19,9 @@ SWEEP: Final = "sweep"
 
 
 def swept_bounds(top: Table, source: ProtocolSource, name: str) -> dict[str, tuple[int, ...]]:
-    """The values of each bound that the spec called `name` sweeps; each is possible. Raises `SpecError`."""
+    """Return the values of each swept bound, from the top-level table of the spec `name`. Raise `SpecError` for a
+    mistake.
+    """
     table = top.table(SWEEP)
     if table is None:
         return {}
@@ -33,16 +37,17 @@ def _values(table: Table, bound: str, source: ProtocolSource, name: str) -> tupl
     for index, value in enumerate(values):
         if value in values[:index]:
             raise table.error(f"{bound} has {shown(value)} twice", bound, index, instead="Remove the duplicate")
+        # Apply the value only to validate it, so that an impossible value is reported at its line.
         with blaming(table.place(bound, index)):
             source.with_bounds({bound: value}, name)
     return tuple(values)
 
 
 def points_of(sweep: Mapping[str, tuple[int, ...]]) -> Iterator[dict[str, int]]:
-    """Every combination of the values, in order."""
+    """Yield every combination of the values, in order."""
     return (dict(zip(sweep, values, strict=True)) for values in product(*sweep.values()))
 
 
 def point_name(point: Mapping[str, int]) -> str:
-    """`epochs-2-log-size-1`."""
+    """Return a name such as `epochs-2-log-size-1`."""
     return "-".join(f"{bound.replace('_', '-')}-{value}" for bound, value in point.items())

@@ -15,7 +15,7 @@ from typing import Final, TypeAlias
 #: The keys from the top to a value; the elements of a list are numbered from 0.
 KeyPath: TypeAlias = "tuple[str | int, ...]"
 
-#: Keys and lists within each other. `tomllib` needs memory quadratic in the length of a dotted key.
+#: The limit on nested keys and lists. `tomllib` needs memory quadratic in the length of a dotted key.
 MAX_DEPTH: Final = 32
 
 _BLANK: Final = re.compile(r"(?:[ \t\r\n]+|#[^\n]*)*")
@@ -32,10 +32,10 @@ _ATOM: Final = re.compile(r"[^,\]}#\r\n]+")  # a number, a truth value, a date
 
 
 def key_lines(text: str) -> dict[KeyPath, int]:
-    """The line (from 1) of every key, table and list element of a text that is known to be valid TOML.
+    """Return the line (from 1) of every key, table and list element, so that errors in a spec can name their line.
 
-    A key that several lines mention, such as `a` in `a.b = 1` and `a.c = 2`, stands where it is mentioned first. Of a
-    text that is not TOML, the lines up to the point where it stops making sense. Raises `TooDeep`.
+    A key that several lines mention, such as `a` in `a.b = 1` and `a.c = 2`, gets the first of those lines. Invalid
+    TOML gives the lines up to the first mistake. Raise `TooDeep` for excessive nesting.
     """
     return _Scanner(text).lines
 
@@ -58,18 +58,18 @@ class TooDeep(ValueError):
 
 
 class _Lost(Exception):
-    """The text is not what was expected here; what was found so far is the result."""
+    """The text is not valid TOML here. Scanning stops, and the error is left for `tomllib` to report."""
 
 
 class _Scanner:
-    """Walks the text once. `at` is the next character."""
+    """A recursive-descent scanner that records where keys and values are, without interpreting the values."""
 
     def __init__(self, text: str) -> None:
         self.text = text
         self.at = 0
         self.lines: dict[KeyPath, int] = {}
         self.spans: dict[KeyPath, tuple[int, int]] = {}
-        self._newlines = [found.start() for found in re.finditer("\n", text)]
+        self._newlines = [match.start() for match in re.finditer("\n", text)]
         self._elements: dict[KeyPath, int] = {}  # how many [[tables]] of each name there are so far
         with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
             self.document()
@@ -87,7 +87,7 @@ class _Scanner:
             self._take(_BLANK)
 
     def _header(self, is_element: bool) -> KeyPath:
-        """A line such as `[a.b]` or `[[a.b]]`: the path of the table that it opens."""
+        """Scan the rest of `[a.b]` or `[[a.b]]`, and return the path of the table that it opens."""
         table: KeyPath = ()
         line = self._line()
         keys = self._dotted_key()
@@ -123,9 +123,9 @@ class _Scanner:
 
     def _key(self) -> str:
         self._take(_SPACE)
-        written = self._take(_KEY)
+        key_text = self._take(_KEY)
         self._take(_SPACE)
-        return str(tomllib.loads(f"key = {written}")["key"]) if written[0] in "\"'" else written
+        return str(tomllib.loads(f"key = {key_text}")["key"]) if key_text[0] in "\"'" else key_text
 
     def _value(self, path: KeyPath) -> None:
         if len(path) > MAX_DEPTH:
@@ -155,28 +155,28 @@ class _Scanner:
             self._separator("}")
 
     def _separator(self, end: str) -> None:
-        """The comma before the next element, or the end, which is left for the caller."""
+        """Skip the comma before the next element. A closing bracket is left for the caller."""
         self._take(_BLANK)
         if not self._sees(",") and not self.text.startswith(end, self.at):
             raise _Lost
         self._take(_BLANK)
 
     def _sees(self, mark: str) -> bool:
-        """Whether the mark comes next; it is passed over then."""
-        found = self.text.startswith(mark, self.at)
-        self.at += len(mark) if found else 0
-        return found
+        """Skip the token if it comes next, and return whether it did."""
+        is_next = self.text.startswith(mark, self.at)
+        self.at += len(mark) if is_next else 0
+        return is_next
 
     def _want(self, mark: str) -> None:
         if not self._sees(mark):
             raise _Lost
 
     def _take(self, pattern: re.Pattern[str]) -> str:
-        found = pattern.match(self.text, self.at)
-        if found is None:
+        match = pattern.match(self.text, self.at)
+        if match is None:
             raise _Lost
-        self.at = found.end()
-        return found.group()
+        self.at = match.end()
+        return match.group()
 
     def _line(self) -> int:
         return bisect_left(self._newlines, self.at) + 1

@@ -1,1 +1,1 @@
-"""What the checker asks of a spec beyond the released interface."""
+"""Helpers and interfaces around specs that the rest of the checker uses, but that are no part of the public API."""

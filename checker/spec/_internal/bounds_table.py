@@ -1,4 +1,8 @@
-"""The bounds at which the checker works, if a spec leaves them open. Only a shipped protocol knows what they mean."""
+"""The interface through which the checker chooses bounds, such as the log size, if a spec leaves them open.
+
+`_decide` tries small bounds first, and then larger bounds that may reveal a bug. Only a built-in protocol knows what
+its bounds mean and cost, so Kafka's values are in `_kafka/spec/bounds_table.py`.
+"""
 
 from __future__ import annotations
 
@@ -12,46 +16,53 @@ Bounds: TypeAlias = Mapping[str, int]
 
 
 class BoundsTable(Interface):
-    """Each `number` is the largest one in the user's code. Bounds must be two above it for it to matter."""
+    """The bounds for each phase of a check.
 
-    #: Where the two stagings are compared, and lemmas and premises selected. Too small a size costs a proof, no more.
+    `largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. That line can matter
+    only at bounds that are two above the number. `edits` describes the user's changes to the built-in protocol.
+    """
+
+    #: A proof for all sizes checks its encoding and selects its lemmas and premises at these bounds. If they are too
+    #: small, the proof may fail, but no verdict is wrong.
     SMALL: Bounds
-    #: Nearly every wrong policy fails at these.
+    #: Nearly every wrong rule for log truncation fails at these bounds.
     FIRST_LOOK: Bounds
-    #: Each has more of one thing than `SMALL`, and less of the others, so that a short sample gets far.
+    #: Each entry has more of one thing than `SMALL` and less of the others, so that a short search gets far.
     NARROW: tuple[Bounds, ...]
-    #: Clusters to try when no failed proof leads to a loss.
+    #: The numbers of replicas and min ISR to try when no failed proof leads to a violation.
     PROBES: tuple[Bounds, ...]
-    #: Smaller bounds for a complete search. Each includes those before it.
+    #: Smaller bounds at which every state can be searched. Each entry includes the entries before it.
     LADDER: tuple[Bounds, ...]
-    #: What to take for the largest number in code that has no symbolic form.
+    #: The constant to assume if the user's code cannot be analysed symbolically.
     UNKNOWN_NUMBER: int
 
     def fewest_replicas(self, own: Bounds) -> Bounds: ...
 
     def at_least(self, size: int) -> Bounds:
-        """The small bounds, each raised to this size."""
+        """Return the small bounds, each raised to this size."""
 
     def growing(self) -> Iterable[Bounds]:
-        """Ever larger bounds at which to try induction. The last are the largest."""
+        """Return ever larger bounds at which to try induction."""
 
     def more_elections(self, edits: Edits) -> Iterable[Bounds]:
-        """More epochs, if an edited action holds an election."""
+        """Return bounds with more epochs, if an edited action holds an election."""
 
     def long_runs(self, edits: Edits, number: int) -> Iterable[Bounds]:
-        """Large bounds, which are affordable only with the fewest replicas."""
+        """Return large bounds, which are affordable only with the fewest replicas."""
 
     def one_larger(self, edits: Edits, number: int) -> Iterable[Bounds]:
-        """The small bounds with one kind raised, which is affordable with all replicas."""
+        """Return the small bounds with one kind of bound raised at a time, which is affordable with all replicas."""
 
     def in_cluster(self, replicas: int, quorum: int, lifted: Collection[str]) -> Bounds:
-        """Where to look for a loss in this cluster. Only the `lifted` counts may be raised."""
+        """Return bounds at which to look for a violation in this cluster. Only the named fault counts may be raised."""
 
     def for_liveness(self, number: int) -> list[Bounds]:
-        """Bounds at which every state can be searched. The first have the longest logs."""
+        """Return bounds at which every state can be searched, with the longest logs first."""
 
     def for_recovery(self, number: int) -> Bounds:
-        """Those of a policy's proof of recovery."""
+        """Return the bounds at which to prove that Kafka can recover from faults under a user's truncation rule."""
 
     def for_stalls(self, number: int) -> Bounds:
-        """Longer logs and more crashes at which to sample for a stall. Empty if the number calls for none."""
+        """Return longer logs and more crashes at which to look for a stuck state, or nothing if the constant is
+        small.
+        """

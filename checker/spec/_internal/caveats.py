@@ -1,4 +1,8 @@
-"""What can qualify a verdict. A new kind needs a line here, and code that notes it."""
+"""The caveats that can qualify a verdict, such as "holds, but the action `elect` is never enabled".
+
+A check collects caveats in one list. The reports and `tidegauge gate` (the CI check) read that list, and each caveat's
+kind tells them where to show it. A new kind needs a line here, and code that records it.
+"""
 
 from __future__ import annotations
 
@@ -11,14 +15,14 @@ from tidegauge.model.errors import SourceLocation
 class Shown(enum.Enum):
     """Where reports put a caveat. The JSON of a check lists all of them."""
 
-    ON_REQUEST = enum.auto()  # a report asks for this kind by name
-    WARNING = enum.auto()  # the model differs from the one that the user asked for
-    ASIDE = enum.auto()  # a warning about what was not asked
-    HEADLINE = enum.auto()  # `holds` may be vacuous
+    ON_REQUEST = enum.auto()  # It appears only where a report asks for this kind.
+    WARNING = enum.auto()  # The model differs from the model that the user asked for.
+    ASIDE = enum.auto()  # It warns about something that the user did not ask about.
+    HEADLINE = enum.auto()  # It stands beside the verdict, because `holds` may be vacuous.
 
 
 class CaveatKind(enum.StrEnum):
-    """The value is the name in JSON. `notice` is the value of the gate's `Kind`, if the gate has a notice for it."""
+    """The value is the kind's name in JSON. `notice` is the kind of notice that the CI check gives for it, if any."""
 
     shown: Shown
     notice: str
@@ -65,7 +69,7 @@ class CaveatKind(enum.StrEnum):
 
 
 class Caveat(NamedTuple):
-    """`name` is the property, feature or key that it is about."""
+    """One remark on a verdict. `name` is the property, feature or key that it is about, and `place` its source line."""
 
     kind: CaveatKind
     text: str

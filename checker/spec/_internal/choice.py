@@ -1,4 +1,9 @@
-"""Which kind of source a spec has. The shipped model builds on this package, and registers itself here."""
+"""Lets the generic checker use the built-in model of Kafka without importing it.
+
+Kafka's support builds on this package, so an import in the other direction would be a cycle. Instead, its plugin
+registers a table of callbacks here. Loading a spec uses them to create a `ProtocolSource` (a recipe for a protocol at
+some bounds), and later code calls `traits_of` for answers that depend on the kind of protocol.
+"""
 
 from __future__ import annotations
 
@@ -12,12 +17,15 @@ from tidegauge.checker.spec._internal.traits import Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.table import Table
 
-#: Loaded on first use, like the module of a command. An entry point would cost a scan of all installed packages.
+#: This module is imported on first use. An entry point would cost a scan of all installed packages.
 PLUGIN: Final = "tidegauge.checker._kafka.plugin"
 
 
 class ShippedModel(NamedTuple):
-    """The model of a spec or trace that names no custom protocol. A `Spec` is `Any` here, as it imports this module."""
+    """The callbacks of the built-in model, which applies if a spec or trace names no custom protocol.
+
+    A `Spec` is typed as `Any` here, because its module imports this module.
+    """
 
     source: Callable[[Table], ProtocolSource]  # reads a spec's TOML
     #: Reads a stored trace, given the user's code files and the file of a log truncation policy.
@@ -40,6 +48,7 @@ def register(model: ShippedModel) -> None:
 
 @cache
 def shipped_model() -> ShippedModel:
+    """Return the callbacks. Importing the plugin registers them."""
     import_module(PLUGIN)
     return _registered[0]
 
@@ -49,5 +58,7 @@ def traits_of(source: ProtocolSource) -> Traits:
 
 
 def as_kafka(source: ProtocolSource | None) -> Any:
-    """For the released `Spec.variant` and `Spec.bounds`: the source if it is of the shipped model, else None."""
+    """Return the source if it belongs to the built-in model, and else None. `Spec.variant` and `Spec.bounds` need
+    this.
+    """
     return source if source is not None and traits_of(source).is_shipped else None

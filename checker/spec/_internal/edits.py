@@ -1,4 +1,10 @@
-"""What the checker asks about an edited copy of a shipped protocol."""
+"""The interface through which the generic checker learns what a user has changed in a built-in protocol.
+
+Users copy a one-file model of Kafka (the original) and edit the copy. The checker compares the two for three purposes:
+to reuse the original's proofs, to blame a counterexample on an edited line, and to notice an edit that makes an
+invariant hold only by changing the assumptions, for example by forbidding crashes. `_kafka/machine/` implements this
+interface.
+"""
 
 from __future__ import annotations
 
@@ -15,20 +21,29 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 
 
 class Weakening(NamedTuple):
-    """It is one if any state satisfies `states`. `what` completes "lets the action …"."""
+    """A way in which an action may change the assumptions. It really does so if any state satisfies `states`.
+
+    `description` completes the sentence "This lets the action …".
+    """
 
     action: str
     variable: str
     what: str
     place: SourceLocation
     states: Expr
-    is_remote: bool = False  # it uses another actor's variable
-    is_merged: bool = False  # it does so as the original's merged requests do, so `ACTION:merged-request` declares it
+    is_remote: bool = False  # The action uses a variable of another node.
+    # It does so like the original's steps that model a request and its response as one. A spec declares this with
+    # `ACTION:merged-request`.
+    is_merged: bool = False
 
 
 class Deviation(NamedTuple):
-    """Under the original, step `number` would lead to `usual`: the state before it, if it cannot be taken. `guards` are
-    the conditions in which the two differ. A new action has `details`: one for each line that changes the state."""
+    """A step of a trace at which the copy behaves differently from the original.
+
+    In the original, step `number` would lead to `original_successor`, which is the state before the step if the step is
+    disabled there. `guards` are the conditions in which the two differ. A new action has an entry in `details` for each
+    line that changes the state.
+    """
 
     number: int
     place: SourceLocation
@@ -42,124 +57,139 @@ class Assumptions(Interface):
     """What a copy assumes of the disk and the network."""
 
     def broker_variables(self) -> list[str]:
-        """The new ones, as `durable` names them."""
+        """Return the variables that the edit adds to a broker, as the spec's key `durable` names them."""
 
     def on_disk(self) -> list[str]:
-        """Those of them that a crash keeps or reads."""
+        """Return the new broker variables that a crash keeps or reads."""
 
     def without_crash(self) -> dict[str, Expr]:
-        """By broker, the states in which its own new variables allow it no crash."""
+        """Return for each broker the states in which its own new variables keep it from crashing."""
 
     def crashes(self) -> set[str]:
-        """The actions that stop a broker uncleanly."""
+        """Return the actions that stop a broker uncleanly."""
 
     def elections(self) -> set[str]:
-        """The actions that begin a leader epoch."""
+        """Return the actions that begin a leader epoch."""
 
     def message_kinds(self) -> list[str]: ...
 
     def lossless(self) -> list[str]:
-        """The kinds of message that always arrive."""
+        """Return the kinds of message that always arrive."""
 
     def dropped_kinds(self) -> list[str]:
-        """Those that a crash drops on their way to its broker."""
+        """Return the kinds of message that are dropped when their receiver crashes."""
 
     def per_pair(self) -> dict[str, int]:
-        """By kind, for those that have such a limit, the most messages in flight from one sender to one receiver."""
+        """Return the most messages in flight from one sender to one receiver, for each kind that has such a limit."""
 
 
 class Edits(Interface):
-    #: The file with the original's plans of recovery. They are checked like any others.
+    """A user's copy, compared with its original. A proof may add history variables, which record past leader epochs."""
+
+    #: The original's proof that it can recover from faults. It is checked again for the copy.
     sketch: Path
-    #: The file with the runs that refute the original's mutants. They are only replayed.
+    #: Counterexamples to deliberately broken versions of the original, which are replayed on the copy.
     mined: Path
-    #: Runs that lose a record if the leader commits without C. Any number of replicas can play B or C.
+    #: Runs that lose a record if the leader commits without replica C. Any number of replicas can play B or C.
     lagging: Sequence[tuple[str, ...]]
 
     def records(self, any_cluster: bool, has_history: bool = False) -> Path:
-        """The file with what the original's proof for all sizes needs. That is only tried first."""
+        """Return the file with the quantifier instances of the original's proof for all sizes, which are tried
+        first.
+        """
 
     def in_any_cluster(self) -> ProtocolSource | None:
-        """The copy with a symbolic form in which the cluster is unknown too, if its original has one."""
+        """Return the copy with the number of replicas and min ISR left symbolic too, if its original supports that."""
 
     def with_aids(self, aids: Aids) -> ProtocolSource:
-        """The copy as a proof with these aids has it. Nothing but a proof may use that."""
+        """Return the copy with auxiliary lemmas and history variables. Nothing but a proof may use the result."""
 
     def reads_history(self) -> bool:
-        """Whether the copy's lemmas or terms need the history of epochs. Without it, the copy then has none."""
+        """Return whether the copy's lemmas or definitions read the history. If so, it has none without the history."""
 
     def can_use_history(self) -> bool:
-        """Whether its original has that history, and it has new messages or variables for the history to explain."""
+        """Return whether the original has history variables, and the copy has new messages or variables to relate
+        to them.
+        """
 
     def without_steps_of(self, actions: Collection[str]) -> ProtocolSource:
-        """The copy without the steps of these actions, unless they are crashes. It is quicker to stage."""
+        """Return the copy without the steps of these actions, except for crashes, so that it is quicker to build."""
 
     def changed_assumption(self, fixed: Collection[str]) -> str:
-        """Say so if it has the original's assumption on crashes at these bounds, but not in its form for any cluster.
-        The bounds in `fixed` keep their values."""
+        """Return a message if the copy has the original's assumption on crashes at these bounds, but not in any
+        cluster.
+
+        The bounds in `fixed` keep their values.
+        """
 
     def crash_line(self) -> SourceLocation:
-        """The edit of the original's crash."""
+        """Return the line at which the copy edits the original's crash."""
 
     def like_the_original(self) -> Collection[str]:
-        """The actions that have the steps of an original which the tests audit, at these bounds."""
+        """Return the actions that have the same steps at these bounds as an original whose encoding the tests
+        verify.
+        """
 
     def as_written(self) -> Protocol:
-        """The copy without Kafka's properties and lemmas, which is quicker to stage."""
+        """Return the copy without Kafka's properties and lemmas, which is quicker to build."""
 
     def with_action_at(self, place: SourceLocation) -> Protocol:
-        """`as_written`, with the steps of only the action whose own function has this line, if one does."""
+        """Return `as_written` with the steps of only the action whose function contains this line, if there is one."""
 
     def variables(self) -> Collection[str]:
-        """Those that a weakening can name."""
+        """Return the variables that a `ChangedAssumption` can name."""
 
     def actions(self) -> Collection[str]:
-        """Those that run an edited line, even if that makes no difference at these bounds."""
+        """Return the actions that run an edited line, even if that makes no difference at these bounds."""
 
     def new_actions(self) -> Collection[str]: ...
 
     def largest_number(self) -> int:
-        """Of those in the edited lines, the new bounds and the new domains."""
+        """Return the largest constant in the edited lines, the new bounds and the new domains."""
 
     def world(self) -> Assumptions: ...
 
     def losing(self, kinds: Collection[str]) -> ProtocolSource:
-        """The copy on a network that loses these kinds of message."""
+        """Return the copy on a network that loses these kinds of message."""
 
     def with_one_more_per_pair(self) -> ProtocolSource:
-        """The copy with each `per_pair` raised by one. It has a further bound, by which its traces are reopened."""
+        """Return the copy with each `per_pair` limit raised by one. An extra bound records that in its stored
+        traces.
+        """
 
     def subjects(self) -> list[Subject]:
-        """What lemmas may be guessed about."""
+        """Return the templates from which lemmas about the edit may be guessed."""
 
     def terms_in(self, lemma: str) -> list[str]:
-        """Those in a shipped lemma that the copy can restate."""
+        """Return the definitions that a built-in lemma uses and that the copy may replace with its own."""
 
     def plain_history(self) -> Expr:
-        """Where the variables that proofs add only repeat the copy's own."""
+        """Return the condition that the history variables only repeat the copy's own variables."""
 
     def history(self, state: State, /) -> Mapping[str, str]:
-        """What to call each of those variables in a state."""
+        """Return what a report should call each history variable in a state."""
 
     def weakenings(self) -> Iterator[Weakening]:
-        """The ways in which a step of the copy may change the question."""
+        """Yield the ways in which a step of the copy may change the assumptions."""
 
     def is_of_the_question(self, variable: str) -> bool:
-        """Whether another effect on this variable may be such a way, as for a bound's counter or a history."""
+        """Return whether writing this variable differently may change the assumptions, as for the counter of a
+        bound.
+        """
 
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
-        """The edit behind a difference that shows at this line."""
+        """Return the edited line that is behind a difference that shows at this location."""
 
     def is_edited(self, place: SourceLocation) -> bool: ...
 
     def diff(self, place: SourceLocation) -> Iterator[str]:
-        """The edit at a line of the copy, as lines that begin with `-` or `+`."""
+        """Yield the edit at a line of the copy, as lines that begin with `-` or `+`."""
 
     def quote(self, places: Collection[SourceLocation]) -> list[str]:
-        """These lines of a new action with the conditions above them, as lines that begin with `+`."""
+        """Return these lines of a new action with the conditions above them, as lines that begin with `+`."""
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
-        """Each edit by which a step of a trace departs from the original."""
+        """Yield each edit by which a step of a trace departs from the original."""
 
     def lacking(self, state: State) -> list[str]:
-        """The actions that the copy has removed, of those that the original can take in a state."""
+        """Return the actions that the original can take in a state, and that the copy has removed."""

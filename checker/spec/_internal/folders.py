@@ -1,4 +1,9 @@
-"""Finds the specs in a folder, and tells a project from a shipped spec of the same name."""
+"""Recognises spec files and folders of specs on disk, without loading them.
+
+`search.py` uses this to expand a folder on the command line. Loading also uses it to catch an ambiguous name: `kip-320`
+may be a spec that ships with tidegauge, or a user's folder or file. In case of doubt a file counts as a spec, so that a
+broken spec gives an error and is not silently skipped.
+"""
 
 from __future__ import annotations
 
@@ -13,10 +18,10 @@ from tidegauge.checker.spec.shipped import SUFFIX, shipped_name, shipped_specs
 from tidegauge.model._sources import read_once, source_text
 from tidegauge.model.errors import UsageError
 
-#: A line like these marks a file as a spec, even if it is broken.
-#: The variable in which a typed machine names its original.
+#: In a user's copy of the one-file model of Kafka (a machine), this variable names the model that was copied.
 STAMP: Final = "__original__"
 _MACHINE: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
+# A line like these marks a file as a spec, even if the file is broken.
 _MEANT: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
 
 
@@ -25,53 +30,56 @@ def is_directory(name: str) -> bool:
 
 
 def shipped_called(name: str) -> str | None:
-    """The full name of the one shipped spec that is called so."""
-    names = [each for each in shipped_specs() if each == name or each.endswith(f"/{name}")]
-    return names[0] if len(names) == 1 else None
+    """Return the full name of the shipped spec that has this name, or None unless there is exactly one."""
+    matches = [full_name for full_name in shipped_specs() if full_name == name or full_name.endswith(f"/{name}")]
+    return matches[0] if len(matches) == 1 else None
 
 
 def is_project(name: str) -> bool:
+    """Return whether the name is a folder that contains a spec."""
     return is_directory(name) and any(map(is_meant, toml_files(Path(name))))
 
 
 def want_nothing_hidden(name: str) -> None:
-    """Raise `UsageError` if a shipped name is also a folder of specs. Warn if a spec's file is called so."""
-    if (full := shipped_called(name)) is None:
+    """Raise `UsageError` if a shipped spec's name is also a folder of specs, and warn if it is also a spec file."""
+    if (full_name := shipped_called(name)) is None:
         return
     if is_project(name):
-        shipped = shipped_specs()[full] if full == name else full
-        instead = f"Name a {SUFFIX} file in the folder, or write {shipped}"
-        raise UsageError(f"{name!r} is both a folder of specs and the shipped spec {full}", instead=instead)
+        unambiguous_name = shipped_specs()[full_name] if full_name == name else full_name
+        instead = f"Name a {SUFFIX} file in the folder, or write {unambiguous_name}"
+        raise UsageError(f"{name!r} is both a folder of specs and the shipped spec {full_name}", instead=instead)
     for path in (Path(name), Path(name + SUFFIX)):
         if path.is_file() and not shipped_name(path) and is_meant(path):
             import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
 
             text = "tidegauge: warning: %s means the shipped spec %s. For your own file, write ./%s."
-            logging.getLogger("tidegauge").warning(text, name, full, path)
+            logging.getLogger("tidegauge").warning(text, name, full_name, path)
 
 
 def toml_files(folder: Path, suffix: str = SUFFIX) -> Iterator[Path]:
-    """Follows links. Hidden folders, such as environments and those of version control, are not searched."""
-    seen: set[str] = set()
+    """Yield the files with this suffix below a folder, following links but skipping hidden folders and
+    `node_modules`.
+    """
+    visited_folders: set[str] = set()
     pending = [folder]
     while pending:  # links come last, so that a spec is named after its real folder
         for root, folders, files in os.walk(pending.pop(0), onerror=_refuse_unreadable):
-            if os.path.realpath(root) in seen:
+            if os.path.realpath(root) in visited_folders:
                 folders.clear()
                 continue
-            seen.add(os.path.realpath(root))
+            visited_folders.add(os.path.realpath(root))
             folders[:] = sorted(name for name in folders if not name.startswith(".") and name != "node_modules")
             pending += [Path(root, name) for name in folders if Path(root, name).is_symlink()]
             yield from (Path(root, name) for name in files if name.lower().endswith(suffix))
 
 
 def _refuse_unreadable(error: OSError) -> NoReturn:
-    """What is below may be a spec that fails."""
+    """Stop at an unreadable folder, because it may contain a spec that would fail."""
     raise UsageError(f"{os.fsdecode(error.filename)} cannot be read: {error.strerror}") from error
 
 
 def is_meant(path: Path) -> bool:
-    """What cannot be read may well be a spec: loading says what is wrong with it."""
+    """Return whether a file seems meant as a spec. An unreadable file counts, so that loading reports the problem."""
     try:
         if path.name.startswith(".") or is_device(path):
             return False
@@ -82,5 +90,5 @@ def is_meant(path: Path) -> bool:
 
 
 def is_machine(path: Path) -> bool:
-    """Say, without running it, whether it is a copy of a state machine."""
+    """Return whether a file is a copy of the one-file model of Kafka, without running it."""
     return path.suffix.lower() == ".py" and os.path.isfile(path) and bool(_MACHINE.search(source_text(path)))  # noqa: PTH113  # never raises

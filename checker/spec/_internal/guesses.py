@@ -1,4 +1,9 @@
-"""What lemmas may be guessed about, and a guess as a formula and as Python."""
+"""Templates for guessing lemmas, and the guesses themselves as formulas and as Python source.
+
+When a user adds messages or variables to the model of Kafka, the built-in lemmas say nothing about them, and induction
+may fail. `_kafka` then builds templates, and `_heuristics/learn/` selects guesses such as "every request in flight has
+`request.epoch <= state.epoch`". The report prints the selected guesses for the user to paste.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ PASTE: Final = "These lemmas were guessed. To keep them, paste them above the li
 
 
 class Aids(NamedTuple):
-    """What a machine's proof has beyond its file: the history of epochs, and the source of guessed lemmas."""
+    """What a proof adds to the user's file: history variables that record past epochs, and guessed lemmas as source."""
 
     has_history: bool = False
     guesses: str = ""
@@ -24,8 +29,11 @@ NO_AIDS: Final = Aids()
 
 
 class Atom(NamedTuple):
-    """A comparison as Python, and its negation. One that `is_new` is about something that the edit has added. One that
-    `lasts` is a fact about the history that stays true by itself, and is never negated."""
+    """A comparison from which guesses are built, as Python source.
+
+    It `is_new` if it mentions something that the user has added. It `is_stable` if it is a fact about the history that
+    stays true once it is true. Such a fact is never negated.
+    """
 
     true: str
     false: str
@@ -34,27 +42,33 @@ class Atom(NamedTuple):
 
     @property
     def is_fixed(self) -> bool:
-        """Whether it reads only the fields of a message."""
         return "state" not in self.true
 
 
 @dataclass(frozen=True, eq=False)
 class Subject:
-    """Such as a kind of message. An instance is one message: whether it is there, and the value of each atom.
-    `contexts` are the atoms that may be a clause's premise. `source` is a lemma, with `{}` for its clauses."""
+    """The material for guesses about one subject, such as a kind of message.
+
+    An instance is one possible message: the condition that it is in flight, and the value of each atom for it.
+    `contexts` has the indices of the atoms that may be a guess's premise. `source` is a lemma with `{}` for its
+    clauses.
+    """
 
     imports: Mapping[str, str]  # the module of each name that a lemma may use
     source: str
     atoms: Sequence[Atom]
     contexts: Sequence[int]
     instances: Sequence[tuple[ex.Expr, Sequence[ex.Expr]]]
-    has_pairs: bool = True  # whether a clause may have two literals
+    has_pairs: bool = True
     to_itself: int | None = None  # the atom that a message's sender is its receiver
 
 
 @dataclass(frozen=True, eq=False)
 class Guess:
-    """Of every instance: if the `context` holds, so does one of the `literals`, each an atom and a truth value."""
+    """The claim that in every instance where the `context` atom holds, one of the `literals` holds.
+
+    A literal is the index of an atom and the truth value that the atom should have.
+    """
 
     subject: Subject
     context: int | None
@@ -62,25 +76,29 @@ class Guess:
 
     @cached_property
     def lasts(self) -> bool:
-        """Whether only the sending of a message can break it."""
-        atoms = (self.subject.atoms[at] for at, _ in self.clause)
-        return all(each.lasts or each.is_fixed for each in atoms)
+        """Whether only the sending of a message can break the guess."""
+        atoms = (self.subject.atoms[index] for index, _ in self.clause)
+        return all(atom.lasts or atom.is_fixed for atom in atoms)
 
     @property
     def rank(self) -> tuple[int, bool, bool]:
+        """A sort key that prefers short guesses, then stable guesses, and then guesses without a context."""
         return len(self.literals), not self.lasts, self.context is not None
 
     @property
     def spares_steps(self) -> bool:
-        """Whether it says that no broker sends the message to itself. Such steps are the hardest for all sizes."""
+        """Whether the guess says that no broker sends the message to itself, which rules out the steps hardest to
+        prove.
+        """
         return self.clause == ((self.subject.to_itself, False),)
 
     @property
     def is_of_use(self) -> bool:
-        if any(self.subject.atoms[at].lasts and not sign for at, sign in self.literals):
+        """Whether the guess is about something new, negates no stable atom, and does not repeat its context."""
+        if any(self.subject.atoms[index].lasts and not is_positive for index, is_positive in self.literals):
             return False
-        atoms = [at for at, _ in self.literals]
-        return self.context not in atoms and any(self.subject.atoms[at].is_new for at in atoms)
+        atoms = [index for index, _ in self.literals]
+        return self.context not in atoms and any(self.subject.atoms[index].is_new for index in atoms)
 
     @property
     def clause(self) -> tuple[tuple[int, bool], ...]:
@@ -91,10 +109,13 @@ class Guess:
         return self.about(self.subject.instances)
 
     def about(self, instances: Iterable[tuple[ex.Expr, Sequence[ex.Expr]]]) -> ex.Expr:
-        """Return what it says of some of its subject's instances."""
+        """Return what the guess says of some of its template's instances."""
         return ex.conjunction(
             ex.disjunction(
-                (ex.negate(premise), *(atoms[at] if sign else ex.negate(atoms[at]) for at, sign in self.clause))
+                (
+                    ex.negate(premise),
+                    *(atoms[index] if is_positive else ex.negate(atoms[index]) for index, is_positive in self.clause),
+                )
             )
             for premise, atoms in instances
         )
@@ -102,21 +123,23 @@ class Guess:
     @property
     def text(self) -> str:
         atoms = self.subject.atoms
-        return " or ".join(atoms[at].true if sign else atoms[at].false for at, sign in self.clause)
+        return " or ".join(
+            atoms[index].true if is_positive else atoms[index].false for index, is_positive in self.clause
+        )
 
 
 def as_source(guesses: Sequence[Guess]) -> str:
-    """The imports, one lemma for each subject, and how to list them."""
+    """Return Python source with the imports, one lemma for each template, and a comment on how to list the lemmas."""
     lemmas = []
-    for subject in dict.fromkeys(each.subject for each in guesses):
-        margin = next(each for each in subject.source.splitlines() if "{}" in each).partition("{}")[0]
-        clauses = (f"({each.text})" for each in guesses if each.subject is subject)
-        lemmas.append(subject.source.replace("{}", f"\n{margin}and ".join(clauses)))
+    for template in dict.fromkeys(guess.subject for guess in guesses):
+        indent = next(line for line in template.source.splitlines() if "{}" in line).partition("{}")[0]
+        clauses = (f"({guess.text})" for guess in guesses if guess.subject is template)
+        lemmas.append(template.source.replace("{}", f"\n{indent}and ".join(clauses)))
     source = "\n\n\n".join(lemmas)
-    used: dict[str, list[str]] = {}
-    for name, module in sorted(guesses[0].subject.imports.items(), key=lambda each: each[::-1]):
+    names_by_module: dict[str, list[str]] = {}
+    for name, module in sorted(guesses[0].subject.imports.items(), key=lambda entry: entry[::-1]):
         if re.search(rf"\b{name}\b", source):
-            used.setdefault(module, []).append(name)
-    imports = "\n".join(f"from {module} import {', '.join(names)}" for module, names in used.items())
-    listed = ", ".join(re.findall(r"(?m)^def (guessed_[^(]*)", source))
-    return f"{imports}\n\n\n{source}\n\n\n# lemmas=[{listed}]"
+            names_by_module.setdefault(module, []).append(name)
+    imports = "\n".join(f"from {module} import {', '.join(names)}" for module, names in names_by_module.items())
+    lemma_names = ", ".join(re.findall(r"(?m)^def (guessed_[^(]*)", source))
+    return f"{imports}\n\n\n{source}\n\n\n# lemmas=[{lemma_names}]"

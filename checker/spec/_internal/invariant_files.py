@@ -1,4 +1,8 @@
-"""Runs a user's file of invariants."""
+"""Runs the Python file that a spec names with `own_invariants`, and collects the properties that it defines.
+
+A property is a function of the state with a decorator such as `@invariant`, `@reachable` or `@lemma`.
+`user_invariants.py` and `symbolic.py` add these functions to the spec's protocol.
+"""
 
 from __future__ import annotations
 
@@ -9,22 +13,26 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.user_code import definition, parsed, run, written_in_language
 
+# This tells the loader of users' code how to treat such a file, and what to call it in errors.
 KIND: Final = written_in_language("file of invariants", "It may only declare properties")
 
 
 def properties_in(path: Path, taken: tuple[str, ...]) -> list[PredicateFunction]:
-    """What the file defines, in its order."""
+    """Return the properties that the file itself defines, in order, leaving out any that it imports.
+
+    Raise `ModelError` if there are none, or if a property has one of the names that the protocol already uses.
+    """
     namespace = run(path, KIND, parsed(path, KIND))
-    marked = dict.fromkeys(value for value in namespace.values() if isinstance(value, PredicateFunction))
-    properties = [each for each in marked if _place(each).file == str(path)]
+    decorated = dict.fromkeys(value for value in namespace.values() if isinstance(value, PredicateFunction))
+    properties = [predicate for predicate in decorated if _place(predicate).file == str(path)]
     if not properties:
-        what = "the file defines no invariant"
+        problem = "the file defines no invariant"
         instead = "Write @invariant or @reachable above a function of the state"
-        raise ModelError(what, where=SourceLocation(str(path), 0), instead=instead)
-    for each in properties:
-        if each.name in taken:
-            what = f"the protocol has {each.name} already"
-            raise ModelError(what, where=_place(each), instead="Give the function another name")
+        raise ModelError(problem, where=SourceLocation(str(path), 0), instead=instead)
+    for predicate in properties:
+        if predicate.name in taken:
+            problem = f"the protocol has {predicate.name} already"
+            raise ModelError(problem, where=_place(predicate), instead="Give the function another name")
     return properties
 
 

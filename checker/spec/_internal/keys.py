@@ -1,4 +1,7 @@
-"""Keys of specs and traces that are no public names. Most are filled only by the Kafka model."""
+"""The names of keys in spec files and stored traces, shared by the code that reads and writes them.
+
+They are kept here so that they do not become part of the public API. Most apply only to the model of Kafka.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""What a good verdict assumes, and what the weaker invariants skip."""
+"""The sentences with which reports say exactly what a verdict of `holds` means.
+
+A verdict covers certain bounds, and may rest on assumptions, on fixes that Kafka has not released, or on a model that
+merges several real steps into one. All reports take their wording from here, so that they agree. The facts come from
+`traits_of`, which knows the particular kind of protocol.
+"""
 
 from __future__ import annotations
 
@@ -27,79 +32,102 @@ _UNCORRECTED = (
 
 
 def caveats_of(spec: Spec) -> list[Caveat]:
-    """List what qualifies any verdict about the spec. It may stage its protocol."""
+    """List what qualifies any verdict about the spec. This may have to build the spec's protocol."""
     texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
     texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
+    # Only a user's edited copy of the one-file model of Kafka has edits.
     edits = traits_of(spec.protocol_source).edits()
     with suppress(TidegaugeError), sized_for_proofs():
         texts[CaveatKind.IN_FLIGHT] = in_flight_text(edits.world().per_pair()) if edits else ""
-    merged = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
-    skips = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
-    return [*_warnings(spec), *(Caveat(kind, text) for kind, text in texts.items() if text), *merged, *skips]
+    merge_caveats = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
+    skip_caveats = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
+    return [
+        *_warnings(spec),
+        *(Caveat(kind, text) for kind, text in texts.items() if text),
+        *merge_caveats,
+        *skip_caveats,
+    ]
 
 
-def idle_caveats(idle: Sequence[str], unseen: Sequence[str]) -> Iterator[Caveat]:
+def idle_caveats(idle: Sequence[str], uncovered_actions: Sequence[str]) -> Iterator[Caveat]:
+    """Yield caveats for the actions that are proved never to run, and for the actions that no search has seen run."""
     if idle:
         yield Caveat(CaveatKind.IDLE, f"{listed(idle)} {agreeing(len(idle), 'are')} never enabled.")
-    if unseen:
-        yield Caveat(CaveatKind.UNSEEN, f"{listed(unseen)} {agreeing(len(unseen), 'are')} not seen to run.")
+    if uncovered_actions:
+        yield Caveat(
+            CaveatKind.UNSEEN, f"{listed(uncovered_actions)} {agreeing(len(uncovered_actions), 'are')} not seen to run."
+        )
 
 
 def assumption_of(spec: Spec) -> str:
-    """Completes "assuming that …"; empty if the spec assumes nothing."""
-    if (assumed := traits_of(spec.protocol_source).assumption()) is not None:
-        return assumed
-    staged = _staged(spec)  # a custom protocol may come from `kafka()`
-    return staged._assumes if staged else ""
+    """Return the words that complete "assuming that …", or "" if the spec assumes nothing."""
+    if (assumption := traits_of(spec.protocol_source).assumption()) is not None:
+        return assumption
+    # A custom protocol may be built on Kafka's model, and then carries that model's assumption.
+    protocol = _staged(spec)
+    return protocol._assumes if protocol else ""
 
 
 def assuming(spec: Spec) -> str:
-    """The sentences that go with a good verdict."""
+    """Return the sentences about assumptions and unreleased fixes that accompany `holds`."""
     return assuming_text(assumption_of(spec), fixes_text(spec))
 
 
-def assuming_text(assumed: str, fixes: str) -> str:
-    return " ".join(filter(None, (assumed and f"This assumes that {assumed}.", fixes)))
+def assuming_text(assumption: str, fixes: str) -> str:
+    return " ".join(filter(None, (assumption and f"This assumes that {assumption}.", fixes)))
 
 
 def fixes_text(spec: Spec) -> str:
     fixes = traits_of(spec.protocol_source).unreleased_fixes()
-    which = "unreleased fixes, such as that" if len(fixes) > 1 else "an unreleased fix"
-    return f"The rules have {which} for Kafka's {fixes[0]} bug." if fixes else ""
+    fixes_phrase = "unreleased fixes, such as that" if len(fixes) > 1 else "an unreleased fix"
+    return f"The rules have {fixes_phrase} for Kafka's {fixes[0]} bug." if fixes else ""
 
 
 def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
-    """What to say of each of the properties that has a stronger form, unless custom code has taken either name."""
+    """Return, for each of these invariants that has a stronger version, a phrase about the cases that it skips.
+
+    The phrase is true only of the built-in invariants, so it is left out if the user's code defines either name.
+    """
     traits = traits_of(spec.protocol_source)
     names = [name for name in holding if name in traits.stronger]
     if names and (spec.code or not traits.is_shipped):
-        staged = _staged(spec)
-        ours = {each.name for each in staged.properties if each.place and each.place.is_ours} if staged else set()
-        if staged:
-            ours.update(staged._unrequested)  # These are built in too, but are added only when a spec selects them.
-        names = [name for name in names if {name, traits.stronger[name][1]} <= ours]
+        protocol = _staged(spec)
+        builtin_names = (
+            {predicate.name for predicate in protocol.properties if predicate.place and predicate.place.is_ours}
+            if protocol
+            else set()
+        )
+        if protocol:
+            builtin_names.update(
+                protocol._unrequested
+            )  # These are built in too, but are added only when a spec selects them.
+        names = [name for name in names if {name, traits.stronger[name][1]} <= builtin_names]
     return {name: "skips {}; {} does not".format(*traits.stronger[name]) for name in names}
 
 
 def gloss(spec: Spec, predicate: Predicate) -> str:
-    """A shipped invariant in a few words; empty for a user's of the same name."""
-    is_ours = predicate.place and predicate.place.is_ours
-    return traits_of(spec.protocol_source).glosses.get(predicate.name, "") if is_ours else ""
+    """Describe a built-in invariant in a few words. Return "" for a user's invariant, even of the same name."""
+    is_builtin = predicate.place and predicate.place.is_ours
+    return traits_of(spec.protocol_source).glosses.get(predicate.name, "") if is_builtin else ""
 
 
 def _staged(spec: Spec) -> Protocol | None:
+    """Return the spec's protocol at finite bounds, even if it is too large to search, or None if it has an error."""
     with suppress(TidegaugeError), sized_for_proofs():
         return spec.window().full_protocol()
     return None
 
 
 def sizes_text(spec: Spec, lifted: Collection[str]) -> str:
-    """`3 replicas, min insync 2; any log size, records and epochs`: what a proof covers."""
-    fixed = in_words({name: value for name, value in spec.stated_bounds().items() if name not in lifted})
-    return f"{fixed}; any {listed([name.replace('_', ' ') for name in lifted])}" if lifted else fixed
+    """Say what a proof covers if the `lifted` bounds are arbitrary: `3 replicas; any log size, records and epochs`."""
+    fixed_text = in_words({name: value for name, value in spec.stated_bounds().items() if name not in lifted})
+    return f"{fixed_text}; any {listed([name.replace('_', ' ') for name in lifted])}" if lifted else fixed_text
 
 
 def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
+    """Return whether the log size, records and epochs are all unlimited. Such a bound has a word in place of a
+    number.
+    """
     return bool(bounds) and not any(name in SIZES and isinstance(value, int) for name, value in bounds)
 
 
@@ -108,25 +136,25 @@ def is_for_any_cluster(bounds: Collection[tuple[str, int | str]]) -> bool:
 
 
 def in_flight_text(per_pair: Mapping[str, int]) -> str:
-    """`at most 2 answers in flight for each pair`, or nothing if no kind has such a limit."""
+    """Return a phrase such as `at most 2 answers in flight for each pair`, or "" if no kind of message has a limit."""
     counts = [
-        count_text(most, f"{name}s" if _PLAIN_NOUN.fullmatch(name) else f"{name} messages")
-        for name, most in per_pair.items()
+        count_text(limit, f"{name}s" if _PLAIN_NOUN.fullmatch(name) else f"{name} messages")
+        for name, limit in per_pair.items()
     ]
     return f"at most {listed(counts)} in flight for each pair" if counts else ""
 
 
-def cluster_text(replicas: int, quorum: int) -> str:
-    return f"{count_text(replicas, 'replicas')} and min ISR {quorum}"
+def cluster_text(replicas: int, min_isr: int) -> str:
+    return f"{count_text(replicas, 'replicas')} and min ISR {min_isr}"
 
 
 def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
-    """`for all sizes (3 replicas, min insync 2)`, or `within bounds (…)`: where a verdict was reached."""
-    fixed = {name: value for name, value in bounds if isinstance(value, int)}
+    """Say where a verdict applies: `for all sizes (3 replicas, min insync 2)`, or `within bounds (…)`."""
+    fixed_bounds = {name: value for name, value in bounds if isinstance(value, int)}
     if is_for_any_cluster(bounds):
-        return f"for all sizes and any cluster{f' ({in_words(fixed)})' if fixed else ''}"
+        return f"for all sizes and any cluster{f' ({in_words(fixed_bounds)})' if fixed_bounds else ''}"
     if is_for_all_sizes(bounds):
-        return f"for all sizes ({in_words(fixed)})"
+        return f"for all sizes ({in_words(fixed_bounds)})"
     return f"within bounds ({in_words(dict(bounds))})" if bounds else ""
 
 
@@ -138,31 +166,34 @@ def spec_warnings(spec: Spec) -> list[str]:
 def _warnings(spec: Spec) -> Iterator[Caveat]:
     traits = traits_of(spec.protocol_source)
     yield from (Caveat(CaveatKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
-    yield from (Caveat(CaveatKind.MISNAMED, text, place.portable, place) for place, text in traits.slips().items())
-    bounds = ""
+    yield from (
+        Caveat(CaveatKind.MISNAMED, text, location.portable, location) for location, text in traits.slips().items()
+    )
+    ignored_bounds = ""
     with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
-        bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])
-    if bounds:
-        text = f"The custom crash rule is not limited by {bounds}. To limit it, give 1 or more."
+        ignored_bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])
+    if ignored_bounds:
+        text = f"The custom crash rule is not limited by {ignored_bounds}. To limit it, give 1 or more."
         yield Caveat(CaveatKind.UNLIMITED, text, "bounds")
+    # This flag is set when work that an earlier release stored is reopened with that release's rules.
     if getattr(spec.protocol_source, "_as_in_0_4", False):
         yield Caveat(CaveatKind.OLDER_RULES, _UNCORRECTED)
 
 
 def own_line(spec: Spec, key: str) -> SourceLocation | None:
-    """Return the line of a key, if it is in the spec's own file and not in a base."""
-    place = spec.document.lines.get((key,))
-    return place if place and Path(place.file) == spec.path else None
+    """Return the line of a key, if it is in the spec's own file and not in a spec that it extends."""
+    location = spec.document.lines.get((key,))
+    return location if location and Path(location.file) == spec.path else None
 
 
 def declaring(key: str, names: Sequence[str], line: SourceLocation | None) -> str:
-    """Say how to list these names under a key that may have a line: `change mine.toml:9 to restricts = ["write"]`."""
+    """Tell the user how to list these names under a key, as in `change mine.toml:9 to restricts = ["write"]`."""
     text = f"{key} = {json.dumps([*names])}"
     return f"change {line} to {text}" if line else f"write {text} at the top of the spec"
 
 
 def shown_name(spec: Spec) -> str:
-    """Every new project has a spec named `machine`, so a report calls it by its folder."""
+    """Return the name for reports. Every new project has a spec named `machine`, so that spec goes by its folder."""
     if spec.name == "machine" and spec.code:
         return spec.code[0].absolute().parent.resolve().name or spec.name
     return spec.name

@@ -1,7 +1,8 @@
-"""Plain Python on one state, as `eval` and a scenario's `then` have it.
+"""Evaluates a user's Python expression in one state, for the explorer's `eval` and a scenario's `then` condition.
 
-The text is staged over all states, and so has the meaning of a plain query. Unlike a query, it may raise in other
-states. What cannot be staged so, such as a list of unknown length, is staged again over the state's own values.
+The text is first staged (run on symbolic values, which gives a formula over all states), so that it means the same as a
+query on the command line. Unlike a query, it may raise in other states: `log[0]` is fine if this state's log is not
+empty. If staging fails, as for a list of unknown length, it is repeated with this state's concrete values.
 """
 
 from __future__ import annotations
@@ -25,30 +26,39 @@ from tidegauge.model.language.protocol import State
 from tidegauge.model.language.scalars import Scalarlike
 
 
-def formula_in(state: State, spec: Spec, text: str, label: str, use: Callable[[Any], Any] = lambda x: x) -> Formula:
-    """Stage a condition that is valid in this state only. `use` makes it of the text's value. Raises `UsageError`,
-    with the column, for an error in the text, and where Python would raise in this state."""
+def formula_in(
+    state: State, spec: Spec, text: str, label: str, to_condition: Callable[[Any], Any] = lambda x: x
+) -> Formula:
+    """Return the text as a formula that is valid in this state only. `to_condition` is applied to the text's value.
 
-    def run(is_concrete: bool, compute: Callable[[], Any]) -> Any:
+    Raise `UsageError`, with the column, for an error in the text or if Python would raise in this state.
+    """
+
+    def compute_and_check(is_concrete: bool, compute: Callable[[], Any]) -> Any:
+        # The draft is the symbolic state that is being staged. Its cells are the state's scalar variables.
         draft = drafts[-1]
         if is_concrete:
             draft.cells[:] = [constant(state[cell.value], cell.sort) for cell in draft.cells]
-        result = use(compute())
+        condition = to_condition(compute())
+        # Staging has recorded each exception that Python could raise, with the condition under which it occurs.
         while draft._raises:
-            clash: Any = draft._raises.pop(0)
-            if not draft.shows_gaps and evaluate(clash.occurs, state):
-                raise ModelError(f"this {clash.what}", where=clash._place, instead=clash.what.instead)
-        return result
+            possible_error: Any = draft._raises.pop(0)
+            if not draft.shows_gaps and evaluate(possible_error.occurs, state):
+                raise ModelError(
+                    f"this {possible_error.what}", where=possible_error._place, instead=possible_error.what.instead
+                )
+        return condition
 
     with suppress(UsageError):
-        return spec._condition(text, label, partial(run, False))
-    return spec._condition(text, label, partial(run, True))
+        return spec._condition(text, label, partial(compute_and_check, False))
+    return spec._condition(text, label, partial(compute_and_check, True))
 
 
 def shown_in(state: State, value: object) -> str:
-    """Write a value as a trace would. Call it while the value is staged."""
+    """Format a symbolic value as a trace would show it in this state. Call this while staging is still under way."""
 
-    def code(expr: Expr) -> int:
+    def evaluate_scalar(expr: Expr) -> int:
+        # Refuse a value that may be missing, such as an entry beyond the end of a list.
         want_no_gap(drafts[-1], [expr], {})
         return evaluate(expr, state)
 
@@ -56,12 +66,12 @@ def shown_in(state: State, value: object) -> str:
         case int() | str() | None:
             return str(value)
         case Scalarlike():
-            return value.domain.show(code(value.expr))
+            return value.domain.show(evaluate_scalar(value.expr))
         case Composite(_domain=domain):
-            codes = map(code, lift_composite(value, domain))
-            return show_value(tree_of(domain, codes, lambda scalar, each: scalar.show(each)), domain)
+            codes = map(evaluate_scalar, lift_composite(value, domain))
+            return show_value(tree_of(domain, codes, lambda scalar, code: scalar.show(code)), domain)
         case set():
             return f"{{{', '.join(sorted(map(str, value)))}}}"
         case list() | tuple() | Items():
-            return f"[{', '.join(shown_in(state, each) for each in fixed(value))}]"
+            return f"[{', '.join(shown_in(state, element) for element in fixed(value))}]"
     raise ModelError("this cannot be printed", instead="Ask for a variable, a number, a condition, a set or a list")

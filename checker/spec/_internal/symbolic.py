@@ -1,4 +1,9 @@
-"""A spec's protocol in symbolic form."""
+"""Prepares a spec for a proof for all sizes, in which bounds such as the log size are unknowns and not numbers.
+
+`_decide` asks here which bounds may become unknown, and for the protocol in that symbolic form, which the TLA+ export
+reads too. The bounds in `SIZES` limit logs, records and epochs. The bounds in `COUNTS` limit crashes and lossy crashes,
+and a user may fix them on purpose, as in "safe with at most one crash".
+"""
 
 from __future__ import annotations
 
@@ -15,37 +20,44 @@ from tidegauge.model.language.protocol import Protocol
 
 
 def kept_counts(spec: Spec) -> set[str]:
-    """The crashes and losses that the method `all-sizes` leaves as they are: the user's and those of a base's proof."""
+    """Return the fault counts that keep their values, because the user states them or a `[certify]` table fixes
+    them.
+    """
     document = spec.document
-    stated = (name for name in COUNTS if ("bounds", name) in document.lines)
-    return {*document.fixed_counts, *(name for name in stated if not document._is_shipped("bounds", name))}
+    stated_counts = (name for name in COUNTS if ("bounds", name) in document.lines)
+    return {*document.fixed_counts, *(name for name in stated_counts if not document._is_shipped("bounds", name))}
 
 
 def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
-    """Those that a proof for all sizes lifts: the spec's crashes and losses stay if they are 0 or `kept`."""
-    used = spec.used_bounds()
-    counts = (name for name in COUNTS if name in spec.unbounded or (used.get(name) and name not in kept))
-    return tuple(name for name in (*SIZES, *counts) if name in used)
+    """Return the bounds that become unknowns. A fault count stays a number if it is 0 or is listed in `kept`."""
+    used_bounds = spec.used_bounds()
+    symbolic_counts = (
+        name for name in COUNTS if name in spec.unbounded or (used_bounds.get(name) and name not in kept)
+    )
+    return tuple(name for name in (*SIZES, *symbolic_counts) if name in used_bounds)
 
 
 def for_induction(spec: Spec, actions: Collection[str] | None = None) -> Protocol:
-    """It may lack the steps of all but the given `actions`."""
+    """Build the protocol with what induction needs. To save time, it may have the steps of only these `actions`."""
     return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction(actions)).full_protocol()
 
 
 def staged_at(spec: Spec, bounds: Mapping[str, int], actions: Collection[str]) -> tuple[Protocol, dict[str, int]]:
-    """`for_induction` with other bounds, and all its bounds."""
+    """Return `protocol_for_induction` with some bounds changed, and the values of all its bounds."""
     with sized_for_proofs():
-        other = spec._resized(dict(bounds))
-        return for_induction(other, actions), other.all_bounds()
+        resized_spec = spec._resized(dict(bounds))
+        return for_induction(resized_spec, actions), resized_spec.all_bounds()
 
 
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:
-    """The form, and the least value of each bound that is unknown in it. The others, which include `fixed` and the
-    number of replicas, have the spec's values. Raises `UsageError` for a spec that has no such form."""
-    own = []
+    """Return the symbolic protocol, and the least value of each bound that is unknown in it.
+
+    The other bounds, which include `fixed` and the number of replicas, have the spec's values. Raise `UsageError` for a
+    spec that has no symbolic form.
+    """
+    user_properties = []
     if spec.user_invariants is not None:
-        own = properties_in(spec.user_invariants.path, ())
-    requested = {*spec._requested} - {each.name for each in own}
-    form, unknown = traits_of(spec.protocol_source).symbolic_form(fixed, requested, spec.place)
-    return replace(form, functions=[*form.functions, *own]), unknown
+        user_properties = properties_in(spec.user_invariants.path, ())
+    builtin_names = {*spec._requested} - {predicate.name for predicate in user_properties}
+    form, minimum_by_bound = traits_of(spec.protocol_source).symbolic_form(fixed, builtin_names, spec.place)
+    return replace(form, functions=[*form.functions, *user_properties]), minimum_by_bound

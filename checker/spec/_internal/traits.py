@@ -1,4 +1,13 @@
-"""What the checker asks of a source beyond `ProtocolSource`, which is released and so cannot gain members."""
+"""The questions whose answers depend on the kind of protocol, so that the generic checker need not know Kafka.
+
+A `ProtocolSource` is a recipe for a protocol at some bounds. It is a public interface and cannot gain members, so
+further questions go to `traits_of(source)`. The class here gives neutral answers, and subclasses in `_kafka` override
+them.
+
+Kafka's model has features, each of which selects one of several rules, such as how a follower truncates its log. Some
+rules merge several real steps into one, which makes the model smaller but can hide a bug. Custom code is the user's
+Python that adds or replaces rules.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +27,15 @@ if TYPE_CHECKING:
     from tidegauge.model.language.show import Snapshot
 
 Change: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
-#: The line of a key in the spec.
+#: A function that gives the line of a key in the spec.
 Place: TypeAlias = Callable[[str], SourceLocation | None]
 
 
 class OtherRules(NamedTuple):
-    """Rules under which to replay a counterexample. Of a known fix, `rule` says what it does, and `fault` what the
-    bug does."""
+    """Other rules under which to replay a counterexample, to see whether they prevent it.
+
+    For the fix of a known bug, `rule` says what the fix does, and `fault` what the bug does.
+    """
 
     name: str
     source: ProtocolSource
@@ -33,111 +44,115 @@ class OtherRules(NamedTuple):
 
 
 class Traits:
-    """These are the answers for a protocol of which the checker knows nothing more."""
+    """The answers for a protocol of which the checker knows nothing more."""
 
-    #: Whether the protocol is tidegauge's own, apart from the source's `code`.
+    #: Whether the protocol is tidegauge's built-in model, apart from any custom code.
     is_shipped: ClassVar[bool] = False
-    #: By invariant: what it skips, and the stronger one that does not.
+    #: For each weak invariant, the cases that it skips and the name of an invariant that covers them.
     stronger: ClassVar[Mapping[str, tuple[str, str]]] = {}
-    #: By invariant: what it means, in a few words.
+    #: What each invariant means, in a few words.
     glosses: ClassVar[Mapping[str, str]] = {}
-    #: The features that 0.2.0 lacks.
+    #: The features that release 0.2.0 lacks.
     later_features: ClassVar[Collection[str]] = ()
-    #: Variables that no node could change, each with the change that loses behaviour: `raised`, `lowered`, `cleared`,
-    #: or `assigned` by a user's line.
+    #: The model's own counters and records, which no real node could change. Each has the kind of change by a user's
+    #: line that would remove behaviour: `raised`, `lowered`, `cleared` or `assigned`.
     bookkeeping: ClassVar[Mapping[str, str]] = {}
-    #: How `show` prints a function.
+    #: How `tidegauge show` prints a function.
     printer: ClassVar[type[Printer]] = Printer
 
     def __init__(self, source: ProtocolSource) -> None:
         self.source = source
 
     def sizes(self) -> Collection[str]:
-        """The bounds that only limit runs, so that a run at lower values is one at these too."""
+        """Return the bounds that only limit runs, so that a run at lower values is also a run at higher values."""
         return ()
 
-    # Changes
+    # Changing the source
 
     def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
-        """The settings for `with_settings`, and the bounds with those that the other settings give."""
+        """Return the settings and the bounds, after moving each setting that really gives a bound to the bounds."""
         return dict(settings), dict(bounds)
 
     def stating(self, _bounds: Collection[str]) -> ProtocolSource:
-        """With these bounds asked for, even where they have their defaults. Raises `UsageError`."""
+        """Mark these bounds as requested by the user, even where they have their defaults. May raise `UsageError`."""
         return self.source
 
-    def fitted(self, _stated: Collection[str] = (), change: Change = lambda same: same) -> ProtocolSource:
-        """After a change, with the features that are not stated chosen to fit the custom code and the bounds."""
+    def fitted(self, _stated: Collection[str] = (), change: Change = lambda source: source) -> ProtocolSource:
+        """Apply a change, and choose the features that the user did not state to suit the custom code and the
+        bounds.
+        """
         return change(self.source)
 
     def stretched_bounds(self) -> dict[str, str]:
-        """The bounds that `--stretch` raises, each with one that rises too if the two are equal."""
+        """Return the bounds that `--stretch` raises, each with a bound that must rise too if the two are equal."""
         return dict.fromkeys(self.source.used_bounds(), "")
 
     def smaller_bounds(self) -> list[dict[str, int]]:
-        """Changes of the bounds with which `quick` searches slices, the cheapest first."""
+        """Return the reduced bounds at which the method `quick` searches, the cheapest first."""
         return []
 
     def bounds_table(self) -> BoundsTable | None:
-        """None unless the checker can choose the bounds."""
+        """Return the table from which the checker can choose bounds by itself, if there is one."""
         return None
 
     def has_custom_crashes(self) -> bool:
         return False
 
     def fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:
-        """With the fix for each known bug that it has and that a trace of these actions can show."""
+        """Return corrected rules for each known bug of the protocol that a trace of these actions can show."""
         return ()
 
     def other_choices(self) -> Iterable[OtherRules]:
-        """With each other choice of a custom feature, and without a custom policy."""
+        """Return the rules with each other choice of a custom feature, and without a custom truncation policy."""
         return ()
 
     def mistake(
-        self, _safe: Protocol, _step: Step, _old: State, _new: State | None, _own: Snapshot, /
+        self, _safe: Protocol, _step: Step, _old: State, _new: State | None, _actual: Snapshot, /
     ) -> tuple[str, str]:
-        """What a step that leads to `_own` does wrong, and what the safe protocol does instead. Either may be empty."""
+        """Say what a step that leads to `_actual` does wrong, and what the safe protocol does. Either may be empty."""
         return "", ""
 
-    # Staging
+    # Building the protocol
 
     def excerpt(self, _invariant: str, _steps: Collection[str], /) -> Protocol | None:
-        """The protocol with only these, if the rest cannot matter to them."""
+        """Return the protocol with only this invariant and these steps, if the rest cannot affect them."""
         return None
 
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
-        """With invariants that are staged only on request."""
+        """Return the protocol's names, including those of optional invariants that are built only on request."""
         return vocabulary_of(self.source.protocol()._including(requested))
 
     def for_induction(self, _actions: Collection[str] | None, /) -> ProtocolSource:
-        """With the same invariants, lemmas and steps of these actions (or of all), and perhaps nothing else."""
+        """Return a source with the same invariants, lemmas and steps of these actions (or of all), and perhaps no
+        more.
+        """
         return self.source
 
     def symbolic_form(
         self, _fixed: Collection[str], _requested: Collection[str], place: Place
     ) -> tuple[Form, dict[str, int]]:
-        """The form, and the least value of each bound that is unknown in it. Raises `UsageError` if there is none."""
-        what = "a custom protocol has no symbolic form, because its bounds are plain numbers"
-        raise UsageError(what, where=place("protocol"), instead="Use the Kafka model with custom mechanisms")
+        """Return the protocol with unknown bounds, and the least value of each unknown, or raise `UsageError`."""
+        problem = "a custom protocol has no symbolic form, because its bounds are plain numbers"
+        raise UsageError(problem, where=place("protocol"), instead="Use the Kafka model with custom mechanisms")
 
     def require_sizeless(self) -> None:
-        """Raise `UsageError` or `ModelError` unless the method `all-sizes` can check it."""
+        """Raise `UsageError` or `ModelError` unless the method `all-sizes` can check the protocol."""
         raise UsageError("a custom protocol has no proof for all sizes", instead='Write method = "auto"')
 
     def restricted_actions(self) -> list[str]:
-        """Actions that may stay idle in the shipped protocol, where custom code could be the reason."""
+        """Return the built-in actions that are allowed never to run, but for which custom code could be the reason."""
         return []
 
     def without_code(self, _document: Document) -> ProtocolSource | None:
-        """With the rules that the spec would have without its custom code. None if no code can restrict a step."""
+        """Return the source that the spec would have without custom code, or None if no code can restrict a step."""
         return None
 
     def edits(self) -> Edits | None:
-        """None unless the protocol is an edited copy of a shipped one."""
+        """Return the user's changes if the protocol is an edited copy of a built-in protocol, and else None."""
         return None
 
     def completed(self, document: Document) -> Document:
-        """With the keys that its spec may leave out."""
+        """Fill in the keys that a spec of this protocol may leave out."""
         return document
 
     def has_initial(self) -> bool:
@@ -145,78 +160,80 @@ class Traits:
         return False
 
     def epochs_per_broker(self) -> int:
-        """How many epochs of its own a broker may hold at a time, which normalisers reset."""
+        """Return how many epochs a broker may hold at a time in variables that dead-variable reduction resets."""
         return 2
 
     # What a report says
 
     def assumption(self) -> str | None:
-        """Completes "assuming that …". None if only the staged protocol can say."""
+        """Return the words that complete "assuming that …", or None if the protocol must be built to find out."""
         return None
 
     def abridged(self, sentence: str, /) -> str:
-        """The sentence of a step, without what the logs beside it show."""
+        """Shorten the description of a step, by leaving out what the logs beside it show."""
         return sentence
 
     def unreleased_fixes(self) -> list[str]:
-        """The known bugs of the real system that these rules take to be fixed."""
+        """Return the known bugs of the real system that these rules take to be fixed."""
         return []
 
     def initial_text(self) -> str:
         return ""
 
     def ignored_bounds(self) -> list[str]:
-        """Those that are 0 and do not limit a custom crash rule."""
+        """Return the bounds that are 0 but do not limit a custom crash rule."""
         return []
 
     def fallback(self) -> dict[str, str]:
-        """The features that have merged steps although nobody asked for that, each with the reason."""
+        """Return the features that fell back to merged steps although nobody asked for that, each with the reason."""
         return {}
 
     def slips(self) -> dict[SourceLocation, str]:
-        """Warnings for the lines of custom code that misname a parameter or a choice."""
+        """Return warnings for the lines of custom code that misname a parameter or a choice."""
         return {}
 
     def offers(self) -> Iterable[tuple[str, str, SourceLocation, bool]]:
-        """Choices, functions and files of the user's: each with what to say if it is not used, and whether it is."""
+        """List the user's choices, functions and files, each with a warning for if it is unused, and whether it is
+        used.
+        """
         return ()
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
-        """By hook and line, whether the protocol has the event of a custom handler."""
+        """Return for each custom event handler, by hook and line, whether the protocol has its event."""
         return {}
 
     def fallback_warnings(self) -> dict[str, str]:
-        """The same features, each with a sentence."""
+        """Return a warning for each feature in `fallback`."""
         return {}
 
     def merged_steps(self) -> list[str]:
-        """The real system's steps that the rules merge, although that can hide a loss."""
+        """Return the real system's steps that the rules merge, although that can hide a violation."""
         return []
 
     def merged_features(self) -> dict[str, str]:
-        """The choices of features that merge such steps."""
+        """Return the choices of features that merge such steps."""
         return {}
 
     def lacks_messages(self, _written: ProtocolSource | None) -> bool:
-        """Whether messages are switched off that its variant has, or its spec as written."""
+        """Return whether messages are switched off that the named version of Kafka, or the spec's file, has."""
         return bool(self.fallback())
 
-    # What earlier releases stored
+    # Reopening what earlier releases stored
 
     def before_messages(self) -> ProtocolSource:
-        """Without the `later_features`."""
+        """Return the source without the `later_features`."""
         return self.source
 
     def uncorrected(self) -> ProtocolSource:
-        """Without the corrections of 0.5.0."""
+        """Return the source without the corrections of release 0.5.0."""
         return self.source
 
     def earlier_name(self) -> str:
-        """The name that it had then."""
+        """Return the name that the protocol had in earlier releases."""
         return self.source.name
 
     def narrowed_features(self, _chosen: Collection[str]) -> dict[str, str]:
-        """What 0.3.0 changed, besides the chosen features, to fit its limit on the size of a state."""
+        """Return what release 0.3.0 changed, besides the chosen features, to fit its limit on the size of a state."""
         return {}
 
     def default_features(self) -> dict[str, str]:

@@ -1,4 +1,8 @@
-"""The functions that an action or property runs, found by staging it again and watching the calls."""
+"""Finds out which Python functions an action or a property runs, so that `tidegauge show` can print them.
+
+The checker builds a protocol by running its Python functions on symbolic values, which is called staging. This module
+stages one action or property again under `sys.settrace`, and records the calls.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +24,10 @@ Key: TypeAlias = tuple[str, int, str]
 
 
 class Context(NamedTuple):
-    """One call: the protocol's mechanisms and variables at that time, and the values of the function's names."""
+    """What one call could see: the protocol's selected rules (`mechanisms`), its variables, and the local names.
+
+    The printer uses this to leave out branches that the protocol never takes.
+    """
 
     mechanisms: Mapping[str, Any]
     variables: Any
@@ -29,18 +36,22 @@ class Context(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Called:
+    """A function that ran, with the globals of its module and the contexts of its calls."""
+
     code: CodeType
     module: dict[str, Any]
     contexts: list[Context] = field(default_factory=list)
 
 
 def key_of(code: CodeType) -> Key:
-    """Code objects will not do: equal code in two files compares equal."""
+    """Identify a function by file, line and name. Code objects will not do, since equal code in two files compares
+    equal.
+    """
     return code.co_filename, code.co_firstlineno, code.co_name
 
 
 def runs_custom_code(stage: Callable[[], object] | None) -> bool:
-    """Whether it calls a function of the user's. Generated code, such as a dataclass's, is in the file `<string>`."""
+    """Return whether staging calls a function that is no part of tidegauge."""
     if not stage:
         return False
     files = {file for file, _, _ in calls(stage, lambda _: False)}
@@ -49,30 +60,37 @@ def runs_custom_code(stage: Callable[[], object] | None) -> bool:
 
 
 def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) -> dict[Key, Called]:
-    """In the order of their first calls, without the language and the standard library."""
-    called: dict[Key, Called] = {}
-    is_wanted = cache(is_the_authors)
+    """Run `stage`, and return the functions that it calls, in the order of their first calls.
+
+    The modelling language and the standard library are left out. Contexts are recorded only for the files that
+    `wants_contexts` accepts.
+    """
+    functions: dict[Key, Called] = {}
+    is_protocol_file = cache(is_the_authors)
     wants_contexts = cache(wants_contexts)
 
     def observe(frame: FrameType, _event: str, _: object) -> None:
-        if is_wanted((code := frame.f_code).co_filename):
-            if (key := key_of(code)) not in called:
-                called[key] = Called(code, frame.f_globals)
+        if is_protocol_file((code := frame.f_code).co_filename):
+            if (key := key_of(code)) not in functions:
+                functions[key] = Called(code, frame.f_globals)
                 _forget_results(frame)
+            # `drafts` is the stack of symbolic states that are being staged.
             if drafts and code.co_name != "<genexpr>" and wants_contexts(code.co_filename):
-                called[key].contexts.append(Context(drafts[-1].mechanisms, drafts[-1]._variables, dict(frame.f_locals)))
+                functions[key].contexts.append(
+                    Context(drafts[-1].mechanisms, drafts[-1]._variables, dict(frame.f_locals))
+                )
 
-    observer = sys.gettrace()
+    previous_tracer = sys.gettrace()
     was_collecting = gc.isenabled()
-    gc.disable()  # its callbacks and finalisers would look like calls of the protocol
-    sys.settrace(observe)  # unlike a profiler, it sees nothing but calls
+    gc.disable()  # The collector's callbacks and finalisers would look like calls of the protocol.
+    sys.settrace(observe)  # Unlike a profiler, this tracer sees nothing but calls.
     try:
         stage()
     finally:
-        sys.settrace(observer)
+        sys.settrace(previous_tracer)
         if was_collecting:
             gc.enable()
-    return called
+    return functions
 
 
 def _forget_results(frame: FrameType) -> None:

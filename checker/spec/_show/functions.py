@@ -1,4 +1,9 @@
-"""The source of the functions that actions and properties run."""
+"""Collects the source code that `tidegauge show` prints for each action and property of a protocol.
+
+Which helpers an action uses depends on the spec. So `Listing` runs each action again on symbolic values (it stages the
+action), traces the calls, and has a `Printer` turn each function into text. Kafka's printer also removes dead branches
+and inlines some helpers. A function is identified by a key of its file, line and name.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +21,7 @@ from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.marks import Role
 
-#: Our modules that pass calls on, and are no part of any protocol.
+#: These modules of tidegauge only pass calls on, and are no part of any protocol.
 _PLUMBING: Final = (
     "checker/",
     "compat",
@@ -30,20 +35,21 @@ _PLUMBING: Final = (
 _MARKS: Final = ("@action", *(each.value for each in Role))
 
 Definition: TypeAlias = ast.FunctionDef | ast.Lambda
-#: The functions that one call comes to, in order, each with the number of arguments that it gets if not all.
+#: The functions to which one call expands, in order. Each has the number of arguments that it gets, or None for all.
 Runs: TypeAlias = list[tuple[Any, int | None]]
 
 
 @dataclass(frozen=True, slots=True)
 class Function:
-    """A function's source, without its mark, and without the indentation that all its lines share."""
+    """A function's source, dedented and without decorators such as `@action`."""
 
     name: str
     place: SourceLocation
     lines: tuple[str, ...]
-    needs: tuple[Key, ...] = ()  # what it calls, even where staging does not get there
+    needs: tuple[Key, ...] = ()  # This includes calls in branches that staging did not reach.
+    # The definitions of the types that the function creates.
     types: tuple[Function, ...] = ()
-    is_needless: bool = False  # it does nothing, or its callers have its text
+    is_needless: bool = False  # The function does nothing, or is inlined in its callers.
 
 
 class Printer:
@@ -68,54 +74,79 @@ class Printer:
 
     @classmethod
     def runs(cls, function: Any) -> Runs:
+        """Return the functions that a call runs. A subclass may unwrap an action that has handlers before or after
+        it.
+        """
         return [(function, None)]
 
     def printed(self) -> Function:
         node = self.definition
         file = self.called.code.co_filename
-        start = min([node.lineno, *(each.lineno for each in _wrappers(node))])
+        start = min([node.lineno, *(decorator.lineno for decorator in _wrappers(node))])
         file_lines = parsed(file, source_text(file))[0]
         source = textwrap.dedent("\n".join(file_lines[start - 1 : node.end_lineno]))
         return Function(getattr(node, "name", "lambda"), SourceLocation(file, start), tuple(source.split("\n")))
 
 
 class Listing:
-    """The `functions` of each part of a protocol in the order of their first calls, and the `types` that they make.
-    A function has one text, which holds for all these parts. One inside another is left out."""
+    """The `functions` of each action and property in the order of their first calls, and the `types` that they create.
+
+    `stagers` has, by name, a callable that stages each action or property. A function gets one text, which is valid for
+    all its callers.
+    """
 
     def __init__(self, stagers: Mapping[str, Callable[[], object]], printer: type[Printer]) -> None:
         self._stagers = stagers
         self._printer = printer
         self.called: dict[Key, Called] = {}
-        ran = self._ran = {name: self._watch(stage) for name, stage in stagers.items()}
+        keys_by_part = self._ran = {name: self._watch(stage) for name, stage in stagers.items()}
         observed = set(self.called)
         self.has_custom_code = not all(SourceLocation(file, 0).is_ours for file, _, _ in observed)
         self.names: Counter[str] = Counter()
-        for _ in range(2):  # the first round finds the names that are ambiguous
+        # Print everything twice, because a printer must know which names are ambiguous, and the first round counts
+        # them.
+        for _ in range(2):
             self._printed: dict[Key, Function | None] = {}
-            found = {name: list(self._with_needs(keys, set(observed))) for name, keys in ran.items()}
-            every = dict.fromkeys(each for functions in found.values() for each in functions)
-            self.names = Counter(each.name for each in every if not each.is_needless)
-        code = "\n".join(line for each in every if not each.is_needless for line in each.lines[1:])
-        kept = {each for each in every if not each.is_needless or re.search(rf"\b{each.name}\(", code)}
-        self.functions = {
-            name: [each for each in functions if each in kept or each.name == name] for name, functions in found.items()
+            functions_by_part = {
+                name: list(self._with_needs(keys, set(observed))) for name, keys in keys_by_part.items()
+            }
+            all_functions = dict.fromkeys(
+                function for functions in functions_by_part.values() for function in functions
+            )
+            self.names = Counter(function.name for function in all_functions if not function.is_needless)
+        bodies = "\n".join(
+            line for function in all_functions if not function.is_needless for line in function.lines[1:]
+        )
+        # A needless function is still shown if the printed code calls it.
+        shown_functions = {
+            function
+            for function in all_functions
+            if not function.is_needless or re.search(rf"\b{function.name}\(", bodies)
         }
-        self.types = list(dict.fromkeys(each for function in every for each in function.types))
+        self.functions = {
+            name: [function for function in functions if function in shown_functions or function.name == name]
+            for name, functions in functions_by_part.items()
+        }
+        self.types = list(
+            dict.fromkeys(type_definition for function in all_functions for type_definition in function.types)
+        )
 
     def calls_of(self, action: str, arguments: Sequence[str]) -> list[str]:
-        """The calls that make up a step: those of the action and of the handlers before and after it, if it has any."""
+        """Return the calls that make up a step, as source lines, or no lines if the step is only the action's
+        function.
+        """
+        # This is a `partial`, whose last argument is the action.
         stager: Any = self._stagers[action]
-        runs = self._printer.runs(stager.args[-1].function)
+        call_sequence = self._printer.runs(stager.args[-1].function)
         final_lines = [
             f"{function.__name__}({argument_text})"
             for function, argument_text in self._printer.endings
             if key_of(function.__code__) in self._ran[action]
         ]
-        if len(runs) <= 1 and not final_lines:
+        if len(call_sequence) <= 1 and not final_lines:
             return []
         lines = []
-        for function, argument_count in runs:
+        for function, argument_count in call_sequence:
             code = function.__code__
             is_ambiguous = self.names[code.co_name] > 1
             file_comment = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" if is_ambiguous else ""
@@ -124,19 +155,24 @@ class Listing:
 
     def function(self, key: Key) -> Function | None:
         if key not in self._printed:
-            self._printed[key] = None  # it may call itself
+            self._printed[key] = None  # The placeholder ends the recursion if the function calls itself.
             if node := definition(key):
                 self._printed[key] = self._printer(self, self.called[key], node).printed()
         return self._printed[key]
 
     def _watch(self, stage: Callable[[], object]) -> list[Key]:
-        found = calls(stage, self._printer.rewrites)
-        definitions = {key: definition(key) for key in found if not self._printer.is_plumbing(key)}
+        """Stage one action or property, and return its functions, except those that are printed inside another
+        function.
+        """
+        traced = calls(stage, self._printer.rewrites)
+        definitions = {key: definition(key) for key in traced if not self._printer.is_plumbing(key)}
         nodes = {key: node for key, node in definitions.items() if node}
-        inner = {each for node in nodes.values() for each in ast.walk(node) if each is not node}
-        keys = [key for key, node in nodes.items() if node not in inner]
+        nested_nodes = {child for node in nodes.values() for child in ast.walk(node) if child is not node}
+        keys = [key for key, node in nodes.items() if node not in nested_nodes]
         for key in keys:
-            self.called.setdefault(key, Called(found[key].code, found[key].module)).contexts.extend(found[key].contexts)
+            self.called.setdefault(key, Called(traced[key].code, traced[key].module)).contexts.extend(
+                traced[key].contexts
+            )
         return keys
 
     def _with_needs(self, keys: Iterable[Key], seen: set[Key]) -> Iterator[Function]:
@@ -153,21 +189,23 @@ def definition(key: Key) -> Definition | None:
 
 
 def _wrappers(node: Definition) -> Iterator[ast.expr]:
-    """The decorators that may change what a function does: all but the language's marks."""
+    """Yield the decorators that may change what a function does, which are all but those of the modelling language."""
     if not isinstance(node, ast.FunctionDef):
         return
-    for each in node.decorator_list:
-        if f"@{ast.unparse(each).partition('(')[0]}" not in _MARKS:
-            yield each
+    for decorator in node.decorator_list:
+        if f"@{ast.unparse(decorator).partition('(')[0]}" not in _MARKS:
+            yield decorator
 
 
 @lru_cache(maxsize=64)
 def parsed(file: str, text: str) -> tuple[list[str], dict[tuple[str, int], Definition]]:
-    """A file's lines, and its functions by name and by the line at which their code begins: that of the first mark."""
+    """Return a file's lines, and its functions by name and first line. As in a code object, decorators count as the
+    start.
+    """
     definitions: dict[tuple[str, int], Definition] = {}
     for node in ast.walk(ast.parse(text, file)):
         if isinstance(node, ast.FunctionDef):
-            definitions[node.name, min([node.lineno, *(each.lineno for each in node.decorator_list)])] = node
+            definitions[node.name, min([node.lineno, *(decorator.lineno for decorator in node.decorator_list)])] = node
         elif isinstance(node, ast.Lambda):
             definitions["lambda", node.lineno] = node
     return text.expandtabs(4).split("\n"), definitions

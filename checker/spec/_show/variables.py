@@ -1,4 +1,4 @@
-"""A protocol's variables, each with its domain and meaning."""
+"""Lists a protocol's state variables for `tidegauge show`, each with its domain (its type) and its description."""
 
 from __future__ import annotations
 
@@ -13,7 +13,10 @@ from tidegauge.model.language.protocol import Protocol
 
 @dataclass(frozen=True, slots=True)
 class Variable:
-    """`path` has the domain of each key in its place: `replicas[Replica].log`. `meaning` may be empty."""
+    """One row of the list. In `path`, a map's key appears as its domain: `replicas[Replica].log`.
+
+    `domain` may also be a kind of message, and `meaning` is empty if the protocol's author gave no description.
+    """
 
     path: str
     domain: Domain | Kind
@@ -21,31 +24,37 @@ class Variable:
 
 
 def variables_of(protocol: Protocol) -> list[Variable]:
-    """Records are listed field by field, unless the protocol explains one as a whole."""
+    """Return the rows for all variables. A record is listed field by field, unless it is described only as a whole."""
     meanings = protocol._meanings
-    return [each for name, domain in protocol.variables.items() for each in _parts(name, name, domain, meanings)]
+    return [
+        variable for name, domain in protocol.variables.items() for variable in _parts(name, name, domain, meanings)
+    ]
 
 
 def _parts(key: str, path: str, domain: Domain, meanings: Mapping[str, str]) -> Iterator[Variable]:
+    """Yield the rows for one variable or field. `key` is its name in `meanings`, such as `replicas.log`."""
     if isinstance(domain, Messages):
-        for at, (name, kind) in enumerate(domain._kinds.items()):
-            meaning = f"{meanings.get(key, '') if at == 0 else ''} {meanings.get(f'{key}.{name}', '')}"
+        # A network gets a row for each kind of message, and its own description goes into the first row.
+        for index, (name, kind) in enumerate(domain._kinds.items()):
+            meaning = f"{meanings.get(key, '') if index == 0 else ''} {meanings.get(f'{key}.{name}', '')}"
             yield Variable(f"{path}.{name}", kind, " ".join(meaning.split()))
         return
-    inner = domain
-    inner_path = path
-    while isinstance(inner, Map):
-        inner_path = f"{inner_path}[{domain_text(inner.key)}]"
-        inner = inner.value
-    if isinstance(inner, Record) and (key not in meanings or any(each.startswith(f"{key}.") for each in meanings)):
-        for name, part in inner.fields.items():
-            yield from _parts(f"{key}.{name}", f"{inner_path}.{name}", part, meanings)
+    value_domain = domain
+    value_path = path
+    while isinstance(value_domain, Map):
+        value_path = f"{value_path}[{domain_text(value_domain.key)}]"
+        value_domain = value_domain.value
+    if isinstance(value_domain, Record) and (
+        key not in meanings or any(described_key.startswith(f"{key}.") for described_key in meanings)
+    ):
+        for name, field_domain in value_domain.fields.items():
+            yield from _parts(f"{key}.{name}", f"{value_path}.{name}", field_domain, meanings)
     else:
         yield Variable(path, domain, " ".join(meanings.get(key, "").split()))
 
 
 def domain_text(domain: Domain | Kind) -> str:
-    """`set of Replica`, `0..2 or none`."""
+    """Describe a domain or a kind of message in words, such as `set of Replica` or `0..2 or none`."""
     match domain:
         case Kind():
             words = []
@@ -63,7 +72,9 @@ def domain_text(domain: Domain | Kind) -> str:
                 words.append(f"and payload {domain_text(Record(**domain.payload))}")
             return " ".join(words)
         case Record(fields=fields):
-            return "{" + ", ".join(f"{name}: {domain_text(part)}" for name, part in fields.items()) + "}"
+            return (
+                "{" + ", ".join(f"{name}: {domain_text(field_domain)}" for name, field_domain in fields.items()) + "}"
+            )
         case Map(key, value):
             return f"{domain_text(key)} -> {domain_text(value)}"
         case Set(element) | Subsets(element):
