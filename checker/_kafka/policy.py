@@ -31,9 +31,8 @@ def policy_spec(policy: str) -> Spec:
         return load_spec(POLICIES[name])
     if not is_user_policy(policy) and policy not in ON_EPOCH_CACHES:
         known = f"Give a Python file, such as policy.py, or one of {', '.join(POLICIES)}"
-        raise UsageError(
-            f"there is no policy {policy!r}", instead=nearest(name, POLICIES) if is_slip(name, POLICIES) else known
-        )
+        advice = nearest(name, POLICIES) if is_slip(name, POLICIES) else known  # correct a likely typo
+        raise UsageError(f"there is no policy {policy!r}", instead=advice)
     safe = load_spec(_SAFE)
     spec = safe.changed(features={"truncation": policy}, invariants=(*safe.invariants, "TruncationEnds"))
     traits_of(spec.protocol_source).require_sizeless()

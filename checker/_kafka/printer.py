@@ -53,7 +53,8 @@ class KafkaPrinter(Pruner):
 
     def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
         super().__init__(listing, called, node)
-        code, inside = called.code, [each for part in ast.iter_child_nodes(node) for each in ast.walk(part)]
+        code = called.code
+        inside = [each for part in ast.iter_child_nodes(node) for each in ast.walk(part)]
         self.locals = {each.arg for each in inside if isinstance(each, ast.arg)} | {*code.co_freevars}
         assigned = {each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store)}
         assigned |= {each.name for each in inside if isinstance(each, ast.FunctionDef)}
@@ -70,7 +71,8 @@ class KafkaPrinter(Pruner):
         self.types: list[Function] = []
         self.notes: list[str] = []
         self.given: dict[str, str] = {}  # the arguments, where it is inlined
-        self.values, self.options = cache(self._values), cache(self._options)
+        self.values = cache(self._values)
+        self.options = cache(self._options)
 
     @staticmethod
     def rewrites(file: str) -> bool:
@@ -103,19 +105,24 @@ class KafkaPrinter(Pruner):
             case "Model._as_part.run":
                 return cls.runs(free["final"]())
             case "Model._extend.extended":
-                action, handler = cls.runs(free["action"]), [(cls.runs(free["handler"])[0][0], free["taken"])]
+                action = cls.runs(free["action"])
+                handler_function = cls.runs(free["handler"])[0][0]
+                handler = [(handler_function, free["taken"])]
                 return handler + action if free["side"] == handlers.BEFORE else action + handler
         return cls.runs(function.__wrapped__) if hasattr(function, "__wrapped__") else [(function, None)]
 
     def printed(self) -> Function:
-        node, code = self.definition, self.called.code
+        node = self.definition
+        code = self.called.code
         if not self.rewrites(code.co_filename) or isinstance(node, ast.Lambda):
             return super().printed()
         text = "\n".join(self.pruned(node))
         text = text.replace("self, ", "", 1) if code.co_qualname.startswith("Policy.") else text
         tree: Any = ast.parse(text).body[0]
-        is_empty = all(isinstance(each, ast.Pass) for each in tree.body[ast.get_docstring(tree) is not None :])
-        place, lines = SourceLocation(code.co_filename, node.lineno), tuple(text.split("\n"))
+        body_start = 0 if ast.get_docstring(tree) is None else 1
+        is_empty = all(isinstance(each, ast.Pass) for each in tree.body[body_start:])
+        place = SourceLocation(code.co_filename, node.lineno)
+        lines = tuple(text.split("\n"))
         return Function(node.name, place, lines, (*self.needs,), (*self.types,), is_empty or code in _INLINED)
 
     # Values
@@ -140,15 +147,19 @@ class KafkaPrinter(Pruner):
             finally:
                 drafts.pop()
             is_plain = then or isinstance(value, str)  # == on others may be symbolic
-            found += [] if any(value is other or (is_plain and value == other) for other in found) else [value]
+            if not any(value is other or (is_plain and value == other) for other in found):
+                found.append(value)
         return found
 
     def fixed(self, node: ast.expr) -> object:
-        names, module = names_in(node), self.called.module
+        names = names_in(node)
+        module = self.called.module
         roots = {name for name in names if name in self.settings or id(self._global(name)) in map(id, _OF_SPEC)}
         calls = {ast.unparse(each.func) for each in ast.walk(node) if isinstance(each, ast.Call)}
         is_fixed = roots and calls <= _ASKS and all(inspect.isfunction(module.get(n)) for n in names - roots)
-        values = self.values(node) if is_fixed and "bounds" not in ast.unparse(node) else []
+        if not is_fixed or "bounds" in ast.unparse(node):
+            return UNKNOWN
+        values = self.values(node)
         return values[0] if len(values) == 1 and isinstance(values[0], bool | str | None) else UNKNOWN
 
     def _global(self, name: str) -> object:
@@ -157,10 +168,12 @@ class KafkaPrinter(Pruner):
     # Calls
 
     def statement(self, node: ast.stmt) -> list[str]:
-        outer, self.notes = self.notes, []
+        outer = self.notes
+        self.notes = []
         lines = self._expanded(node)
         lines = super().statement(node) if lines is None else lines
-        notes, self.notes = self.notes, outer
+        notes = self.notes
+        self.notes = outer
         start = f"{margin(node)}# "
         comments = wrap(
             " ".join(dict.fromkeys(notes)), 80, initial_indent=start, subsequent_indent=start, break_long_words=False
@@ -188,7 +201,9 @@ class KafkaPrinter(Pruner):
                 return []
             case ast.Expr(ast.Call(ast.Name("announce_epoch_zero" | "announce_history"))):
                 note = "# Custom handlers now run for the events that led to this state, without their guards."
-                return [at + note] if self.listing.has_custom_code else []
+                if not self.listing.has_custom_code:
+                    return []
+                return [at + note]
             case ast.Expr(ast.Call(ast.Name("hook" | "announce" as kind), [name, *arguments], keywords)):
                 # Only the events before a given initial state run fewer handlers.
                 runs = max(self.values(name, _handlers if kind == "hook" else _custom_handlers), key=len)
@@ -199,7 +214,11 @@ class KafkaPrinter(Pruner):
                 if runs := self._only(function):
                     return [at + each for each in self._calls(runs, arguments, keywords)]
                 return [f"{at}{self.text(function)}({', '.join(map(ast.unparse, (*arguments, *keywords)))})"]
-            case ast.Expr(ast.Call(function, arguments, keywords)) if runs := self._only(function):
+            case ast.Expr(ast.Call(function, arguments, keywords)):
+                # An ordinary call is expanded only if it does nothing, or runs several functions.
+                runs = self._only(function)
+                if not runs:
+                    return None
                 if all(self._is_empty(each) for each, _ in runs) or len(runs) > 1:
                     return [at + each for each in self._calls(runs, arguments, keywords)]
         return None
@@ -221,8 +240,10 @@ class KafkaPrinter(Pruner):
         return lines
 
     def text(self, node: ast.expr) -> str:
-        if isinstance(node, ast.Call) and inspect.isclass(kind := self._global(ast.unparse(node.func))):
-            self.types += [_type(kind)] if kind.__module__.startswith("tidegauge.model.kafka.") else []
+        if isinstance(node, ast.Call):
+            kind = self._global(ast.unparse(node.func))
+            if inspect.isclass(kind) and kind.__module__.startswith("tidegauge.model.kafka."):
+                self.types.append(_type(kind))
         match node:
             case ast.Name(name) if name in self.given:
                 return self.given[name]
@@ -232,16 +253,22 @@ class KafkaPrinter(Pruner):
                 self._note_override(node, name)
             case ast.Name(ctx=ast.Store()) | ast.Attribute(ctx=ast.Store()):
                 return ast.unparse(node)
-            case ast.Call(function, arguments) if (runs := self._only(function)) and runs[0][0].__code__ in _INLINED:
-                called = self._called(runs[0][0])
-                method: Any = definition(key_of(called.code))
-                inner = KafkaPrinter(self.listing, called, method)
-                inner.needs, inner.types, inner.shadows = self.needs, self.types, self.shadows
-                inner.given = dict(zip(called.code.co_varnames[1:], map(self.text, arguments), strict=True))
-                inner.read_file()
-                return inner.text(method.body[-1].value)
-            case ast.Name() | ast.Attribute() if options := self.options(node):
-                return self._reference(node, options)
+            case ast.Call(function, arguments):
+                runs = self._only(function)
+                if runs and runs[0][0].__code__ in _INLINED:
+                    # Print the expression that the method returns, with the arguments in place of its parameters.
+                    called = self._called(runs[0][0])
+                    method: Any = definition(key_of(called.code))
+                    inner = KafkaPrinter(self.listing, called, method)
+                    inner.needs = self.needs
+                    inner.types = self.types
+                    inner.shadows = self.shadows
+                    inner.given = dict(zip(called.code.co_varnames[1:], map(self.text, arguments), strict=True))
+                    inner.read_file()
+                    return inner.text(method.body[-1].value)
+            case ast.Name() | ast.Attribute():
+                if options := self.options(node):
+                    return self._reference(node, options)
         return super().text(node)
 
     def _note_override(self, node: ast.expr, bound: str) -> None:
@@ -255,22 +282,34 @@ class KafkaPrinter(Pruner):
 
     def _options(self, node: ast.expr) -> list[Runs]:
         """What it runs in the calls of this function, if it is a function of the protocol."""
-        values = self.values(node) if _is_path(node) else []
-        options = self.values(node, self.runs) if values and all(map(callable, values)) else []
+        if not _is_path(node):
+            return []
+        values = self.values(node)
+        if not values or not all(map(callable, values)):
+            return []
+        options = self.values(node, self.runs)
         codes = [tuple(getattr(_plain(each), "__code__", None) for each, _ in runs) for runs in options]
         is_ours = all(code and is_the_authors(code.co_filename) for each in codes for code in each)
         is_ours = is_ours and not any(self.is_plumbing(key_of(code)) for each in codes for code in each if code)
-        return list(dict(zip(codes, options, strict=True)).values()) if is_ours else []
+        if not is_ours:
+            return []
+        distinct_lists = dict(zip(codes, options, strict=True))
+        return list(distinct_lists.values())
 
     def _only(self, node: ast.expr) -> Runs:
         """What it runs, if that is always the same and has names."""
-        options = self.options(node) if isinstance(node, ast.Name | ast.Attribute) else []
+        if not isinstance(node, ast.Name | ast.Attribute):
+            return []
+        options = self.options(node)
         has_names = len(options) == 1 and all(_has_name(each) for each, _ in options[0])
-        return options[0] if has_names else []
+        if not has_names:
+            return []
+        return options[0]
 
     def _reference(self, node: ast.expr, options: list[Runs]) -> str:
         """The name of what it runs. If there is no one name, it stays, and a comment says what it is."""
-        names, written = [" then ".join(self._name(each) for each, _ in runs) for runs in options], ast.unparse(node)
+        names = [" then ".join(self._name(each) for each, _ in runs) for runs in options]
+        written = ast.unparse(node)
         if len(self._only(node)) == 1:
             code = options[0][0][0].__code__
             is_own = code.co_filename == self.called.code.co_filename and code.co_name == written

@@ -32,8 +32,14 @@ def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False
         raise UsageError("--rule, --mechanism and --machine cannot be combined", instead="Choose one of them")
     if messages and not machine:
         raise UsageError("--messages chooses a machine", instead="Add --machine")
-    make = partial(start_machine, messages=messages) if machine else start_mechanism if mechanism else start
-    started = make(name) if rule is None else start_rule(name, rule)
+    if rule is not None:
+        started = start_rule(name, rule)
+    elif machine:
+        started = start_machine(name, messages=messages)
+    elif mechanism:
+        started = start_mechanism(name)
+    else:
+        started = start(name)
     console = Console()
     console.show(new_report(name, started, console.width))
     return ExitCode.PASSED

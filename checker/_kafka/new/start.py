@@ -140,7 +140,13 @@ def _recovery_spec(feature: str) -> str:
     safety. So recovery has a spec of its own. The model of ZooKeeper can empty its ISR even then."""
     if (needed := _needed_by(feature)) not in _OPTIONAL or needed in _SAFETY_ONLY:
         return ""
-    base, epochs = ("strong/policy-kip-279", "4") if needed == "truncation_fencing" else (_OPTIONAL[needed][0], "2")
+    if needed == "truncation_fencing":
+        # Its usual spec has the ZooKeeper controller, which can empty the ISR even under that assumption.
+        base = "strong/policy-kip-279"
+        epochs = "4"
+    else:
+        base = _OPTIONAL[needed][0]
+        epochs = "2"
     return _text("recovery.toml.txt", {"FEATURE": feature, "BASE": base, "EPOCHS": epochs})
 
 

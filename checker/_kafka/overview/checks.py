@@ -34,7 +34,8 @@ def checked(
 ) -> Comparison:
     """As `compare`, but conclusive results are kept between runs."""
     specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
-    keys, store = [answer_key(spec, options, str(replays)) for spec in specs], options.kept()
+    keys = [answer_key(spec, options, str(replays)) for spec in specs]
+    store = options.kept()
     rows: dict[int, Row] = {}
     for position, key in enumerate(keys):
         if kept := recall(key, store):

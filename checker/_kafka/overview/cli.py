@@ -54,9 +54,12 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
         raise UsageError("--set would falsify the labels of the overview", instead="Use compare --vary")
     options = replace(options, method=options.method or AUTO)
     is_pinned = options.method == AUTO and not model.bounds and set(model.invariants) <= {*STRONG, LOSS, DIVERGENCE}
-    options = replace(options, reduce_above=PINNED_PROBE) if is_pinned else options
-    # Programs read the weaker pair from the document.
-    hidden = (LOSS, DIVERGENCE) if json_file and not model.invariants else ()
+    if is_pinned:  # nearly all these searches need state-space reductions, so switch to them early
+        options = replace(options, reduce_above=PINNED_PROBE)
+    # Programs read the weaker invariants from the JSON document, so they are checked although no table shows them.
+    hidden: tuple[str, ...] = ()
+    if json_file and not model.invariants:
+        hidden = (LOSS, DIVERGENCE)
     model = replace(model, invariants=tuple(dict.fromkeys(model.invariants)) or STRONG)
     overview = Overview(_entries(model, hidden, options, is_pinned), is_pinned, hidden)
     require_writable(output, json_file)
@@ -71,7 +74,8 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     stored = TraceFolder()
     for row in found.rows:
         stored.add_texts(row.spec, row.traces, output)
-    seconds, document = time.perf_counter() - started, overview.document(stored.paths)
+    seconds = time.perf_counter() - started
+    document = overview.document(stored.paths)
     emit(lambda width: overview.notes(stored.paths, min(width, WIDTH), seconds), document, json_file, quiet)
     stored.raise_failure()
     return found.exit_code

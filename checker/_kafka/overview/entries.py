@@ -85,14 +85,17 @@ class Entry:
 
 def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Entry]:
     """Each cell at bounds of its own, where it is known to be proved or violated. `hidden` ones are only for JSON."""
-    entries, wanted = [], (*hidden, *shown)
+    entries = []
+    wanted = (*hidden, *shown)
     for table, labels in TABLES.items():
         for name, usual in labels.items():
             for number, (label, checks) in enumerate(_ROWS[name].items()):
                 path = shipped_specs()[name]  # a project may have that name too
                 specs = [_spec(load_spec(path), each, wanted) for each in checks if set(each.steps) & set(wanted)]
-                specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs] if number else specs
-                specs += _selected(load_spec(_STRONG_SPECS[name]), shown) if name in _STRONG_SPECS else ()
+                if number:  # a spec's second row needs a name of its own
+                    specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs]
+                if name in _STRONG_SPECS:
+                    specs += _selected(load_spec(_STRONG_SPECS[name]), shown)
                 entries += [Entry(table, label or usual, tuple(specs))]
     return [entry for entry in (*entries, *_whole(shown)) if entry.specs]
 
@@ -100,7 +103,8 @@ def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Ent
 def _whole(invariants: Sequence[str]) -> Iterator[Entry]:
     """Under one assumption, so that the two rows differ only by the fixes."""
     if set(invariants) & set(STRONG):
-        released, fixed = load_spec("current/kafka"), load_spec("current/kafka-fixed")
+        released = load_spec("current/kafka")
+        fixed = load_spec("current/kafka-fixed")
         careful = released.changed(features={"assumption": fixed.all_features()["assumption"]})
         yield Entry(WHOLE, "as released", _selected(replace(careful, expect=released.expect), invariants))
         yield Entry(WHOLE, "with unreleased fixes", _selected(fixed, invariants))
@@ -108,7 +112,9 @@ def _whole(invariants: Sequence[str]) -> Iterator[Entry]:
 
 def _selected(spec: Spec, invariants: Sequence[str]) -> tuple[Spec, ...]:
     chosen = [each for each in invariants if each in spec.invariants]
-    return (spec.changed(invariants=chosen),) if chosen else ()
+    if not chosen:
+        return ()
+    return (spec.changed(invariants=chosen),)
 
 
 def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:

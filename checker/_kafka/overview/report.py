@@ -74,11 +74,13 @@ class Overview:
             own = list(islice(positions, len(entry.specs)))
             if number == len(self._rows) and all(each in self._checks for each in own):
                 self._rows.append(merged([self._checks[each] for each in own]))
-                lines += self._lines(number, width) if entry in self._shown else []
+                if entry in self._shown:
+                    lines += self._lines(number, width)
         return lines
 
     def _lines(self, number: int, width: int) -> Iterator[Line]:
-        entry, row = self._entries[number], self._rows[number]
+        entry = self._entries[number]
+        row = self._rows[number]
         table = [each for each in self._shown if each.table == entry.table]
         if entry is self._shown[0]:
             for name in filter(_QUESTIONS.__contains__, self._names):
@@ -87,7 +89,9 @@ class Overview:
         if entry is table[0]:
             yield from wrapped(_CAPTIONS.get(entry.table, entry.table), width, Style.HEADING)
         cells = {found.name: worded_cell(row, found) for found in row.outcome.invariants}
-        mark = [faint(REPLAYED)] if self._is_replayed(row) else []
+        mark = []
+        if self._is_replayed(row):
+            mark.append(faint(REPLAYED))
         yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *mark])
         if entry is table[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
@@ -170,9 +174,8 @@ def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
     """No loss beside diverged logs may only mean that the epochs ran out."""
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
         diverged = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
-        if spec := next(
-            (spec for spec in diverged if spec.all_bounds() == load_spec(spec.files[0]).all_bounds()), None
-        ):
+        at_default_bounds = (spec for spec in diverged if spec.all_bounds() == load_spec(spec.files[0]).all_bounds())
+        if spec := next(at_default_bounds, None):
             more = f"--epochs {spec.all_bounds()['epochs'] + 1} --invariant {loss} --fail-fast"
             yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
             yield line(f"  {checking(spec)} {more}")
@@ -183,7 +186,8 @@ def overview_report(
     rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None = None
 ) -> Iterator[Line]:
     """The tables and notes for one row of each spec in `TABLES`."""
-    overview, by_name = Overview(uniform_entries([row.spec for row in rows])), {row.spec.name: row for row in rows}
+    overview = Overview(uniform_entries([row.spec for row in rows]))
+    by_name = {row.spec.name: row for row in rows}
     for position, spec in enumerate(overview.specs):
         yield from overview.add(position, by_name[spec.name], width)
     yield from overview.notes(stored, width, seconds)

@@ -55,7 +55,10 @@ def _blamed(request: Request, extra: Mapping[str, str]) -> Sequence[str]:
         chosen, sizes = split_settings({**features, **extra}, {}, spec.protocol_source.rules)
         rules = spec.protocol_source.rules.changed(chosen)
     except UsageError as error:
-        paired = ("truncates",) if error.key in ("synchrony", "truncation") else ()
-        return (*re.findall(r"(\w+) ?=", error.instead), error.key, *paired)
+        # The error's advice names features, as in `crash=process`, and its key is the feature that was refused.
+        suspects = (*re.findall(r"(\w+) ?=", error.instead), error.key)
+        if error.key in ("synchrony", "truncation"):  # these must fit the way in which followers truncate
+            return (*suspects, "truncates")
+        return suspects
     unused = (bound for bound in (*bounds, *sizes) if bound in rules.unused_bounds)
     return [name for bound in unused for name in _FOR_BOUND.get(bound, ())]

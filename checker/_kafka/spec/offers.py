@@ -26,7 +26,9 @@ def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
         words = Counter(re.findall(r"\w+", " ".join(texts.values())))
         for file, source in texts.items():
             for found in re.finditer(r"^def (\w+)\(", source, re.MULTILINE):
-                name, place = found[1], SourceLocation(str(file), source.count("\n", 0, found.start()) + 1)
+                name = found[1]
+                line_number = source.count("\n", 0, found.start()) + 1
+                place = SourceLocation(str(file), line_number)
                 if name == "install":
                     mention = re.compile(rf"{re.escape(file.name)}|(from|import) \.?{re.escape(file.stem)}\b")
                     is_used = file in paths or any(mention.search(texts[each]) for each in texts if each != file)

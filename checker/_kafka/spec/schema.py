@@ -331,7 +331,8 @@ def _every_vocabulary() -> Vocabulary:
 
 
 def _vocabularies() -> Iterator[Vocabulary]:
-    seen, known = set[Variant](), set[str]()
+    seen = set[Variant]()
+    known = set[str]()
     for named, change in itertools.product(NAMED_VARIANTS.values(), list(_changes())):
         with contextlib.suppress(UsageError, ModelError):  # these rules do not go together
             variant = named.changed(change)

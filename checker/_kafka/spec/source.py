@@ -98,14 +98,18 @@ class KafkaSource:
 
     @property
     def code(self) -> tuple[Path, ...]:
-        policy = () if self.policy is None else (self.policy,)
-        return (*policy, *dict.fromkeys(self._own_rules.values()), *self.mechanisms.paths)
+        files = (*dict.fromkeys(self._own_rules.values()), *self.mechanisms.paths)
+        if self.policy is None:
+            return files
+        return (self.policy, *files)
 
     def bounds(self) -> dict[str, int]:
         return asdict(self.size)
 
     def used_bounds(self) -> dict[str, int]:
-        unused = (*self.rules.unused_bounds, *(("losses",) if self._has_unlimited_losses else ()))
+        unused = [*self.rules.unused_bounds]
+        if self._has_unlimited_losses:
+            unused.append("losses")
         return {name: value for name, value in self.bounds().items() if name not in unused}
 
     @property
@@ -149,9 +153,11 @@ class KafkaSource:
             with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
-        READ.get(set()).update(kept[0][1])
-        warn(kept[0][0]._cautions)
-        return kept[0][0]
+        # Even a reused protocol must register its files and repeat its warnings.
+        protocol, file_versions = kept[0]
+        READ.get(set()).update(file_versions)
+        warn(protocol._cautions)
+        return protocol
 
     def _as_staged(self) -> KafkaSource:
         """With the rules of its protocol. They differ only if a program made the source, without `Traits.fitted`."""
@@ -214,7 +220,8 @@ class KafkaSource:
 
     def with_settings(self, changes: Mapping[str, str]) -> KafkaSource:
         changed = self.with_features(changes)
-        rules, fenced = changed.rules, "leader-epoch"
+        rules = changed.rules
+        fenced = "leader-epoch"
         is_loosened = rules.truncation_fencing not in (fenced, self.rules.truncation_fencing)
         if is_loosened and rules.truncates == "on-fetch" and rules.fetch_fencing == fenced:
             raise UsageError(
@@ -260,7 +267,9 @@ class KafkaSource:
         try:
             want_possible(initial, self.rules, self.size)
         except UsageError as error:
-            key = error.key.split(".") if error.key else []
+            key = []
+            if error.key:
+                key = error.key.split(".")
             raise table.error(error.what, *key, why=error.why, instead=error.instead) from error
         return replace(self, initial=initial)
 
@@ -316,7 +325,8 @@ def kafka_source(top: Table) -> KafkaSource:
 
 
 def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
-    table, mechanisms = top.table(FEATURES), user_mechanisms(top)
+    table = top.table(FEATURES)
+    mechanisms = user_mechanisms(top)
     if table is None:
         return mechanisms.setting(named_variant(name), {})
     rules = {feature: canonical_rule(feature, rule) for feature, rule in table.values.items()}
@@ -335,10 +345,14 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
 
 def _folder(top: Table) -> Path:
     """Files of the user's own are beside the spec that names them. Raises `SpecError` for one that is not there."""
-    table, folder = top.table(FEATURES), Path()
-    for feature, rule in table.values.items() if table else ():
-        if table is not None and _is_own(rule):
-            folder, file = table.folder(feature), _file_of(rule)
+    table = top.table(FEATURES)
+    folder = Path()
+    if not table:
+        return folder
+    for feature, rule in table.values.items():
+        if _is_own(rule):
+            folder = table.folder(feature)
+            file = _file_of(rule)
             if not watched(folder / file).exists():
                 raise table.error(f"there is no file {shown(file)} beside this spec", feature)
     return folder
@@ -395,7 +409,8 @@ def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | N
                 raise unknown_code("a custom truncation policy", rule, ", or the file: --policy path/to/policy.py")
             given[feature] = str(file)
         elif _is_own(rule):
-            file, function = file_among(code, user_file(rule)), rule.rpartition(":")[2]
+            file = file_among(code, user_file(rule))
+            function = rule.rpartition(":")[2]
             if file is None:
                 raise unknown_code("a custom rule", rule)
             given[feature] = f"{file}:{function}"

@@ -134,7 +134,9 @@ class KafkaTraits(CustomTraits):
 
     def sizes(self) -> Collection[str]:
         """A custom crash rule, or the ZooKeeper controller, may take 0 crashes or losses for no limit."""
-        return (*SIZES, *(COUNTS if self.source.rules.counts_losses and not self.has_custom_crashes() else ()))
+        if self.source.rules.counts_losses and not self.has_custom_crashes():
+            return (*SIZES, *COUNTS)
+        return tuple(SIZES)
 
     def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
         return split_settings(settings, bounds, self.source.rules)
@@ -148,7 +150,8 @@ class KafkaTraits(CustomTraits):
         source = self.source
         if not source.name.endswith(_SUFFIX):
             return change(source)
-        left_out, stated = dict(source._left_out), source._stated.union(stated)
+        left_out = dict(source._left_out)
+        stated = source._stated.union(stated)
         whole = replace(source, rules=source.rules.changed(left_out), _stated=stated, _fitted=None)
         whole = replace(whole, _conflict=tuple(each for each in source._conflict if each[0] not in left_out))
 
@@ -160,8 +163,9 @@ class KafkaTraits(CustomTraits):
         def attempt(rules: Variant) -> KafkaSource:
             found = changed(rules)
             found._require_size()
-            for name, reason in found.protocol()._conflict if found.code else ():
-                raise Misfit(f"{name} does not fit", why=reason)
+            if found.code:
+                for name, reason in found.protocol()._conflict:
+                    raise Misfit(f"{name} does not fit", why=reason)
             return replace(found, _fitted=found)
 
         found, fallback = first_fitting(whole.rules, stated, attempt, otherwise=changed)  # staging reports the error
@@ -178,7 +182,8 @@ class KafkaTraits(CustomTraits):
 
     def smaller_bounds(self) -> list[dict[str, int]]:
         """As few replicas as min ISR allows. Then one more, with one record."""
-        own, fewest = self.source.used_bounds(), max(2, self.source.size.min_insync)
+        own = self.source.used_bounds()
+        fewest = max(2, self.source.size.min_insync)
         limits = {**_ENOUGH, "replicas": fewest}, {**_ENOUGH, "replicas": fewest + 1, "records": 1, "log_size": 1}
         sizes = [{name: most for name, most in each.items() if most < own.get(name, 0)} for each in limits]
         return [each for each in sizes if each]
@@ -227,7 +232,8 @@ class KafkaTraits(CustomTraits):
             what = "a spec with [initial] has no symbolic form"
             raise UsageError(what, where=place(INITIAL), instead="Remove the table")
         source = self.source._as_staged()
-        unknown, mine = unknown_bounds(source.variant, source.size, fixed), source.mechanisms
+        unknown = unknown_bounds(source.variant, source.size, fixed)
+        mine = source.mechanisms
         return symbolic_kafka(source.variant, source.size, unknown, mine.paths, mine.chosen, requested), unknown
 
     @prints_aside()
@@ -244,7 +250,8 @@ class KafkaTraits(CustomTraits):
             return []
         with suppress(TidegaugeError):  # a file has changed, or a custom rule needs the mechanism
             source = self.source._as_staged()
-            staged, mine = source.protocol(), source.mechanisms
+            staged = source.protocol()
+            mine = source.mechanisms
             model = assemble(source.variant, source.size, source.initial, mine.paths, mine.chosen)
             places = ((step.action, each.place) for step in staged.steps for each in step.guard)
             guarded = {action for action, place in places if place and not place.is_ours}
@@ -257,14 +264,17 @@ class KafkaTraits(CustomTraits):
     def without_code(self, document: Document) -> KafkaSource | None:
         source = self.source
         # A policy cannot call `require`, but on a fetch its answer decides which step is taken.
-        own = [*source._own_rules, *(["truncation"] if source.policy and source.rules.truncates == "on-fetch" else [])]
+        own = [*source._own_rules]
+        if source.policy and source.rules.truncates == "on-fetch":
+            own.append("truncation")
         if not (own or source.mechanisms.paths):
             return None
         usual = asdict(named_variant(source.name))
-        for path in reversed(document.files if own else ()):
-            stated = load_document(path).data.get(FEATURES, {})
-            rules = {name: canonical_rule(name, stated[name]) for name in own if name in stated}
-            usual |= {name: rule for name, rule in rules.items() if rule in SHIPPED_FEATURES[name].choices}
+        if own:  # a spec that this one extends may have chosen another shipped rule than the variant's
+            for path in reversed(document.files):
+                stated = load_document(path).data.get(FEATURES, {})
+                rules = {name: canonical_rule(name, stated[name]) for name in own if name in stated}
+                usual |= {name: rule for name, rule in rules.items() if rule in SHIPPED_FEATURES[name].choices}
         variant = replace(source._as_staged().rules, **{name: usual[name] for name in own})
         return replace(source, rules=variant, mechanisms=UserMechanisms())
 
@@ -302,7 +312,9 @@ class KafkaTraits(CustomTraits):
         merged = [steps for name, steps in _STEPS.items() if getattr(rules, name) == MERGED[name]]
         if rules.shutdown == "controlled" and rules.clean_stops != "any":
             merged.append("a leader's clean stop and its handover")
-        return merged if rules.controller == "kraft" else []
+        if rules.controller != "kraft":  # only the KRaft controller has these messages
+            return []
+        return merged
 
     def merged_features(self) -> dict[str, str]:
         rules = self.source._as_staged().rules
@@ -311,7 +323,9 @@ class KafkaTraits(CustomTraits):
 
     def lacks_messages(self, written: ProtocolSource | None) -> bool:
         source = self.source._as_staged()
-        expected = [named_variant(source.name), *([written.rules] if isinstance(written, KafkaSource) else [])]
+        expected = [named_variant(source.name)]
+        if isinstance(written, KafkaSource):
+            expected.append(written.rules)
         merged = [(name, rule) for name, rule in MERGED.items() if getattr(source.rules, name) == rule]
         return bool(source._conflict) or any(getattr(each, name) != rule for name, rule in merged for each in expected)
 
