@@ -1,4 +1,8 @@
-"""Registers Kafka as the shipped model. Specs and the generic commands know it only in this form."""
+"""Registers Kafka with the generic checker, which imports this module the first time that it needs the shipped model.
+
+The checker knows nothing of Kafka, and reaches it only through the functions in `ShippedModel`. The code for machines
+(users' edited copies of the one-file Kafka state machine) is imported late, so that other checks need not load it.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +19,7 @@ from tidegauge.checker.spec.user_protocol import UserSource
 
 
 def _traits(source: ProtocolSource) -> Traits:
+    """Return the object that answers the checker's model-specific questions, such as which bounds to try."""
     if isinstance(source, KafkaSource):
         return KafkaTraits(source)
     if isinstance(source, UserSource) and source._is_machine:
@@ -31,6 +36,7 @@ def _machine(name: str, path: Path) -> UserSource:
 
 
 def _warm_up(text: str) -> None:
+    """Do the slow work that checks of a machine's file with this text share, without running the file."""
     from tidegauge.checker._kafka.machine import locality, traits  # noqa: F401  # so that no check has to load them
     from tidegauge.checker._kafka.machine.original import stage_ahead
     from tidegauge.checker._kafka.machine.source import BOUNDS
@@ -40,12 +46,17 @@ def _warm_up(text: str) -> None:
 
 register(
     ShippedModel(
+        # reads the model from a spec
         kafka_source,
+        # reads the model from a stored trace
         kafka_source_of,
         _traits,
+        # suggests settings that make a refused request valid
         missing_features,
+        # the names that `check --policy` accepts
         POLICIES,
         policy_spec,
+        # warns if a spec's short name is easily mistaken for another
         other_meaning,
         _machine,
         _warm_up,

@@ -1,4 +1,8 @@
-"""The specs behind `check --policy`, and the short names that could be taken for them or for a known loss."""
+"""Finds the spec for `tidegauge check --policy`, and warns of short spec names that are easily confused.
+
+A policy is the rule by which a follower truncates its log after a change of leader. It is either shipped, such as
+`kip-101`, or in a user's Python file.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from tidegauge.model.errors import UsageError, is_slip, nearest
 from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES, is_user_policy
 
-#: The overview's policy rows.
+#: The spec of each policy that `tidegauge overview` has a row for.
 POLICIES: Final = {
     "none": "strong/policy-none",
     "high-watermark": "strong/policy-high-watermark",
@@ -26,26 +30,34 @@ _SAFE: Final = POLICIES["kip-279"]
 
 
 def policy_spec(policy: str) -> Spec:
-    """A row's spec, or the safe row with another policy. Raises `UsageError`, and `ModelError` for a faulty file."""
+    """Return the spec in `POLICIES`, or else KIP-279's spec with the policy swapped in, to be proved for all sizes.
+
+    Raises `UsageError` for an unknown name, and `ModelError` for a faulty file.
+    """
     if (name := policy.lower()) in POLICIES:
         return load_spec(POLICIES[name])
+    # `ON_EPOCH_CACHES` has the shipped policies that work on leader epoch caches.
     if not is_user_policy(policy) and policy not in ON_EPOCH_CACHES:
-        known = f"Give a Python file, such as policy.py, or one of {', '.join(POLICIES)}"
-        advice = nearest(name, POLICIES) if is_slip(name, POLICIES) else known  # correct a likely typo
+        general_advice = f"Give a Python file, such as policy.py, or one of {', '.join(POLICIES)}"
+        advice = nearest(name, POLICIES) if is_slip(name, POLICIES) else general_advice  # correct a likely typo
         raise UsageError(f"there is no policy {policy!r}", instead=advice)
-    safe = load_spec(_SAFE)
-    spec = safe.changed(features={"truncation": policy}, invariants=(*safe.invariants, "TruncationEnds"))
+    safe_spec = load_spec(_SAFE)
+    spec = safe_spec.changed(features={"truncation": policy}, invariants=(*safe_spec.invariants, "TruncationEnds"))
     traits_of(spec.protocol_source).require_sizeless()
-    document = replace(safe.document, data={**safe.document.data, "method": SIZELESS})
+    document = replace(safe_spec.document, data={**safe_spec.document.data, "method": SIZELESS})
     spec = replace(spec, title=f"Followers truncate by {policy}", source="", section="", document=document)
     return replace(spec, name=Path(policy).stem, method=SIZELESS)
 
 
 def other_meaning(given: str, spec: Spec) -> str:
-    """What to say if the README or the page of losses means another spec by this short name."""
+    """Return a warning if the name that loaded `spec` means another spec in the documentation, and otherwise "".
+
+    For example, `check kip-279` loads the published TLA+ model, and not the overview's row of that name. The warning's
+    second line is the command that the user may have meant.
+    """
     if given in POLICIES and spec.name != POLICIES[given]:
-        lacks = "This is the published TLA+ model, which has no epoch fencing (KIP-320)."
-        return f"{lacks} For the overview's row, run:\ntidegauge check --policy {given}"
+        warning = "This is the published TLA+ model, which has no epoch fencing (KIP-320)."
+        return f"{warning} For the overview's row, run:\ntidegauge check --policy {given}"
     if given in ("kafka-3", "kafka-4"):
         release = CURRENT.preset if given == "kafka-4" else "releases/kafka-3.9"
         return f"For Kafka as released, run:\ntidegauge check {release}"

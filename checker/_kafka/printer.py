@@ -1,6 +1,16 @@
-"""Prints the Kafka model for one spec: features have their values, and calls name the rules and handlers that run.
+"""Prints the source of the Kafka model as it runs for one spec, for `tidegauge show`.
 
-An expression counts as fixed if it names only features and rules, and has the same value in every call of its function.
+The model is configurable. It branches on features, calls replaceable functions (rules), and announces events (hooks) to
+the handlers that extensions install. A reader of one variant wants none of that indirection. So this printer is a small
+partial evaluator: a test of a feature gives way to the branch that is taken, a call of a rule names the chosen
+function, and `hook(...)` becomes the calls of its handlers.
+
+The values come from watching the model while it is staged, that is, run on symbolic states. Each observed call of a
+function is a `Context`, with the values of its names and the rules then in force (`mechanisms`). An expression is
+constant if it names only features and rules, and has the same value in every context.
+
+One call may come to several functions, such as an action and its handlers. These callees are listed in order, each with
+the number of arguments that it takes, or None for all.
 """
 
 from __future__ import annotations
@@ -34,48 +44,58 @@ from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import is_the_authors
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 
-#: By file and function, what only passes calls on or checks results.
+#: Matches `file:function` for plumbing: code that only passes calls on or checks results, and is not printed.
 _PLUMBING: Final = re.compile(r"model/kafka/(_staging/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
-#: Methods of a policy that are written out where they are called, so that a fetch reads as one piece.
+#: Methods of a truncation policy that are written out where they are called, so that a fetch reads as one piece.
 _INLINED: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
 _OF_SPEC: Final = (context.features, context.rules, context.chosen, handlers.has_handlers, handlers.is_handled)
 _ASKS: Final = {"has_handlers", "is_handled"}
 #: Rules that one step passes to its parts, and that so depend on which steps the bounds allow.
 _OF_STEP: Final = ("_is_part", "_log_start")
-_BOUNDS: Final = {each.name for each in fields(Bounds)}
-#: What the initial state passes, to no effect.
+_BOUNDS: Final = {field.name for field in fields(Bounds)}
+#: The initial state passes this bound to no effect, so it is not worth a note.
 _OF_EPOCH_ZERO: Final = {"epochs": 1}
 _LONGEST: Final = 120
 
 
 class KafkaPrinter(Pruner):
+    """Prints one function. The base class drops the branches that constant conditions rule out."""
+
+    # a call that ends every step in which it runs
     endings = ((note_rejoined, "state, before"),)
 
     def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
         super().__init__(listing, called, node)
         code = called.code
-        inside = [each for part in ast.iter_child_nodes(node) for each in ast.walk(part)]
-        self.locals = {each.arg for each in inside if isinstance(each, ast.arg)} | {*code.co_freevars}
-        assigned = {each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store)}
-        assigned |= {each.name for each in inside if isinstance(each, ast.FunctionDef)}
-        self.shadows = self.locals = self.locals | assigned
-        requested = {each.arg for each in node.args.kwonlyargs} - {*_OF_STEP}
-        self.contexts = _distinct(called.contexts, {*requested, *code.co_freevars}, assigned)
+        descendants = [child for part in ast.iter_child_nodes(node) for child in ast.walk(part)]
+        self.locals = {child.arg for child in descendants if isinstance(child, ast.arg)} | {*code.co_freevars}
+        assigned_names = {
+            child.id for child in descendants if isinstance(child, ast.Name) and isinstance(child.ctx, ast.Store)
+        }
+        assigned_names |= {child.name for child in descendants if isinstance(child, ast.FunctionDef)}
+        self.shadows = self.locals = self.locals | assigned_names
+        # A function requests a rule by having a keyword-only parameter of that name.
+        requested_rules = {parameter.arg for parameter in node.args.kwonlyargs} - {*_OF_STEP}
+        self.contexts = _distinct(called.contexts, {*requested_rules, *code.co_freevars}, assigned_names)
         self.settings = {
             name
-            for each in self.contexts
-            for name, value in each.names.items()
-            if isinstance(value, Policy | Features | Model) or (name in requested and isinstance(value, bool | str))
+            for call in self.contexts
+            for name, value in call.names.items()
+            if isinstance(value, Policy | Features | Model)
+            or (name in requested_rules and isinstance(value, bool | str))
         }
+        # the functions that the printed text calls, and that must be printed too
         self.needs: list[Key] = []
         self.types: list[Function] = []
+        # comments to print above the current statement
         self.notes: list[str] = []
-        self.given: dict[str, str] = {}  # the arguments, where it is inlined
+        self.given: dict[str, str] = {}  # by parameter, if this function is being inlined
         self.values = cache(self._values)
         self.options = cache(self._options)
 
     @staticmethod
     def rewrites(file: str) -> bool:
+        """Whether the file is part of Kafka's protocol. Any other file, such as a user's, is printed as written."""
         place = SourceLocation(file, 0)
         return (
             place.is_ours
@@ -90,28 +110,30 @@ class KafkaPrinter(Pruner):
 
     @classmethod
     def runs(cls, function: Any) -> Runs:
+        """Return the callees behind a function, by looking through each known wrapper to what its closure calls."""
         if isinstance(function, ActionFunction | PredicateFunction):
             return cls.runs(function.function)
         if not hasattr(function, "__code__") or not cls.is_plumbing(key_of(function.__code__)):
             return [(function, None)]
-        free = inspect.getclosurevars(function).nonlocals
+        closure = inspect.getclosurevars(function).nonlocals
         match function.__code__.co_qualname.replace("<locals>.", ""):
             case "Policy._asked" | "Policy._answer" | "Policy._cut":
                 return cls.runs(getattr(function.__self__, function.__name__[1:]))
             case "rule.mark.call":
-                return cls.runs(attrgetter(f"{free['bundle']}.{free['part']}".rstrip("."))(context.rules))
+                return cls.runs(attrgetter(f"{closure['bundle']}.{closure['part']}".rstrip("."))(context.rules))
             case "Model.final.call":
-                return cls.runs(free["self"]._rule(free["name"]))
+                return cls.runs(closure["self"]._rule(closure["name"]))
             case "Model._as_part.run":
-                return cls.runs(free["final"]())
+                return cls.runs(closure["final"]())
             case "Model._extend.extended":
-                action = cls.runs(free["action"])
-                handler_function = cls.runs(free["handler"])[0][0]
-                handler = [(handler_function, free["taken"])]
-                return handler + action if free["side"] == handlers.BEFORE else action + handler
+                action = cls.runs(closure["action"])
+                handler_function = cls.runs(closure["handler"])[0][0]
+                handler = [(handler_function, closure["taken"])]
+                return handler + action if closure["side"] == handlers.BEFORE else action + handler
         return cls.runs(function.__wrapped__) if hasattr(function, "__wrapped__") else [(function, None)]
 
     def printed(self) -> Function:
+        """Return the function's rewritten source, marked as needless if it does nothing or is inlined."""
         node = self.definition
         code = self.called.code
         if not self.rewrites(code.co_filename) or isinstance(node, ast.Lambda):
@@ -120,44 +142,50 @@ class KafkaPrinter(Pruner):
         text = text.replace("self, ", "", 1) if code.co_qualname.startswith("Policy.") else text
         tree: Any = ast.parse(text).body[0]
         body_start = 0 if ast.get_docstring(tree) is None else 1
-        is_empty = all(isinstance(each, ast.Pass) for each in tree.body[body_start:])
+        is_empty = all(isinstance(statement, ast.Pass) for statement in tree.body[body_start:])
         place = SourceLocation(code.co_filename, node.lineno)
         lines = tuple(text.split("\n"))
         return Function(node.name, place, lines, (*self.needs,), (*self.types,), is_empty or code in _INLINED)
 
     # Values
 
-    def _values(self, node: ast.expr, then: Callable[[Any], Runs] | None = None) -> list[Any]:
-        """The different values that it has in the calls of the function, or none if one is not known."""
+    def _values(self, node: ast.expr, resolve: Callable[[Any], Runs] | None = None) -> list[Any]:
+        """Return the expression's distinct values in all contexts, after `resolve`. Return [] if any is unknown."""
         code = compile(ast.Expression(node), "", "eval")
-        found: list[Any] = []
-        for each in self.contexts:
-            if not names_in(node) & self.locals <= each.names.keys():
+        values: list[Any] = []
+        for call in self.contexts:
+            if not names_in(node) & self.locals <= call.names.keys():
                 return []
-            draft: Any = SimpleNamespace(mechanisms=each.mechanisms, _variables=each.variables)
+            # Features and rules are looked up in the step that is being staged (the top draft), so imitate one.
+            draft: Any = SimpleNamespace(mechanisms=call.mechanisms, _variables=call.variables)
             drafts.append(draft)
             try:
                 try:
-                    value = eval(code, self.called.module, each.names)
+                    value = eval(code, self.called.module, call.names)
                 except (AttributeError, KeyError, TypeError):  # in a branch that this variant does not take
                     return []
-                value = then(value) if then else value  # a failure here must not leave the shipped name standing
+                value = resolve(value) if resolve else value  # a failure here must not leave the shipped name standing
             except ModelError:  # a rule that this variant lacks
                 return []
             finally:
                 drafts.pop()
-            is_plain = then or isinstance(value, str)  # == on others may be symbolic
-            if not any(value is other or (is_plain and value == other) for other in found):
-                found.append(value)
-        return found
+            is_comparable = resolve or isinstance(value, str)  # == on others may be symbolic
+            if not any(value is other or (is_comparable and value == other) for other in values):
+                values.append(value)
+        return values
 
     def fixed(self, node: ast.expr) -> object:
+        """Return the expression's value if it is constant for this spec, and otherwise `UNKNOWN`. Bounds stay names."""
         names = names_in(node)
         module = self.called.module
-        roots = {name for name in names if name in self.settings or id(self._global(name)) in map(id, _OF_SPEC)}
-        calls = {ast.unparse(each.func) for each in ast.walk(node) if isinstance(each, ast.Call)}
-        is_fixed = roots and calls <= _ASKS and all(inspect.isfunction(module.get(n)) for n in names - roots)
-        if not is_fixed or "bounds" in ast.unparse(node):
+        setting_names = {name for name in names if name in self.settings or id(self._global(name)) in map(id, _OF_SPEC)}
+        calls = {ast.unparse(child.func) for child in ast.walk(node) if isinstance(child, ast.Call)}
+        reads_only_settings = (
+            setting_names
+            and calls <= _ASKS
+            and all(inspect.isfunction(module.get(name)) for name in names - setting_names)
+        )
+        if not reads_only_settings or "bounds" in ast.unparse(node):
             return UNKNOWN
         values = self.values(node)
         return values[0] if len(values) == 1 and isinstance(values[0], bool | str | None) else UNKNOWN
@@ -168,33 +196,48 @@ class KafkaPrinter(Pruner):
     # Calls
 
     def statement(self, node: ast.stmt) -> list[str]:
-        outer = self.notes
+        """Return a statement's lines, below the comments that printing it has called for."""
+        outer_notes = self.notes
         self.notes = []
         lines = self._expanded(node)
         lines = super().statement(node) if lines is None else lines
         notes = self.notes
-        self.notes = outer
-        start = f"{margin(node)}# "
+        self.notes = outer_notes
+        comment_prefix = f"{margin(node)}# "
         comments = wrap(
-            " ".join(dict.fromkeys(notes)), 80, initial_indent=start, subsequent_indent=start, break_long_words=False
+            " ".join(dict.fromkeys(notes)),
+            80,
+            initial_indent=comment_prefix,
+            subsequent_indent=comment_prefix,
+            break_long_words=False,
         )
         return lines and [*comments, *chain(*map(_fitted, lines))]
 
     def _expanded(self, node: ast.stmt) -> list[str] | None:
-        """What stands for a statement that runs any number of functions."""
-        at = margin(node)
+        """Return the direct calls that replace a statement of the extension machinery, or None for any other
+        statement.
+        """
+        indent = margin(node)
         match node:
+            # These blocks replace rules while their body runs.
             case ast.With([ast.withitem(ast.Call(ast.Name("passing"), [ast.Name(name)]))], body):
-                return [f"{at}# With the rules in `{name}`:", *dedented(self.block(body))]
+                return [f"{indent}# With the rules in `{name}`:", *dedented(self.block(body))]
             case ast.With([ast.withitem(ast.Call(ast.Name("passing" | "with_rules")))], body):
                 return dedented(self.block(body))  # the calls inside are printed as they run
+            # This block counts as a step of another action, so that action's handlers run around it.
             case ast.With([ast.withitem(ast.Call(ast.Name("as_step_of")) as call)], body):
                 before, after = self._around(call)
-                return [*(at + each for each in before), *dedented(self.block(body)), *(at + each for each in after)]
+                return [
+                    *(indent + line for line in before),
+                    *dedented(self.block(body)),
+                    *(indent + line for line in after),
+                ]
+            # The same on an `ExitStack`, which runs its callbacks in reverse.
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(stack), "enter_context"), [ast.Call() as call])):
                 before, after = self._around(call)
-                later = (f"{stack}.callback({each.replace('(', ', ', 1)}" for each in reversed(after))
-                return [at + each for each in (*before, *later)]
+                callbacks = (f"{stack}.callback({line.replace('(', ', ', 1)}" for line in reversed(after))
+                return [indent + line for line in (*before, *callbacks)]
+            # This bookkeeping matters only to a user's handlers.
             case ast.With([ast.withitem(ast.Call(ast.Name("Unfinished")))], body) if not self._has_custom_handlers():
                 return dedented(self.block(body))
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(), "finish" | "cancel"))) if not self._has_custom_handlers():
@@ -203,47 +246,61 @@ class KafkaPrinter(Pruner):
                 note = "# Custom handlers now run for the events that led to this state, without their guards."
                 if not self.listing.has_custom_code:
                     return []
-                return [at + note]
+                return [indent + note]
             case ast.Expr(ast.Call(ast.Name("hook" | "announce" as kind), [name, *arguments], keywords)):
                 # Only the events before a given initial state run fewer handlers.
-                runs = max(self.values(name, _handlers if kind == "hook" else _custom_handlers), key=len)
-                lines = [at + each for each in self._calls(runs, arguments, keywords)]
-                when = [f"{at}with only_if({self.text(each.value)}):" for each in keywords if each.arg == "when"]
-                return [*when, *(f"    {each}" for each in lines)] if when and lines else lines
+                callees = max(self.values(name, _handlers if kind == "hook" else _custom_handlers), key=len)
+                lines = [indent + line for line in self._calls(callees, arguments, keywords)]
+                guard_lines = [
+                    f"{indent}with only_if({self.text(keyword.value)}):"
+                    for keyword in keywords
+                    if keyword.arg == "when"
+                ]
+                return [*guard_lines, *(f"    {line}" for line in lines)] if guard_lines and lines else lines
             case ast.Expr(ast.Call(ast.Name("run_handler"), [function, *arguments], keywords)):
-                if runs := self._only(function):
-                    return [at + each for each in self._calls(runs, arguments, keywords)]
-                return [f"{at}{self.text(function)}({', '.join(map(ast.unparse, (*arguments, *keywords)))})"]
+                if callees := self._only(function):
+                    return [indent + line for line in self._calls(callees, arguments, keywords)]
+                return [f"{indent}{self.text(function)}({', '.join(map(ast.unparse, (*arguments, *keywords)))})"]
             case ast.Expr(ast.Call(function, arguments, keywords)):
                 # An ordinary call is expanded only if it does nothing, or runs several functions.
-                runs = self._only(function)
-                if not runs:
+                callees = self._only(function)
+                if not callees:
                     return None
-                if all(self._is_empty(each) for each, _ in runs) or len(runs) > 1:
-                    return [at + each for each in self._calls(runs, arguments, keywords)]
+                if all(self._is_empty(line) for line, _ in callees) or len(callees) > 1:
+                    return [indent + line for line in self._calls(callees, arguments, keywords)]
         return None
 
     def _around(self, call: ast.Call) -> list[list[str]]:
         """The calls of the handlers before and after `as_step_of(action, ...)`."""
         action, *arguments = call.args
-        sides = (partial(_of_action, side, len(arguments)) for side in (handlers.BEFORE, handlers.AFTER))
-        return [self._calls(self.values(action, each)[0], arguments, []) for each in sides]
+        lookups = (partial(_of_action, side, len(arguments)) for side in (handlers.BEFORE, handlers.AFTER))
+        return [self._calls(self.values(action, lookup)[0], arguments, []) for lookup in lookups]
 
-    def _calls(self, runs: Runs, arguments: list[ast.expr], keywords: list[ast.keyword]) -> list[str]:
-        """A handler gets the keywords that it requests, and an action all: they replace rules while it runs."""
+    def _calls(self, callees: Runs, arguments: list[ast.expr], keywords: list[ast.keyword]) -> list[str]:
+        """Return a call for each callee that does anything.
+
+        A handler gets only the keywords that it requests. An action gets all, since they replace rules while it runs.
+        """
         lines = []
-        for function, taken in runs:
+        for function, argument_count in callees:
             if not self._is_empty(function):
-                wanted = inspect.getfullargspec(function).kwonlyargs
-                named = [f"{k.arg}={self.text(k.value)}" for k in keywords if taken is None or k.arg in wanted]
-                lines.append(f"{self._name(function)}({', '.join([*map(self.text, arguments[:taken]), *named])})")
+                keyword_names = inspect.getfullargspec(function).kwonlyargs
+                keyword_texts = [
+                    f"{keyword.arg}={self.text(keyword.value)}"
+                    for keyword in keywords
+                    if argument_count is None or keyword.arg in keyword_names
+                ]
+                lines.append(
+                    f"{self._name(function)}({', '.join([*map(self.text, arguments[:argument_count]), *keyword_texts])})"
+                )
         return lines
 
     def text(self, node: ast.expr) -> str:
+        """Return an expression's rewritten source, and note the classes and functions that it refers to."""
         if isinstance(node, ast.Call):
-            kind = self._global(ast.unparse(node.func))
-            if inspect.isclass(kind) and kind.__module__.startswith("tidegauge.model.kafka."):
-                self.types.append(_type(kind))
+            class_ = self._global(ast.unparse(node.func))
+            if inspect.isclass(class_) and class_.__module__.startswith("tidegauge.model.kafka."):
+                self.types.append(_type(class_))
         match node:
             case ast.Name(name) if name in self.given:
                 return self.given[name]
@@ -254,72 +311,84 @@ class KafkaPrinter(Pruner):
             case ast.Name(ctx=ast.Store()) | ast.Attribute(ctx=ast.Store()):
                 return ast.unparse(node)
             case ast.Call(function, arguments):
-                runs = self._only(function)
-                if runs and runs[0][0].__code__ in _INLINED:
+                callees = self._only(function)
+                if callees and callees[0][0].__code__ in _INLINED:
                     # Print the expression that the method returns, with the arguments in place of its parameters.
-                    called = self._called(runs[0][0])
+                    called = self._called(callees[0][0])
                     method: Any = definition(key_of(called.code))
-                    inner = KafkaPrinter(self.listing, called, method)
-                    inner.needs = self.needs
-                    inner.types = self.types
-                    inner.shadows = self.shadows
-                    inner.given = dict(zip(called.code.co_varnames[1:], map(self.text, arguments), strict=True))
-                    inner.read_file()
-                    return inner.text(method.body[-1].value)
+                    inner_printer = KafkaPrinter(self.listing, called, method)
+                    inner_printer.needs = self.needs
+                    inner_printer.types = self.types
+                    inner_printer.shadows = self.shadows
+                    inner_printer.given = dict(zip(called.code.co_varnames[1:], map(self.text, arguments), strict=True))
+                    inner_printer.read_file()
+                    return inner_printer.text(method.body[-1].value)
             case ast.Name() | ast.Attribute():
-                if options := self.options(node):
-                    return self._reference(node, options)
+                if callee_lists := self.options(node):
+                    return self._reference(node, callee_lists)
         return super().text(node)
 
     def _note_override(self, node: ast.expr, bound: str) -> None:
-        """A mechanism may override a bound, or pass another value to an action."""
-        if isinstance(node, ast.Attribute) or bound in (each.arg for each in self.definition.args.kwonlyargs):
-            known = (each.mechanisms for each in self.contexts)
-            rules = [{**each, **each.get(PASSED, {})} for each in known if each.get(PASSED) != _OF_EPOCH_ZERO]
-            if any(each[bound] != each[context.SELECTED].chosen[bound] for each in rules if context.SELECTED in each):
-                values = sorted({str(each[bound]) for each in rules})
+        """Add a comment if custom code gives this bound another value here than the spec does."""
+        if isinstance(node, ast.Attribute) or bound in (parameter.arg for parameter in self.definition.args.kwonlyargs):
+            installed_rules = (call.mechanisms for call in self.contexts)
+            effective_rules = [
+                {**rules, **rules.get(PASSED, {})} for rules in installed_rules if rules.get(PASSED) != _OF_EPOCH_ZERO
+            ]
+            if any(
+                rules[bound] != rules[context.SELECTED].chosen[bound]
+                for rules in effective_rules
+                if context.SELECTED in rules
+            ):
+                values = sorted({str(rules[bound]) for rules in effective_rules})
                 self.notes.append(f"Custom code sets {ast.unparse(node)} here: it is {_either(values)}.")
 
     def _options(self, node: ast.expr) -> list[Runs]:
-        """What it runs in the calls of this function, if it is a function of the protocol."""
+        """Return each distinct list of callees that the expression stands for. Empty unless all are protocol code."""
         if not _is_path(node):
             return []
         values = self.values(node)
         if not values or not all(map(callable, values)):
             return []
-        options = self.values(node, self.runs)
-        codes = [tuple(getattr(_plain(each), "__code__", None) for each, _ in runs) for runs in options]
-        is_ours = all(code and is_the_authors(code.co_filename) for each in codes for code in each)
-        is_ours = is_ours and not any(self.is_plumbing(key_of(code)) for each in codes for code in each if code)
-        if not is_ours:
+        callee_lists = self.values(node, self.runs)
+        codes = [tuple(getattr(_plain(callee), "__code__", None) for callee, _ in callees) for callees in callee_lists]
+        is_printable = all(code and is_the_authors(code.co_filename) for group in codes for code in group)
+        is_printable = is_printable and not any(
+            self.is_plumbing(key_of(code)) for group in codes for code in group if code
+        )
+        if not is_printable:
             return []
-        distinct_lists = dict(zip(codes, options, strict=True))
+        distinct_lists = dict(zip(codes, callee_lists, strict=True))
         return list(distinct_lists.values())
 
     def _only(self, node: ast.expr) -> Runs:
-        """What it runs, if that is always the same and has names."""
+        """Return the expression's callees if they are the same in every context and all have names, and otherwise
+        [].
+        """
         if not isinstance(node, ast.Name | ast.Attribute):
             return []
-        options = self.options(node)
-        has_names = len(options) == 1 and all(_has_name(each) for each, _ in options[0])
+        callee_lists = self.options(node)
+        has_names = len(callee_lists) == 1 and all(_has_name(callee) for callee, _ in callee_lists[0])
         if not has_names:
             return []
-        return options[0]
+        return callee_lists[0]
 
     def _reference(self, node: ast.expr, options: list[Runs]) -> str:
-        """The name of what it runs. If there is no one name, it stays, and a comment says what it is."""
-        names = [" then ".join(self._name(each) for each, _ in runs) for runs in options]
-        written = ast.unparse(node)
+        """Return the name of the expression's one callee. With several, keep the expression and add a comment."""
+        names = [" then ".join(self._name(callee) for callee, _ in callees) for callees in options]
+        source_name = ast.unparse(node)
         if len(self._only(node)) == 1:
             code = options[0][0][0].__code__
-            is_own = code.co_filename == self.called.code.co_filename and code.co_name == written
-            return written if is_own and written not in self.shadows else names[0]
-        if not all(inspect.ismethod(each) and not is_custom(each.__func__) for runs in options for each, _ in runs):
-            self.notes.append(f"{written} stands for {_either(names)}.")
-        return written
+            is_direct_name = code.co_filename == self.called.code.co_filename and code.co_name == source_name
+            return source_name if is_direct_name and source_name not in self.shadows else names[0]
+        if not all(
+            inspect.ismethod(callee) and not is_custom(callee.__func__) for callees in options for callee, _ in callees
+        ):
+            self.notes.append(f"{source_name} stands for {_either(names)}.")
+        return source_name
 
     def _name(self, function: Any) -> str:
-        """With that of its file, where a variable or another function has the same name."""
+        """Return a function's name, prefixed by its file's if a variable or another function has the same name."""
         code = self._called(function).code
         self.needs.append(key_of(code))
         file = re.sub(r"\W|^(?=\d)", "_", Path(code.co_filename).stem)
@@ -332,17 +401,19 @@ class KafkaPrinter(Pruner):
         return f"partial({name}, ...)" if isinstance(function, partial) else name
 
     def _called(self, function: Any) -> Called:
-        """One that staging has not reached would be called with the rules of this one."""
+        """Return the observed calls of a function. If staging never reached it, assume its caller's rules."""
         function = _plain(function)
         if (key := key_of(function.__code__)) not in self.listing.called:
-            own = {**(function.__kwdefaults__ or {}), "self": getattr(function, "__self__", None)}
-            free = inspect.getclosurevars(function).nonlocals if self.rewrites(key[0]) else {}
-            wanted = inspect.getfullargspec(function).kwonlyargs
+            defaults = {**(function.__kwdefaults__ or {}), "self": getattr(function, "__self__", None)}
+            closure = inspect.getclosurevars(function).nonlocals if self.rewrites(key[0]) else {}
+            keyword_names = inspect.getfullargspec(function).kwonlyargs
             contexts = [
-                each._replace(
-                    names=own | dict(free) | {name: each.mechanisms[name] for name in each.mechanisms.keys() & wanted}
+                call._replace(
+                    names=defaults
+                    | dict(closure)
+                    | {name: call.mechanisms[name] for name in call.mechanisms.keys() & keyword_names}
                 )
-                for each in self.contexts
+                for call in self.contexts
             ]
             self.listing.called[key] = Called(function.__code__, function.__globals__, contexts)
         return self.listing.called[key]
@@ -361,27 +432,27 @@ def _either(texts: list[str]) -> str:
 
 
 def _fitted(line: str) -> list[str]:
-    """A call that has grown longer than a line of the source has its arguments on a line of their own."""
-    found = re.fullmatch(r"( *)([\w =]+\()([^#]*)\)", line) if len(line) > _LONGEST else None
-    return [found[1] + found[2], f"{found[1]}    {found[3]}", f"{found[1]})"] if found else [line]
+    """Put a call's arguments on a line of their own, if rewriting has made the line too long."""
+    match = re.fullmatch(r"( *)([\w =]+\()([^#]*)\)", line) if len(line) > _LONGEST else None
+    return [match[1] + match[2], f"{match[1]}    {match[3]}", f"{match[1]})"] if match else [line]
 
 
 def _distinct(contexts: Iterable[Context], rules: set[str], assigned: set[str]) -> list[Context]:
-    """With the names that may stand for rules: requested ones, and bundles among the arguments."""
-    found = {}
-    for each in contexts:
+    """Drop duplicate contexts, keeping only the names that may stand for rules or for dataclasses of rules."""
+    contexts_by_key = {}
+    for call in contexts:
         names = {
             name: value
-            for name, value in each.names.items()
+            for name, value in call.names.items()
             if name not in assigned and (name in rules or is_dataclass(value)) and _may_be_rule(value)
         }
-        passed = {**each.mechanisms, **each.mechanisms.get(PASSED, {})}
+        effective_rules = {**call.mechanisms, **call.mechanisms.get(PASSED, {})}
         key = (
-            *(id(value) for value in passed.values() if not isinstance(value, dict | list)),
+            *(id(value) for value in effective_rules.values() if not isinstance(value, dict | list)),
             *map(id, names.values()),
         )
-        found[key] = each._replace(names=names)
-    return list(found.values())
+        contexts_by_key[key] = call._replace(names=names)
+    return list(contexts_by_key.values())
 
 
 def _may_be_rule(value: object) -> bool:
@@ -390,8 +461,8 @@ def _may_be_rule(value: object) -> bool:
 
 
 def _is_path(node: ast.expr) -> bool:
-    """It only looks something up."""
-    return not any(isinstance(each, ast.Call) for each in ast.walk(node))
+    """Whether the expression only looks something up, and so is safe to evaluate."""
+    return not any(isinstance(child, ast.Call) for child in ast.walk(node))
 
 
 def _plain(function: Any) -> Any:
@@ -400,7 +471,7 @@ def _plain(function: Any) -> Any:
 
 
 def _has_name(function: Any) -> bool:
-    """A method keeps its object, except a policy's."""
+    """Whether a name alone can stand for the function. A method needs its object, unless that is the one policy."""
     if inspect.ismethod(function):
         return isinstance(function.__self__, Policy)
     return inspect.isfunction(function)
@@ -408,22 +479,27 @@ def _has_name(function: Any) -> bool:
 
 def _handlers(hook: str) -> Runs:
     installed: Any = drafts[-1].mechanisms.get("hooks")
-    found = handlers.handlers_by_variables(hook, drafts[-1]._variables) if installed is None else installed[hook]
-    return [(each, len(handlers.HOOKS[hook])) for handler in found for each, _ in KafkaPrinter.runs(handler)]
+    hook_handlers = (
+        handlers.handlers_by_variables(hook, drafts[-1]._variables) if installed is None else installed[hook]
+    )
+    return [
+        (callee, len(handlers.HOOKS[hook])) for handler in hook_handlers for callee, _ in KafkaPrinter.runs(handler)
+    ]
 
 
 def _custom_handlers(hook: str) -> Runs:
-    return [each for each in _handlers(hook) if is_custom(each[0])]
+    return [callee for callee in _handlers(hook) if is_custom(callee[0])]
 
 
 def _of_action(side: str, count: int, action: str) -> Runs:
+    """Return the handlers on one side of an action, in running order. Before it, the last installed runs first."""
     installed: Any = drafts[-1].mechanisms.get(handlers.OF_ACTIONS, {})
     return list(installed.get((side, action, count), ()))[:: -1 if side == handlers.BEFORE else 1]
 
 
 def _type(kind: Any) -> Function:
-    """Its docstring and fields."""
-    lines, first = inspect.getsourcelines(kind)
-    start = next(at for at, line in enumerate(lines) if line.startswith("class "))
+    """Return a class's source up to its first method, which is its docstring and fields."""
+    lines, first_line = inspect.getsourcelines(kind)
+    start = next(index for index, line in enumerate(lines) if line.startswith("class "))
     head = takewhile(lambda line: not line.lstrip().startswith(("def ", "@")), lines[start:])
-    return Function(kind.__name__, SourceLocation(inspect.getfile(kind), first + start), (*map(str.rstrip, head),))
+    return Function(kind.__name__, SourceLocation(inspect.getfile(kind), first_line + start), (*map(str.rstrip, head),))

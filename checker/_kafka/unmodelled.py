@@ -1,4 +1,7 @@
-"""The losses of a Kafka release that the model does not have, for the reports that say `holds` about that release."""
+"""Describes the known ways in which a Kafka release loses data, but which the checked model leaves out.
+
+`overview` and `assess` list these bugs beside their verdicts, so that `holds` is not read as "this release is safe".
+"""
 
 from __future__ import annotations
 
@@ -9,13 +12,13 @@ from tidegauge.model.kafka.releases import KnownBug, Release
 
 
 def evidence_text(bug: KnownBug, release: Release) -> str:
-    """`cluster (4.3.1, 4.4.0); inferred for 4.1`."""
+    """Say how and in which versions the bug was confirmed, as in `cluster (4.3.1, 4.4.0); inferred for 4.1`."""
     is_inferred = bug.evidence_for(release.version) == "inferred"
     return bug.evidence.text + (f"; inferred for {release.version}" if is_inferred else "")
 
 
 def unmodelled_document(release: Release, bugs: Iterable[KnownBug]) -> dict[str, Any]:
-    """The field `unmodelled_losses` of `docs/result.schema.json`."""
+    """Return the bugs as the JSON field `unmodelled_losses`, which `docs/result.schema.json` specifies."""
     return {
         bug.name: {
             "summary": bug.summary,

@@ -1,4 +1,8 @@
-"""`tidegauge new`."""
+"""The command `tidegauge new`, which writes a starter project and tells the user what to run next.
+
+Its flags choose what the user will edit: a truncation policy (the default), one rule of Kafka, a new mechanism, or a
+copy of the whole state machine. Each `start` function writes the files of one such project.
+"""
 
 from __future__ import annotations
 
@@ -33,13 +37,13 @@ def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False
     if messages and not machine:
         raise UsageError("--messages chooses a machine", instead="Add --machine")
     if rule is not None:
-        started = start_rule(name, rule)
+        project = start_rule(name, rule)
     elif machine:
-        started = start_machine(name, messages=messages)
+        project = start_machine(name, messages=messages)
     elif mechanism:
-        started = start_mechanism(name)
+        project = start_mechanism(name)
     else:
-        started = start(name)
+        project = start(name)
     console = Console()
-    console.show(new_report(name, started, console.width))
+    console.show(new_report(name, project, console.width))
     return ExitCode.PASSED

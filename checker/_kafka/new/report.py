@@ -1,4 +1,4 @@
-"""The output of `new`."""
+"""The output of `tidegauge new`: the files of the starter project with their purposes, and the commands to run next."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from pathlib import Path
 from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, plain, wrapped
 from tidegauge.checker._kafka.new.start import Started
 
+# By a file's name. A key that begins with `.` or `-` matches the end of a name.
 _WHAT = {
     ".toml": "the spec: rules, invariants, expected results",
     "-broken.toml": "the same without truncation, expected to be violated",
@@ -24,29 +25,30 @@ _WHAT = {
 
 
 def new_report(folder: Path, started: Started, width: int) -> tuple[Line, ...]:
-    """What was made in the new `folder`, and what to do next."""
+    """Return the report on the project `started`, which was written to `folder`, wrapped to `width` columns."""
     return tuple(_lines(folder, started, width))
 
 
-def _lines(folder: Path, started: Started, width: int) -> Iterator[Line]:
+def _lines(folder: Path, project: Started, width: int) -> Iterator[Line]:
     yield from wrapped(f"{folder} is ready:", width, Style.HEADING)
     yield BLANK
-    yield from grid([[plain(name), faint(_meaning(name))] for name in started.names])
+    yield from grid([[plain(name), faint(_meaning(name))] for name in project.names])
     yield BLANK
-    if started.workflow is not None:
-        what = f"{started.workflow} is a GitHub workflow; it must be at the top of the repository."
-        yield from wrapped(what, width)
-        if not started.package:
-            needs = "Before it can run, set the repository and revision to install tidegauge from."
-            yield from wrapped(needs, width, Style.WARNING)
+    if project.workflow is not None:
+        workflow_note = f"{project.workflow} is a GitHub workflow; it must be at the top of the repository."
+        yield from wrapped(workflow_note, width)
+        if not project.package:
+            warning = "Before it can run, set the repository and revision to install tidegauge from."
+            yield from wrapped(warning, width, Style.WARNING)
         yield BLANK
     yield from wrapped("Next:", width, Style.FAINT)
-    spec = next(name for name in started.names if name.endswith((".toml", "machine.py")))
+    spec = next(name for name in project.names if name.endswith((".toml", "machine.py")))
     yield Line((plain(f"  cd {shlex.quote(str(folder))}"),))
     for command in (f"tidegauge check {spec}", "tidegauge gate . --strict"):
         yield Line((plain(f"  {command}"),))
 
 
 def _meaning(name: str) -> str:
-    endings = sorted((each for each in _WHAT if name == each or (each[0] in ".-" and name.endswith(each))), key=len)
-    return _WHAT[endings[-1]] if endings else "a test for pytest"
+    """Return the purpose under the longest matching key. Only the test, which is named after the project, has none."""
+    matching_keys = sorted((key for key in _WHAT if name == key or (key[0] in ".-" and name.endswith(key))), key=len)
+    return _WHAT[matching_keys[-1]] if matching_keys else "a test for pytest"

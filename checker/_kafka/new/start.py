@@ -1,6 +1,8 @@
-"""The starter project that `tidegauge new` writes: a spec, a policy, an invariant, a test and a CI job.
+"""Writes the starter projects of `tidegauge new`, each a working example that the user then edits.
 
-The files lie in `skeleton/`, as texts with `$NAME` in them for the project's name.
+There is one `start` function for each kind of project. The files come from the templates in `skeleton/`, which have
+placeholders such as `$NAME`. A feature is one configurable point of the Kafka model, such as `election`, and a rule is
+the code that is chosen for it. A spec is the TOML file that says what to check.
 """
 
 from __future__ import annotations
@@ -22,7 +24,7 @@ from tidegauge.model.errors import OutputError, UsageError, nearest
 from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 
-#: What becomes of each text.
+#: For each template of the default project, the name of the file that it becomes.
 _NAMES: Final = {
     "README.md.txt": "README.md",
     "spec.toml.txt": "$NAME.toml",
@@ -40,8 +42,11 @@ _WORKFLOWS: Final = Path(".github/workflows")
 
 @dataclass(frozen=True, slots=True)
 class Started:
-    """The names of the new folder's files; the path of the CI job, if there is one; and what the job installs, empty if
-    that is unknown, in which case the user has to fill it in."""
+    """A project that has been written.
+
+    `names` are its files, and `workflow` is its CI job, if it has one. `package` is what that job installs. If it is
+    empty, the user has to fill it in.
+    """
 
     names: tuple[str, ...]
     workflow: Path | None = None
@@ -49,35 +54,42 @@ class Started:
 
 
 def start(folder: Path) -> Started:
-    """Create the project in a folder that is missing or empty, completely or not at all. In a repository the CI job
-    goes at its root. Raises `UsageError` for a name that files and tests cannot have, `OutputError` if something is in
-    the way."""
+    """Create the default project: specs, a log truncation policy, an invariant, a test and a CI job.
+
+    The folder must be missing or empty, and is written completely or not at all. Inside a repository, the CI job goes
+    to the repository's root. Raises `UsageError` for a name that files and tests cannot have, and `OutputError` if
+    something is in the way.
+    """
     name = _free(folder)
     repository = work_tree(folder)
-    top = Path(os.path.relpath(repository or folder))
-    workflow = top / _WORKFLOWS / f"{name}.yml"
+    root = Path(os.path.relpath(repository or folder))
+    workflow = root / _WORKFLOWS / f"{name}.yml"
     if os.path.lexists(workflow):
         raise OutputError(f"{workflow} is there already", instead="Take another name, or move that job away")
-    words = {
+    substitutions = {
         "NAME": name,
         "TEST": f"test_{name.replace('-', '_')}",
-        "FOLDER": Path(os.path.relpath(folder, top)).as_posix(),
+        "FOLDER": Path(os.path.relpath(folder, root)).as_posix(),
         "PACKAGE": installed_from(metadata.distribution("tidegauge").read_text("direct_url.json")),
     }
-    texts = {Template(target).substitute(words): _text(source, words) for source, target in _NAMES.items()}
-    job = _text("workflow.yml.txt", words)
-    write_folder(folder, texts if repository else {**texts, (_WORKFLOWS / workflow.name).as_posix(): job})
+    texts = {
+        Template(target).substitute(substitutions): _text(source, substitutions) for source, target in _NAMES.items()
+    }
+    workflow_text = _text("workflow.yml.txt", substitutions)
+    write_folder(folder, texts if repository else {**texts, (_WORKFLOWS / workflow.name).as_posix(): workflow_text})
     if repository:
-        write_text(workflow, job)
-    return Started(tuple(texts), workflow, words["PACKAGE"])
+        write_text(workflow, workflow_text)
+    return Started(tuple(texts), workflow, substitutions["PACKAGE"])
 
 
 def start_rule(folder: Path, feature: str) -> Started:
-    """The same with a rule for one mechanism, which is a shipped one under a name of its own, and a spec that follows
-    it. Raises `UsageError` for a mechanism that there is not."""
+    """Create a project with a renamed copy of a shipped rule for the feature, and a spec that uses the copy.
+
+    Raises `UsageError` if the feature takes no custom rule.
+    """
     if feature not in MECHANISMS:
-        what = f"{feature!r} is not a feature that takes a custom rule"
-        raise UsageError(what, instead=nearest(feature, MECHANISMS))
+        message = f"{feature!r} is not a feature that takes a custom rule"
+        raise UsageError(message, instead=nearest(feature, MECHANISMS))
     name = _free(folder)
     texts = {"rule.py": rule_text(feature), f"{name}.toml": _rule_spec(feature)}
     if recovery := _recovery_spec(feature):
@@ -87,14 +99,14 @@ def start_rule(folder: Path, feature: str) -> Started:
 
 
 def start_mechanism(folder: Path) -> Started:
-    """The same with an example of a custom mechanism, and a spec that lists it."""
+    """Create a project with an example of a mechanism (further state and actions), and a spec that lists it."""
     texts = {"mechanism.py": _text("mechanism.py.txt", {}), f"{_free(folder)}.toml": _text("mechanism.toml.txt", {})}
     write_folder(folder, texts)
     return Started(tuple(texts))
 
 
 def start_machine(folder: Path, messages: bool = False) -> Started:
-    """The same with a copy of a state machine, and the spec in which to declare restrictions."""
+    """Create a project with a copy of the one-file Kafka state machine, with late `messages` or without, and a spec."""
     _free(folder)
     code = (MESSAGES if messages else SMALL).path.read_text(encoding="utf-8")
     texts = {"machine.py": code, "machine.toml": _text("machine.toml.txt", {})}
@@ -107,13 +119,13 @@ _NO_LATE_FETCHES: Final = """\
 fetch_requests = "arrive"
 """
 
-#: These rules are whole actions, which take the place of Kafka's.
+#: These rules are whole actions, so the spec must declare under `restricts` which of Kafka's actions they replace.
 _REPLACED: Final = {
     "crash": '["lose_power"]  # rule.py starts as a process crash, which loses no record',
     "restart": '["register_uncleanly", "register_uncleanly_and_elect"]  # rule.py takes their place',
 }
 
-#: For the rules that Kafka 4.4's preset does not use: the feature that turns them on, its spec, and the invariants.
+#: For each feature that Kafka 4.4's preset does not use: a shipped spec that does, and the invariants to check.
 _OPTIONAL: Final = {
     "truncation_fencing": ("brokers/kip-320-two-replicas", "Durability", "Agreement"),
     "retention": ("lifecycle/retention", "Durability", "LogStartInRange"),
@@ -127,45 +139,52 @@ _OPTIONAL: Final = {
 }
 
 
-#: `Recoverability` does not cover a producer that retries, and its proof for tiered storage is too slow for a start.
+#: These get no spec for recovery. That check does not cover a producer that retries, and its proof for tiered storage
+#: is too slow for a first example.
 _SAFETY_ONLY: Final = ("tiering", "retries", "producer_state", "follower_sequence")
 
 
 def _needed_by(feature: str) -> str:
+    """Return the feature itself if it is optional, and otherwise the first feature that it needs, or ""."""
     return feature if feature in _OPTIONAL else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
 
 
 def _recovery_spec(feature: str) -> str:
-    """Those other specs can get stuck by themselves, and the assumption that prevents it would weaken their check of
-    safety. So recovery has a spec of its own. The model of ZooKeeper can empty its ISR even then."""
-    if (needed := _needed_by(feature)) not in _OPTIONAL or needed in _SAFETY_ONLY:
+    """Return a second spec, which checks that the partition can recover once faults stop, or "" if there is none.
+
+    The specs of optional features can get stuck even with shipped rules. The assumption that prevents this would weaken
+    their check of safety, so recovery has a spec of its own.
+    """
+    if (required_feature := _needed_by(feature)) not in _OPTIONAL or required_feature in _SAFETY_ONLY:
         return ""
-    if needed == "truncation_fencing":
+    if required_feature == "truncation_fencing":
         # Its usual spec has the ZooKeeper controller, which can empty the ISR even under that assumption.
         base = "strong/policy-kip-279"
         epochs = "4"
     else:
-        base = _OPTIONAL[needed][0]
+        base = _OPTIONAL[required_feature][0]
         epochs = "2"
     return _text("recovery.toml.txt", {"FEATURE": feature, "BASE": base, "EPOCHS": epochs})
 
 
 def _rule_spec(feature: str) -> str:
-    if (needed := _needed_by(feature)) in _OPTIONAL:
-        base, *names = _OPTIONAL[needed]
-        expect = "\n".join(f'{name} = "holds"' for name in names)
-        words = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(names), "EXPECT": expect}
-        return _text("rule-of-mechanism.toml.txt", words)
-    merged = _NO_LATE_FETCHES if feature == "fetch_fencing" else ""
-    return _text("rule.toml.txt", {"FEATURE": feature, "MERGED": merged, "RESTRICTS": _REPLACED.get(feature, "[]")})
+    if (required_feature := _needed_by(feature)) in _OPTIONAL:
+        base, *invariants = _OPTIONAL[required_feature]
+        expect = "\n".join(f'{name} = "holds"' for name in invariants)
+        substitutions = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(invariants), "EXPECT": expect}
+        return _text("rule-of-mechanism.toml.txt", substitutions)
+    fetch_setting = _NO_LATE_FETCHES if feature == "fetch_fencing" else ""
+    return _text(
+        "rule.toml.txt", {"FEATURE": feature, "MERGED": fetch_setting, "RESTRICTS": _REPLACED.get(feature, "[]")}
+    )
 
 
 def _free(folder: Path) -> str:
-    """The name of a project that can be made here."""
+    """Return the project's name, after checking that it is valid and that the folder is missing or empty."""
     name = folder.absolute().name
     if _NAME.fullmatch(name) is None:
-        what = f"{name!r} cannot be the name of a project: specs and tests are called after it"
-        raise UsageError(what, instead="Use letters, digits, - and _, such as our-policy")
+        message = f"{name!r} cannot be the name of a project: specs and tests are called after it"
+        raise UsageError(message, instead="Use letters, digits, - and _, such as our-policy")
     if os.path.lexists(folder) and not (folder.is_dir() and not any(folder.iterdir())):
         raise OutputError(f"{folder} is there already", instead="Name a folder that is new or empty")
     return name
@@ -176,8 +195,11 @@ def _text(source: str, words: dict[str, str]) -> str:
 
 
 def installed_from(record: str | None) -> str:
-    """`git+https://…@revision`, as pip takes it, if that is where tidegauge was installed from by pip's own record (PEP
-    610); else empty. A name alone would install whatever a third party has uploaded under it."""
+    """Return the pip requirement `git+https://…@revision` from which tidegauge was installed, or else "".
+
+    `record` is pip's `direct_url.json` (PEP 610). The package's name alone will not do, since it would install whatever
+    a third party has uploaded under that name.
+    """
     origin = json.loads(record or "{}")
     revision = origin.get("vcs_info", {})
     return f"{revision['vcs']}+{origin['url']}@{revision['commit_id']}" if revision else ""

@@ -1,4 +1,8 @@
-"""The results of `overview`: from an earlier run, by replay, or by a check."""
+"""Gets the verdicts for the tables of `tidegauge overview`, each in the cheapest way.
+
+A result comes from the cache of an earlier run if it can. Otherwise, for a spec whose search would be slow, the shipped
+counterexamples are replayed. All other specs are checked. A `Row` is one spec with its result.
+"""
 
 from __future__ import annotations
 
@@ -26,53 +30,68 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.model.errors import TraceError
 
+# The method that a result names if its counterexample was replayed.
 REPLAY: Final = "replay"
 
 
 def checked(
     specs: Sequence[Spec], options: Options, observer: Observer, on_row: Callable[[int, Row], None], replays: bool
 ) -> Comparison:
-    """As `compare`, but conclusive results are kept between runs."""
+    """Check the specs that have no cached result, and cache the conclusive results.
+
+    `on_row` gets each spec's position and result as soon as that is known, so that the table can be printed gradually.
+    """
+    # Unless the user has changed a spec, use the smaller bounds in its table `[quick]`.
     specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
     keys = [answer_key(spec, options, str(replays)) for spec in specs]
-    store = options.kept()
+    cache = options.kept()
     rows: dict[int, Row] = {}
     for position, key in enumerate(keys):
-        if kept := recall(key, store):
-            rows[position] = Row(specs[position], *kept, _is_cached=True)
+        if cached_result := recall(key, cache):
+            rows[position] = Row(specs[position], *cached_result, _is_cached=True)
             on_row(position, rows[position])
-    left = [position for position in range(len(specs)) if position not in rows]
+    uncached_positions = [position for position in range(len(specs)) if position not in rows]
 
-    def done(number: int, row: Row) -> None:
+    def record_result(number: int, row: Row) -> None:
         if row.outcome._is_reusable:
-            remember(keys[left[number]], (row.outcome, row.traces), store)
-        rows[left[number]] = row
-        on_row(left[number], row)
+            remember(keys[uncached_positions[number]], (row.outcome, row.traces), cache)
+        rows[uncached_positions[number]] = row
+        on_row(uncached_positions[number], row)
 
-    compare([specs[each] for each in left], options, observer, done, _check=replay_or_check if replays else None)
+    compare(
+        [specs[position] for position in uncached_positions],
+        options,
+        observer,
+        record_result,
+        _check=replay_or_check if replays else None,
+    )
     return Comparison(tuple(rows[position] for position in range(len(specs))))
 
 
 def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome:
+    """Decide a spec by its shipped counterexamples if it is in `REPLAYABLE` and they suffice, and otherwise check
+    it.
+    """
     if spec.name not in REPLAYABLE:
         return check(spec, options, observer)
     try:
-        inquiry = BoundedCheck.of(spec, options, options.clock(observer))
-        inquiry.run_plan([PlanRow("shipped traces", _shipped_traces)])
+        bounded_check = BoundedCheck.of(spec, options, options.clock(observer))
+        # Run a plan whose only method is the replay.
+        bounded_check.run_plan([PlanRow("shipped traces", _shipped_traces)])
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
-    if inquiry.limit or not inquiry.undecided:
-        return replayed_outcome(inquiry, AUTO)
-    # The spec's own method: no search of current/kafka would end, so it replays the runs that it lists.
+    if bounded_check.limit or not bounded_check.undecided:
+        return replayed_outcome(bounded_check, AUTO)
+    # Use the spec's own method. No search of current/kafka would end, so that spec lists runs to replay.
     return check(spec, replace(options, method=None), observer)
 
 
-def _shipped_traces(inquiry: BoundedCheck) -> Iterator[Evidence]:
-    """Those that violate their invariant in the expected number of steps."""
-    spec = inquiry.spec
+def _shipped_traces(bounded_check: BoundedCheck) -> Iterator[Evidence]:
+    """Yield as evidence the shipped traces that still violate their invariant, in the expected number of steps."""
+    spec = bounded_check.spec
     assert spec is not None
     for name in spec.invariants:
         with suppress(TraceError):
-            trace = load_within(counterexamples_folder() / file_name(spec, name), spec, inquiry.protocol).trace
+            trace = load_within(counterexamples_folder() / file_name(spec, name), spec, bounded_check.protocol).trace
             if (trace.predicate.name, len(trace.steps)) == (name, spec.expect[name].steps):
-                yield from along(inquiry, [trace], REPLAY)
+                yield from along(bounded_check, [trace], REPLAY)

@@ -1,4 +1,10 @@
-"""`tidegauge overview`."""
+"""The command `tidegauge overview`, which prints a table of verdicts for truncation policies and for Kafka's release.
+
+By default the bounds are pinned: each table cell has bounds at which its verdict is known to come quickly. If the
+user's options rule that out, each spec is checked at its own bounds, with any that the user gave.
+
+The columns are the `STRONG` invariants, Durability and Agreement. `LOSS` and `DIVERGENCE` name their weaker forms.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +55,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
 
     Exit codes: 0 every result is conclusive and as expected, 1 a result is unexpected, 3 inconclusive.
     """
-    started = time.perf_counter()
+    start_time = time.perf_counter()
     if model.features:
         raise UsageError("--set would falsify the labels of the overview", instead="Use compare --vary")
     options = replace(options, method=options.method or AUTO)
@@ -57,34 +63,37 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     if is_pinned:  # nearly all these searches need state-space reductions, so switch to them early
         options = replace(options, reduce_above=PINNED_PROBE)
     # Programs read the weaker invariants from the JSON document, so they are checked although no table shows them.
-    hidden: tuple[str, ...] = ()
+    json_only: tuple[str, ...] = ()
     if json_file and not model.invariants:
-        hidden = (LOSS, DIVERGENCE)
+        json_only = (LOSS, DIVERGENCE)
     model = replace(model, invariants=tuple(dict.fromkeys(model.invariants)) or STRONG)
-    overview = Overview(_entries(model, hidden, options, is_pinned), is_pinned, hidden)
+    overview = Overview(_entries(model, json_only, options, is_pinned), is_pinned, json_only)
     require_writable(output, json_file)
     console = Console(quiet or json_file == STANDARD_OUTPUT)
     with live_progress(quiet) as observer:
 
-        def show(position: int, row: Row) -> None:
+        def print_row(position: int, row: Row) -> None:
+            # hide the progress display meanwhile
             with observer._hidden():
                 console.show(overview.add(position, row, min(console.width, WIDTH)))
 
-        found = checked(overview.specs, options, observer, show, replays=is_pinned)
-    stored = TraceFolder()
-    for row in found.rows:
-        stored.add_texts(row.spec, row.traces, output)
-    seconds = time.perf_counter() - started
-    document = overview.document(stored.paths)
-    emit(lambda width: overview.notes(stored.paths, min(width, WIDTH), seconds), document, json_file, quiet)
-    stored.raise_failure()
-    return found.exit_code
+        comparison = checked(overview.specs, options, observer, print_row, replays=is_pinned)
+    trace_folder = TraceFolder()
+    for row in comparison.rows:
+        trace_folder.add_texts(row.spec, row.traces, output)
+    seconds = time.perf_counter() - start_time
+    document = overview.document(trace_folder.paths)
+    emit(lambda width: overview.notes(trace_folder.paths, min(width, WIDTH), seconds), document, json_file, quiet)
+    # a trace that could not be saved is reported only after the results
+    trace_folder.raise_failure()
+    return comparison.exit_code
 
 
-def _entries(model: ModelChoice, hidden: tuple[str, ...], options: Options, is_pinned: bool) -> list[Entry]:
+def _entries(model: ModelChoice, json_only: tuple[str, ...], options: Options, is_pinned: bool) -> list[Entry]:
+    """Return the rows of the tables, each with the specs that must be checked for it."""
     if not is_pinned:
         names = tuple(name for labels in TABLES.values() for name in labels)
-        specs = chosen_specs(names, replace(model, invariants=(*hidden, *model.invariants)), options)
+        specs = chosen_specs(names, replace(model, invariants=(*json_only, *model.invariants)), options)
         return uniform_entries([part for spec in specs for part in by_assumption(spec)])
     with options.clock(SILENT).phase(LOADING):
-        return pinned_entries(model.invariants, hidden)
+        return pinned_entries(model.invariants, json_only)

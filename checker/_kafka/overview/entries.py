@@ -1,4 +1,9 @@
-"""The checks behind each row of `overview`."""
+"""Defines the rows of `tidegauge overview`, and the specs that must be checked for each row.
+
+A row is a log truncation policy or a version of Kafka, and a column is an invariant. One row may need several specs,
+since a counterexample is found soonest at small bounds, while a proof should cover large bounds. `pinned_entries` gives
+each table cell such bounds of its own, and is the default. `uniform_entries` serves a user who chooses the bounds.
+"""
 
 from __future__ import annotations
 
@@ -13,6 +18,7 @@ from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.kafka._proofs.assumption import ASSUMED
 from tidegauge.model.kafka.releases import CURRENT
 
+# The weaker forms of the two `STRONG` invariants, which the tables show by default.
 LOSS: Final = "NoAcknowledgedLoss"
 DIVERGENCE: Final = "NoDivergenceBelowHighWatermark"
 STRONG: Final = ("Durability", "Agreement")
@@ -24,7 +30,7 @@ PINNED_PROBE: Final = 300_000
 
 _FIXED: Final = f"{CURRENT.preset}-fixed"
 
-#: The table of the model that has every operation. The presets in `TABLES` have none.
+#: The heading of the table for the model with operators' actions. The presets in `TABLES` have no such actions.
 WHOLE: Final = f"Kafka {CURRENT.version}, modelled with acks=all, late messages, failed disks and operations"
 
 #: The specs that check the `STRONG` pair for the policies in `TABLES`.
@@ -42,7 +48,7 @@ REPLAYABLE: Final = (CURRENT.preset, "current/kafka")
 
 
 class _Check(NamedTuple):
-    """Bounds, and for each invariant the length of its shortest counterexample there; none if it is proved."""
+    """Bounds, and for each invariant the length of its shortest counterexample there, or None if it is proved."""
 
     bounds: Mapping[str, int]
     steps: Mapping[str, int | None]
@@ -53,12 +59,12 @@ def _proof(*invariants: str, **bounds: int) -> _Check:
 
 
 def _search(steps: Mapping[str, int], records: int, epochs: int, crashes: int = 0) -> _Check:
-    """At the smallest bounds that are known to have these counterexamples."""
+    """Pin a check to the smallest bounds that are known to have these counterexamples."""
     bounds = {"log_size": 1, "records": records, "epochs": epochs, "crashes": crashes, "losses": min(1, crashes)}
     return _Check({"replicas": 3, **bounds}, steps)
 
 
-#: For the weaker pair, each spec's rows by label; an empty label is that of `TABLES`.
+#: The checks of the weaker invariants, by spec and then by row label. An empty label stands for that in `TABLES`.
 _ROWS: Final[Mapping[str, Mapping[str, Sequence[_Check]]]] = {
     "policies/truncation-none": {"": [_search({LOSS: 10, DIVERGENCE: 9}, records=2, epochs=3)]},
     "policies/truncation-high-watermark": {"": [_search({LOSS: 10, DIVERGENCE: 15}, records=2, epochs=3)]},
@@ -76,7 +82,7 @@ _ROWS: Final[Mapping[str, Mapping[str, Sequence[_Check]]]] = {
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A row of a table. Its `specs` have the same rules, but for the assumption, and check different invariants."""
+    """A row of a table. Its `specs` model the same system, but differ in invariants, bounds and assumed faults."""
 
     table: str
     label: str
@@ -84,37 +90,44 @@ class Entry:
 
 
 def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Entry]:
-    """Each cell at bounds of its own, where it is known to be proved or violated. `hidden` ones are only for JSON."""
+    """Return rows in which each invariant has bounds at which it is known to be proved or violated.
+
+    The `shown` invariants are the tables' columns, and the `hidden` invariants are checked only for the JSON output.
+    """
     entries = []
-    wanted = (*hidden, *shown)
+    invariants = (*hidden, *shown)
     for table, labels in TABLES.items():
-        for name, usual in labels.items():
+        for name, default_label in labels.items():
             for number, (label, checks) in enumerate(_ROWS[name].items()):
-                path = shipped_specs()[name]  # a project may have that name too
-                specs = [_spec(load_spec(path), each, wanted) for each in checks if set(each.steps) & set(wanted)]
+                # by path, since the user's project may have a spec of that name too
+                path = shipped_specs()[name]
+                specs = [
+                    _spec(load_spec(path), check, invariants) for check in checks if set(check.steps) & set(invariants)
+                ]
                 if number:  # a spec's second row needs a name of its own
                     specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs]
                 if name in _STRONG_SPECS:
                     specs += _selected(load_spec(_STRONG_SPECS[name]), shown)
-                entries += [Entry(table, label or usual, tuple(specs))]
+                entries += [Entry(table, label or default_label, tuple(specs))]
     return [entry for entry in (*entries, *_whole(shown)) if entry.specs]
 
 
 def _whole(invariants: Sequence[str]) -> Iterator[Entry]:
-    """Under one assumption, so that the two rows differ only by the fixes."""
+    """Yield the rows for Kafka as released and as fixed. Both assume the same faults, so only the fixes differ."""
     if set(invariants) & set(STRONG):
         released = load_spec("current/kafka")
         fixed = load_spec("current/kafka-fixed")
-        careful = released.changed(features={"assumption": fixed.all_features()["assumption"]})
-        yield Entry(WHOLE, "as released", _selected(replace(careful, expect=released.expect), invariants))
+        with_assumption = released.changed(features={"assumption": fixed.all_features()["assumption"]})
+        yield Entry(WHOLE, "as released", _selected(replace(with_assumption, expect=released.expect), invariants))
         yield Entry(WHOLE, "with unreleased fixes", _selected(fixed, invariants))
 
 
 def _selected(spec: Spec, invariants: Sequence[str]) -> tuple[Spec, ...]:
-    chosen = [each for each in invariants if each in spec.invariants]
-    if not chosen:
+    """Return the spec with only those of the invariants that it has, or no spec if it has none of them."""
+    names = [name for name in invariants if name in spec.invariants]
+    if not names:
         return ()
-    return (spec.changed(invariants=chosen),)
+    return (spec.changed(invariants=names),)
 
 
 def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:
@@ -125,25 +138,26 @@ def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:
 def uniform_entries(specs: Sequence[Spec]) -> list[Entry]:
     """A row for each name in `TABLES`, with the specs of that name."""
     rows = ((table, name, label) for table, labels in TABLES.items() for name, label in labels.items())
-    return [Entry(table, label, tuple(each for each in specs if each.name == name)) for table, name, label in rows]
+    return [Entry(table, label, tuple(spec for spec in specs if spec.name == name)) for table, name, label in rows]
 
 
 def by_assumption(spec: Spec) -> list[Spec]:
-    """The `STRONG` pair is checked under the assumption on unclean stops, and other invariants without it."""
-    strong = [name for name in spec.invariants if name in STRONG]
-    others = [name for name in spec.invariants if name not in STRONG]
-    parts = ((None, others), (ASSUMED, strong))
+    """Split a spec, since only the `STRONG` invariants are checked under the assumption that limits unclean stops."""
+    strong_names = [name for name in spec.invariants if name in STRONG]
+    other_names = [name for name in spec.invariants if name not in STRONG]
+    parts = ((None, other_names), (ASSUMED, strong_names))
     return [spec.changed(features=features, invariants=names) for features, names in parts if names]
 
 
 def merged(rows: Sequence[Row]) -> Row:
-    """The checks of an entry as one. Bounds and counts are those of the first."""
-    first, *others = rows
-    found = tuple(each for row in rows for each in row.outcome.invariants)
-    reasons = (*first.outcome.reservations, *(each for row in others for each in row.outcome.reasons))
+    """Combine the results of an entry's specs into one. The bounds and counts are those of the first spec."""
+    first_row, *other_rows = rows
+    verdicts = tuple(verdict for row in rows for verdict in row.outcome.invariants)
+    # Whatever makes one result inconclusive must make the combined result inconclusive too.
+    reasons = (*first_row.outcome.reservations, *(reason for row in other_rows for reason in row.outcome.reasons))
     expect = {name: expected for row in rows for name, expected in row.spec.expect.items()}
     return Row(
-        replace(first.spec, invariants=tuple(each.name for each in found), expect=expect),
-        replace(first.outcome, invariants=found, reservations=reasons),
+        replace(first_row.spec, invariants=tuple(verdict.name for verdict in verdicts), expect=expect),
+        replace(first_row.outcome, invariants=verdicts, reservations=reasons),
         {name: text for row in rows for name, text in row.traces.items()},
     )

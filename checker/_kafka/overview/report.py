@@ -1,4 +1,9 @@
-"""The report of `overview`, which fits one screen and is printed row by row."""
+"""The report of `tidegauge overview`: tables of verdicts that fit one screen, notes on their limits, and a JSON form.
+
+Each table row (an `Entry`) is a log truncation policy or a version of Kafka, and each column is an invariant. An entry
+may need several checks, whose results (`Row`) arrive in any order. It is printed as soon as it and all entries above it
+are complete. Only one table, `ALL_OPERATIONS_TABLE`, models the operations that an administrator can perform.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +37,7 @@ from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
 from tidegauge.checker.spec.wording import bounds_text, checking
 from tidegauge.model.kafka.releases import CURRENT
 
+# The saved counterexamples, by the spec's name and then by invariant.
 _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
@@ -47,8 +53,10 @@ _QUESTIONS: Final = {
 
 
 class Overview:
-    """The tables, as the checks of their `specs` finish. Cells that are `pinned` have bounds of their own. The
-    `hidden` invariants are only in the document."""
+    """Collects the results of checking its `specs`, and formats them.
+
+    With `is_pinned`, each table cell has predefined bounds of its own. The `hidden` invariants are only in the JSON.
+    """
 
     def __init__(self, entries: Sequence[Entry], is_pinned: bool = False, hidden: Sequence[str] = ()) -> None:
         self.specs = [spec for entry in entries for spec in entry.specs]
@@ -57,8 +65,8 @@ class Overview:
         self._names = list(dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden))
         self._shown = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
         self._tables = {entry.table: entry.specs[-1] for entry in self._shown}
-        first = max(len(f"  {entry.label}") for entry in self._shown)
-        self._widths = [first, *(max(len(name), _WIDEST_CELL) for name in self._names)]
+        label_width = max(len(f"  {entry.label}") for entry in self._shown)
+        self._widths = [label_width, *(max(len(name), _WIDEST_CELL) for name in self._names)]
         self._checks: dict[int, Row] = {}
         self._rows: list[Row] = []
 
@@ -71,49 +79,57 @@ class Overview:
         lines: list[Line] = []
         positions = iter(range(len(self.specs)))
         for number, entry in enumerate(self._entries):
-            own = list(islice(positions, len(entry.specs)))
-            if number == len(self._rows) and all(each in self._checks for each in own):
-                self._rows.append(merged([self._checks[each] for each in own]))
+            entry_positions = list(islice(positions, len(entry.specs)))
+            if number == len(self._rows) and all(index in self._checks for index in entry_positions):
+                self._rows.append(merged([self._checks[index] for index in entry_positions]))
                 if entry in self._shown:
                     lines += self._lines(number, width)
         return lines
 
     def _lines(self, number: int, width: int) -> Iterator[Line]:
+        """Yield an entry's table row, after any headings that begin with it."""
         entry = self._entries[number]
         row = self._rows[number]
-        table = [each for each in self._shown if each.table == entry.table]
+        table_entries = [other for other in self._shown if other.table == entry.table]
         if entry is self._shown[0]:
             for name in filter(_QUESTIONS.__contains__, self._names):
                 yield from wrapped(f"{name}: {_QUESTIONS[name]}", width)
             yield self._aligned([(text, Style.HEADING) for text in ("", *self._names)])
-        if entry is table[0]:
+        if entry is table_entries[0]:
             yield from wrapped(_CAPTIONS.get(entry.table, entry.table), width, Style.HEADING)
-        cells = {found.name: worded_cell(row, found) for found in row.outcome.invariants}
-        mark = []
+        cells = {verdict.name: worded_cell(row, verdict) for verdict in row.outcome.invariants}
+        replay_mark = []
         if self._is_replayed(row):
-            mark.append(faint(REPLAYED))
-        yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *mark])
-        if entry is table[-1] and not self._is_pinned:
+            replay_mark.append(faint(REPLAYED))
+        yield self._aligned(
+            [plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *replay_mark]
+        )
+        if entry is table_entries[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
 
     def _is_replayed(self, row: Row) -> bool:
-        return any(each.method in (REPLAY, QUICK) for each in row.outcome.invariants if each.name in self._names)
+        return any(
+            verdict.method in (REPLAY, QUICK) for verdict in row.outcome.invariants if verdict.name in self._names
+        )
 
     def _aligned(self, cells: Sequence[Piece]) -> Line:
-        return grid([cells, [plain(" " * each) for each in (*self._widths, 0)[: len(cells)]]], margin="")[0]
+        """Align one row by laying it out above a blank row of the columns' widths, since later rows are not known
+        yet.
+        """
+        return grid([cells, [plain(" " * width) for width in (*self._widths, 0)[: len(cells)]]], margin="")[0]
 
     def notes(self, stored: _Stored, width: int, seconds: float | None) -> Iterator[Line]:
-        """What the tables rest on and do not cover, and the command that draws a counterexample."""
+        """Yield what the tables assume and do not cover, and the command that draws a `stored` counterexample."""
         rows = self._rows
         yield from self._assumption(width)
         for name, text in skipped(self.specs[0], self._names).items():
             yield from wrapped(f"{name} {text}.", width, Style.WARNING)
         has_crash = any(row.crashes.get(name) for row in rows for name in self._names)
-        crash = f"{CRASH} marks a crash." if has_crash else ""
-        replayed = "Replayed: a stored trace, maybe not shortest." if any(map(self._is_replayed, rows)) else ""
-        reused = reuse_text([row._is_cached for row in self._checks.values()])
-        bounds = _pinned_bounds(self.specs[0], self._tables.get(WHOLE)) if self._is_pinned else ""
-        yield from wrapped(" ".join(filter(None, (bounds, crash, replayed, reused))), width)
+        crash_note = f"{CRASH} marks a crash." if has_crash else ""
+        replay_note = "Replayed: a stored trace, maybe not shortest." if any(map(self._is_replayed, rows)) else ""
+        cache_note = reuse_text([row._is_cached for row in self._checks.values()])
+        bounds_note = _pinned_bounds(self.specs[0], self._tables.get(WHOLE)) if self._is_pinned else ""
+        yield from wrapped(" ".join(filter(None, (bounds_note, crash_note, replay_note, cache_note))), width)
         if _PRESETS in self._tables:
             uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
             yield from wrapped(f"The rows without operations miss these losses: {uncovered}.", width, Style.WARNING)
@@ -132,16 +148,18 @@ class Overview:
     def _assumption(self, width: int) -> Iterator[Line]:
         names = [name for name in self._names if name in STRONG]
         scope = "" if names == self._names else f" for {listed(names)}"
-        if whole := self._tables.get(WHOLE):
-            # Without operations, only the first clause can be broken.
+        if operations_spec := self._tables.get(WHOLE):
+            # Without operations, only the first clause of the assumption can be broken.
             heading = f"Assumptions{scope} (the policies make only the first; ELR: eligible leader replicas):"
             yield from wrapped(heading, width, Style.HEADING)
-            yield from wrapped(f"{assumption_of(whole)}.", width, Style.WARNING)
+            yield from wrapped(f"{assumption_of(operations_spec)}.", width, Style.WARNING)
         elif text := next(filter(None, map(assumption_of, self.specs)), ""):
             yield from wrapped(f"Assumption{scope}: {text}.", width, Style.WARNING)
 
     def document(self, stored: _Stored) -> dict[str, Any]:
-        """A comparison with a result for each row. Each invariant has the bounds and assumption of its own check."""
+        """Return the JSON form, with a result for each entry. Each invariant has its own check's bounds and
+        assumption.
+        """
         paths = {
             entry.specs[0].name: {
                 name: path for spec in entry.specs for name, path in stored.get(spec.name, {}).items()
@@ -149,43 +167,45 @@ class Overview:
             for entry in self._entries
         }
         document = comparison_document(self._rows, paths)
-        cached = iter(self._checks[position]._is_cached for position in range(len(self.specs)))
-        for entry, result in zip(self._entries, document["results"], strict=True):
-            for spec, is_cached in zip(entry.specs, cached, strict=False):
-                assumed = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
+        cached_flags = iter(self._checks[position]._is_cached for position in range(len(self.specs)))
+        for entry, entry_json in zip(self._entries, document["results"], strict=True):
+            for spec, is_cached in zip(entry.specs, cached_flags, strict=False):
+                assumption_json = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
                 for name in spec.invariants:
-                    cell = result["invariants"][name]
-                    cell |= {"bounds": spec.all_bounds(), "cached": is_cached, **assumed}
+                    cell = entry_json["invariants"][name]
+                    cell |= {"bounds": spec.all_bounds(), "cached": is_cached, **assumption_json}
                     cell |= {"shortest": False} if cell["method"] == REPLAY else {}
         return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 
 def _pinned_bounds(policy: Spec, whole: Spec | None) -> str:
-    """All cells start with the same min ISR, and all proofs have the same replicas and log size."""
-    usual = {**policy.all_bounds(), **PROOF_BOUNDS}
-    known = whole.all_bounds() if whole else usual
-    size = "1 partition, {replicas} replicas, min ISR {min_insync}, log size {log_size}, ".format_map(known)
-    depth = "{records} records, {epochs} epochs, {crashes} crashes"
-    others = f" (policies: {depth.format_map(usual)})" if whole else ""
-    return f"Proofs cover {size}{depth.format_map(known)} that lose unflushed data{others}."
+    """Say which bounds the proofs cover. All have the same min ISR, replicas and log size, so those are given once."""
+    policy_bounds = {**policy.all_bounds(), **PROOF_BOUNDS}
+    main_bounds = whole.all_bounds() if whole else policy_bounds
+    size_text = "1 partition, {replicas} replicas, min ISR {min_insync}, log size {log_size}, ".format_map(main_bounds)
+    depth_template = "{records} records, {epochs} epochs, {crashes} crashes"
+    policy_text = f" (policies: {depth_template.format_map(policy_bounds)})" if whole else ""
+    return f"Proofs cover {size_text}{depth_template.format_map(main_bounds)} that lose unflushed data{policy_text}."
 
 
 def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
-    """No loss beside diverged logs may only mean that the epochs ran out."""
+    """Suggest one more epoch if logs diverge but no record is lost, which may only mean that the epochs ran out."""
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
-        diverged = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
-        at_default_bounds = (spec for spec in diverged if spec.all_bounds() == load_spec(spec.files[0]).all_bounds())
+        diverged_specs = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
+        at_default_bounds = (
+            spec for spec in diverged_specs if spec.all_bounds() == load_spec(spec.files[0]).all_bounds()
+        )
         if spec := next(at_default_bounds, None):
-            more = f"--epochs {spec.all_bounds()['epochs'] + 1} --invariant {loss} --fail-fast"
+            flags = f"--epochs {spec.all_bounds()['epochs'] + 1} --invariant {loss} --fail-fast"
             yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
-            yield line(f"  {checking(spec)} {more}")
+            yield line(f"  {checking(spec)} {flags}")
             return
 
 
 def overview_report(
     rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None = None
 ) -> Iterator[Line]:
-    """The tables and notes for one row of each spec in `TABLES`."""
+    """Yield the whole report at once, given one result for each spec in `TABLES`."""
     overview = Overview(uniform_entries([row.spec for row in rows]))
     by_name = {row.spec.name: row for row in rows}
     for position, spec in enumerate(overview.specs):

@@ -1,4 +1,12 @@
-"""Kafka's bounds for checks that choose their own. `BoundsTable` documents the methods."""
+"""The bounds at which the checker searches and proves a Kafka design, when the spec leaves them open.
+
+Small bounds hide bugs, and large bounds make a search too slow to find them. So the checker tries several sets of
+bounds, most of which raise only one thing: the logs, the leader epochs or the crashes. `losses` limits the crashes that
+lose records, and `COUNTS` names the two bounds `crashes` and `losses`.
+
+Throughout, `number` is the largest constant in the user's code, such as the 5 in `offset > 5`. A bound must be two
+above it for the code to matter. `edits` are the user's changes to the shipped Kafka state machine.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +25,7 @@ _MOST_RECORDS: Final = 9
 _MOST_EPOCHS: Final = 7
 _MOST_CRASHES: Final = 5
 _MOST_FOR_RECOVERY: Final = 6
+# Each is (log_size, records, epochs, crashes, losses).
 _RUNGS: Final = (
     (1, 1, 2, 0, 0),
     (1, 1, 2, 1, 1),
@@ -29,7 +38,7 @@ _RUNGS: Final = (
 
 
 def _logs_of(size: int) -> dict[str, int]:
-    """One record does not fit the log, so that a full log can diverge."""
+    """Return bounds with one record more than fits a log, so that even a full log can diverge."""
     return {"log_size": size, "records": size + 1}
 
 
@@ -38,73 +47,89 @@ def _edits_elections(edits: Edits) -> bool:
 
 
 def _raised(edits: Edits, number: int) -> tuple[dict[str, int], dict[str, int], dict[str, int]]:
-    """Give longer logs, more restarts and later epochs, each above the number if that is affordable."""
-    above = number + 2
-    crashes = min(max(above, 3), _MOST_CRASHES)
-    if any(each.startswith("register") for each in edits.actions()):  # it may count crashes without a number
+    """Return bounds for longer logs, more crashes and more epochs, each above the number if that is affordable."""
+    target = number + 2
+    crashes = min(max(target, 3), _MOST_CRASHES)
+    if any(action.startswith("register") for action in edits.actions()):  # an edited restart may count crashes
         crashes = _MOST_CRASHES
-    longer = _logs_of(min(max(above, 4), _MOST_RECORDS - 1))
-    later = {"records": 4, "epochs": min(max(above, 5), _MOST_EPOCHS)}
-    return longer, dict.fromkeys(COUNTS, crashes), later
+    longer_logs = _logs_of(min(max(target, 4), _MOST_RECORDS - 1))
+    more_epochs = {"records": 4, "epochs": min(max(target, 5), _MOST_EPOCHS)}
+    return longer_logs, dict.fromkeys(COUNTS, crashes), more_epochs
 
 
 class KafkaBounds:
-    """For the full model, and for the machines."""
+    """Kafka's implementation of `BoundsTable`, for both the configurable model and the state machines."""
 
+    # where a proof for all sizes selects its lemmas
     SMALL: Bounds = _SMALL
+    # nearly every wrong truncation policy fails at these
     FIRST_LOOK: Bounds = _FIRST_LOOK
+    # Each raises a bound or two and lowers the others, so that a short search gets deep.
     NARROW: tuple[Bounds, ...] = (
         {"log_size": 2, "records": 4, "epochs": 4, "crashes": 0, "losses": 0},
         {"log_size": 4, "records": 4, "epochs": 2, "crashes": 0, "losses": 0},
         {"log_size": 1, "records": 2, "epochs": 5, "crashes": 1, "losses": 1},
     )
-    #: `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the second.
+    #: Other clusters to search. `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the
+    #: second.
     PROBES: tuple[Bounds, ...] = (
         {"replicas": 3, "min_insync": 3},
         {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2},
     )
-    LADDER: tuple[Bounds, ...] = tuple(dict(zip(_SMALL, each, strict=True)) for each in _RUNGS)
+    # Ever larger bounds at which to try a complete search.
+    LADDER: tuple[Bounds, ...] = tuple(dict(zip(_SMALL, sizes, strict=True)) for sizes in _RUNGS)
+    # stands in for `number` if the code cannot be analysed
     UNKNOWN_NUMBER: int = _MOST_RECORDS
 
     def fewest_replicas(self, own: Bounds) -> Bounds:
         return {"replicas": min(own["replicas"], max(2, own.get("min_insync", 0)))}
 
     def at_least(self, size: int) -> Bounds:
-        return {name: max(least, size) for name, least in _SMALL.items()}
+        """Return the small bounds, each raised to at least this size."""
+        return {name: max(small_value, size) for name, small_value in _SMALL.items()}
 
     def growing(self) -> Iterator[Bounds]:
-        """Longer logs, more epochs and more crashes come apart, since a search gets less far with all."""
+        """Yield ever larger bounds. Logs, epochs and crashes first grow apart, since a search gets less far with
+        all.
+        """
         log_size = _SMALL["log_size"]
-        for more in range(1, _MOST_RECORDS - log_size):
-            if (epochs := _SMALL["epochs"] + more) <= _MOST_EPOCHS:
-                yield _SMALL | {"records": log_size + more, "epochs": epochs}
-            yield _SMALL | _logs_of(log_size + more)
-            if (crashes := _SMALL["crashes"] + more) <= _MOST_CRASHES:
+        for increase in range(1, _MOST_RECORDS - log_size):
+            if (epochs := _SMALL["epochs"] + increase) <= _MOST_EPOCHS:
+                yield _SMALL | {"records": log_size + increase, "epochs": epochs}
+            yield _SMALL | _logs_of(log_size + increase)
+            if (crashes := _SMALL["crashes"] + increase) <= _MOST_CRASHES:
                 yield _SMALL | dict.fromkeys(COUNTS, crashes)
         for size in (log_size + 2, _MOST_RECORDS - 1):
             yield dict.fromkeys(COUNTS, _MOST_CRASHES) | _logs_of(size) | {"epochs": _MOST_EPOCHS}
 
     def more_elections(self, edits: Edits) -> Iterator[Bounds]:
-        """An election rule may need six epochs to go wrong, and a long search even with short logs."""
+        """Yield more epochs if an election is edited. Such a rule may need six epochs and a long search to go wrong."""
         if _edits_elections(edits):
             yield _SMALL | {"epochs": 5}
             yield _SMALL | {"epochs": 6}
 
     def long_runs(self, edits: Edits, number: int) -> Iterator[Bounds]:
-        """The first is above the number in every bound, and the second has the longest logs."""
-        longer, restarts, later = _raised(edits, number)
-        yield later | longer | restarts
+        """Yield bounds that only the fewest replicas can afford: first with everything raised, then the longest
+        logs.
+        """
+        longer_logs, more_crashes, more_epochs = _raised(edits, number)
+        yield more_epochs | longer_logs | more_crashes
         yield _SMALL | _logs_of(_MOST_RECORDS - 1)
 
     def one_larger(self, edits: Edits, number: int) -> Iterator[Bounds]:
-        longer, restarts, later = _raised(edits, number)
-        yield _SMALL | longer
-        yield _SMALL | restarts
-        if later["epochs"] > 6 or not _edits_elections(edits):  # or `more_elections` has had them
-            yield _SMALL | later
+        """Yield the small bounds with one thing raised at a time, which is affordable with all replicas."""
+        longer_logs, more_crashes, more_epochs = _raised(edits, number)
+        yield _SMALL | longer_logs
+        yield _SMALL | more_crashes
+        if more_epochs["epochs"] > 6 or not _edits_elections(edits):  # otherwise those epochs were tried already
+            yield _SMALL | more_epochs
 
     def in_cluster(self, replicas: int, quorum: int, lifted: Collection[str]) -> Bounds:
-        """Enough crashes to lose every copy, and the shorter logs the more replicas there are."""
+        """Return the bounds at which to look for a violation with this many replicas and this min ISR.
+
+        Crashes and losses rise to one below min ISR, if they are symbolic in the proof. Logs get shorter as replicas
+        are added, to keep the search affordable.
+        """
         bounds = {"replicas": replicas, "min_insync": quorum}
         bounds |= {name: quorum - 1 for name in COUNTS if name in lifted and quorum - 1 > _SMALL[name]}
         if replicas > 5:
@@ -114,7 +139,10 @@ class KafkaBounds:
         return bounds
 
     def for_liveness(self, number: int) -> list[Bounds]:
-        """Long logs come first, because a follower may stall only if it has much to drop."""
+        """Return bounds at which every state can be searched.
+
+        Long logs come first, because a follower may get stuck only if it has much to truncate.
+        """
         size = max(6, min(number + 2, _MOST_RECORDS))
         long_logs = LIVENESS | {"log_size": size, "records": size, "epochs": 2}
         if number > 2:
@@ -122,11 +150,12 @@ class KafkaBounds:
         return [long_logs, LIVENESS]
 
     def for_recovery(self, number: int) -> Bounds:
-        """Fewer records or crashes hide known stalls."""
+        """Return the bounds for proving that the partition can recover. Fewer records or crashes hide known bugs."""
         size = min(max(_SMALL["records"], number + 2), _MOST_FOR_RECOVERY)
         return _SMALL | {"log_size": size, "records": size}
 
     def for_stalls(self, number: int) -> Bounds:
+        """Return larger bounds at which to sample for stuck states, or none if the number calls for none."""
         size = min(number + 2, _MOST_FOR_RECOVERY)
         if size <= _SMALL["records"]:
             return {}

@@ -1,4 +1,4 @@
-"""`[initial]`: the state that a spec starts from, in place of its variant's own.
+"""Reads and writes a spec's table `[initial]`, which gives the Kafka model another state to start from.
 
     [initial]
     leader_epoch = 1
@@ -7,8 +7,9 @@
     A = { log = ["m0(e0)"], high_watermark = 1 }
     B = { log = ["m0(e0)", "m1(e0)"], high_watermark = 1 }
 
-Records and epochs are written as in printed traces. What is left out is none, empty, 0 or false; an epoch cache is that
-of the log.
+As in printed traces, `m1(e0)` is record 1, written in leader epoch 0. A key that is left out is none, empty, 0 or
+false, except that a missing epoch cache is derived from the log. Results and traces store the table, and reports print
+it.
 """
 
 from __future__ import annotations
@@ -22,19 +23,20 @@ from tidegauge.model.errors import nearest
 from tidegauge.model.kafka import Initial, InitialReplica
 from tidegauge.model.language.domains import individual_name
 
-#: What is said of the partition, and of each replica.
+#: The keys whose value is one replica, the keys with several, and all keys of the partition and of a replica.
 ONE: Final = ("leader", "last_leader")
 SEVERAL: Final = ("isr", "eligible", "fenced", "removed", "adding")
 OF_PARTITION: Final = ("leader_epoch", *ONE, *SEVERAL, "committed")
 OF_REPLICA: Final = ("log", "high_watermark", "epoch_cache", "up", "clean")
 
+# The patterns of a record (`m0`), of a record in a log (`m0(e0)`) and of an epoch (`e0`).
 RECORD: Final = r"^m([0-9]{1,3})$"
 IN_LOG: Final = r"^m([0-9]{1,3})\(e([0-9]{1,3})\)$"
 EPOCH: Final = r"^e([0-9]{1,3})$"
 
 
 def initial_from(table: Table, replicas: int) -> Initial:
-    """What the table says of so many replicas. Raises `SpecError`, with the line, for what cannot be read."""
+    """Parse the table for this many replicas. Raises `SpecError`, with the line, for what cannot be read."""
     names = [individual_name(number) for number in range(replicas)]
     table.want_only((*OF_PARTITION, *names))
     return Initial(
@@ -68,7 +70,7 @@ def _replica(table: Table | None) -> InitialReplica:
     if table is None:
         return InitialReplica()
     table.want_only(OF_REPLICA)
-    log = tuple((written, epoch) for written, epoch in _matches(table, "log", IN_LOG, "m0(e0)"))
+    log = tuple((record, epoch) for record, epoch in _matches(table, "log", IN_LOG, "m0(e0)"))
     return InitialReplica(
         log=log,
         high_watermark=table.count("high_watermark", 0) or 0,
@@ -79,15 +81,15 @@ def _replica(table: Table | None) -> InitialReplica:
 
 
 def _matches(table: Table, key: str, pattern: str, example: str) -> Iterator[tuple[int, ...]]:
-    """The numbers in each text of a list."""
+    """Yield the numbers that the pattern's groups match, for each string in the list under `key`."""
     values = table.values.get(key, [])
     if not isinstance(values, list):
         raise table.error(f"{key} is {shown(values)}", key, instead=f'Write a list: ["{example}"]')
     for index, value in enumerate(values):
-        found = re.fullmatch(pattern, value) if isinstance(value, str) else None
-        if found is None:
+        match = re.fullmatch(pattern, value) if isinstance(value, str) else None
+        if match is None:
             raise table.error(f"{key} contains {shown(value)}", key, index, instead=f'Write it as "{example}"')
-        yield tuple(map(int, found.groups()))
+        yield tuple(map(int, match.groups()))
 
 
 def _epoch_cache(table: Table | None, log: tuple[tuple[int, int], ...]) -> tuple[tuple[int, int], ...]:
@@ -111,15 +113,15 @@ def epochs_of(log: tuple[tuple[int, int], ...]) -> tuple[tuple[int, int], ...]:
 
 
 def initial_document(initial: Initial) -> dict[str, Any]:
-    """The table from which the same would be read."""
-    said = {
+    """Return the table from which `initial_from` would read this state."""
+    entries = {
         "leader_epoch": initial.leader_epoch,
         **{key: _name(getattr(initial, key)) for key in ONE},
         **{key: [individual_name(member) for member in getattr(initial, key)] for key in SEVERAL},
-        "committed": [f"m{written}" for written in initial.committed],
+        "committed": [f"m{record}" for record in initial.committed],
     }
     replicas = {individual_name(number): _said(replica) for number, replica in enumerate(initial.replicas)}
-    return {**_telling(said), **replicas}
+    return {**_telling(entries), **replicas}
 
 
 def _name(member: int | None) -> str | None:
@@ -127,32 +129,31 @@ def _name(member: int | None) -> str | None:
 
 
 def _said(replica: InitialReplica) -> dict[str, Any]:
-    said: dict[str, Any] = {
-        "log": [f"m{written}(e{epoch})" for written, epoch in replica.log],
+    entries: dict[str, Any] = {
+        "log": [f"m{record}(e{epoch})" for record, epoch in replica.log],
         "high_watermark": replica.high_watermark,
         "up": replica.up,
         "clean": replica.clean,
     }
     if replica.epoch_cache == epochs_of(replica.log):
-        return _telling(said)
-    return _telling(said) | {"epoch_cache": {f"e{epoch}": start for epoch, start in replica.epoch_cache}}
+        return _telling(entries)
+    return _telling(entries) | {"epoch_cache": {f"e{epoch}": start for epoch, start in replica.epoch_cache}}
 
 
-def _telling(said: Mapping[str, Any]) -> dict[str, Any]:
-    """Without what would be the same if it were left out."""
-    return {key: value for key, value in said.items() if value not in (None, [], 0)}
+def _telling(entries: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in entries.items() if value not in (None, [], 0)}
 
 
 def initial_text(document: Mapping[str, Any]) -> str:
-    """`leader epoch 1, eligible B, …; A: log m0(e0), high watermark 1; B: …`: a table in words."""
-    own = {key: value for key, value in document.items() if key in OF_PARTITION}
+    """Put the table into words: `leader epoch 1, eligible B, …; A: log m0(e0), high watermark 1; B: …`."""
+    partition = {key: value for key, value in document.items() if key in OF_PARTITION}
     replicas = {key: value for key, value in document.items() if key not in OF_PARTITION}
     parts = [f"{name}: {_in_words(replica) or 'nothing'}" for name, replica in replicas.items()]
-    return "; ".join(filter(None, [_in_words(own), *parts]))
+    return "; ".join(filter(None, [_in_words(partition), *parts]))
 
 
-def _in_words(said: Mapping[str, Any]) -> str:
-    return ", ".join(f"{key.replace('_', ' ')}{_value_text(value)}" for key, value in said.items())
+def _in_words(entries: Mapping[str, Any]) -> str:
+    return ", ".join(f"{key.replace('_', ' ')}{_value_text(value)}" for key, value in entries.items())
 
 
 def _value_text(value: Any) -> str:

@@ -1,4 +1,9 @@
-"""The custom mechanisms of a Kafka spec: `mechanisms = ["my_kip.py"]`, and the choices of their features."""
+"""Finds the mechanisms that a Kafka spec or a stored trace names, as in `mechanisms = ["my_kip.py"]`.
+
+A mechanism is a user's Python file that adds state and actions to the Kafka model. It may declare features: named
+options, whose first choice is the default. A spec sets those in the same table as Kafka's own features, which a
+`Variant` holds, so this module also sorts the two apart.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +24,10 @@ from tidegauge.model.user_code import SUFFIX
 
 @dataclass(frozen=True, slots=True)
 class UserMechanisms:
-    """`files` are as the spec names them, and `paths` are what is run. `chosen` and `defaults` cover all of their
-    features."""
+    """A spec's mechanisms, with the `chosen` and the default value of each of their features.
+
+    `files` are the names as the spec writes them, and `paths` are the files that are run.
+    """
 
     files: tuple[str, ...] = ()
     paths: tuple[Path, ...] = ()
@@ -32,17 +39,19 @@ class UserMechanisms:
         return {name: choice for name, choice in self.chosen.items() if choice != self.defaults[name]}
 
     def setting(self, variant: Variant, features: Mapping[str, str]) -> tuple[Variant, UserMechanisms]:
-        """Give each feature to the variant or to these mechanisms. Runs the files. Raises `UsageError`."""
-        loaded = load_mechanisms(self.paths)
-        defaults = {feature.name: feature.choices[0] for each in loaded for feature in each.features}
-        shipped = SHIPPED_FEATURES.keys() - defaults.keys()
-        custom = {name: choice for name, choice in features.items() if self.paths and name not in shipped}
-        variant = variant.changed({name: choice for name, choice in features.items() if name not in custom})
-        return variant, replace(self, chosen=choices_of(variant, loaded, {**self.chosen, **custom}), defaults=defaults)
+        """Return the variant and the mechanisms with these features set. Runs the files, and may raise `UsageError`."""
+        mechanisms = load_mechanisms(self.paths)
+        defaults = {feature.name: feature.choices[0] for mechanism in mechanisms for feature in mechanism.features}
+        shipped_names = SHIPPED_FEATURES.keys() - defaults.keys()
+        custom_choices = {name: choice for name, choice in features.items() if self.paths and name not in shipped_names}
+        variant = variant.changed({name: choice for name, choice in features.items() if name not in custom_choices})
+        return variant, replace(
+            self, chosen=choices_of(variant, mechanisms, {**self.chosen, **custom_choices}), defaults=defaults
+        )
 
 
 def user_mechanisms(top: Table) -> UserMechanisms:
-    """The files that a spec lists. Raises `SpecError`."""
+    """Return the mechanisms that a spec's top-level table lists. Raises `SpecError`."""
     files = top.values.get(MECHANISMS, [])
     if not _are_files(files):
         raise top.error(f"{MECHANISMS} is {shown(files)}", MECHANISMS, instead='List Python files: ["my_kip.py"]')
@@ -54,7 +63,10 @@ def user_mechanisms(top: Table) -> UserMechanisms:
 
 
 def user_mechanisms_of(document: Mapping[str, Any], code: Sequence[Path]) -> UserMechanisms:
-    """The mechanisms that a stored trace names, among the files that may be run. Raises `TraceError`."""
+    """Return the mechanisms that a stored trace names. Raises `TraceError`.
+
+    Opening a trace must not run arbitrary files, so each must be in `code`, the files that the user has allowed.
+    """
     files = document.get(MECHANISMS, [])
     if not _are_files(files):
         raise TraceError(f"{MECHANISMS} is not a list of Python files")
@@ -68,10 +80,10 @@ def user_mechanisms_of(document: Mapping[str, Any], code: Sequence[Path]) -> Use
 
 
 def file_among(code: Sequence[Path], file: str) -> Path | None:
-    """The file of that name; of several, the one in the folder that `file` names."""
+    """Return the path in `code` with this file name. Prefer one whose folders match too, and then the shortest."""
     parts = Path(file).parts
-    named = [path for path in code if path.parts[-1:] == parts[-1:]]
-    return min(named, key=lambda path: (path.parts[-len(parts) :] != parts, len(path.parts)), default=None)
+    same_name = [path for path in code if path.parts[-1:] == parts[-1:]]
+    return min(same_name, key=lambda path: (path.parts[-len(parts) :] != parts, len(path.parts)), default=None)
 
 
 def _are_files(files: object) -> bool:

@@ -1,4 +1,8 @@
-"""Which further features make a refused choice of Kafka features and bounds valid."""
+"""Suggests further settings when the command line's choice of Kafka features and bounds is refused.
+
+Features (the model's options) depend on each other. For example, `--crashes 2` is refused for a variant in which
+brokers never crash. The error message can then name a value of the feature `crash` that makes the request valid.
+"""
 
 from __future__ import annotations
 
@@ -17,48 +21,55 @@ from tidegauge.model.kafka import Variant
 #: A spec, with the features and bounds that were asked of it.
 Request: TypeAlias = tuple[Spec, Mapping[str, str], Mapping[str, int | str]]
 
+# The most combinations of settings that are tried.
 MOST_TRIED: Final = 5_000
 
+# The features that decide whether a bound has any effect.
 _FOR_BOUND: Final = {"crashes": ("crash",), "losses": ("crash", "controller"), "min_insync": ("acks",)}
 #: Tried first, so that a suggestion does not bring in an old bug.
 _PREFERRED: Final = ("kip-279", "matching-prefix")
 
 
 def missing_features(requests: Sequence[Request]) -> Iterator[dict[str, str]]:
-    """Settings with which every request is valid, the fewest first. What was asked for is never changed.
+    """Yield further settings with which every request is valid, the fewest first. Requested features never change.
 
-    The search is breadth-first and changes only the features that the latest refusal is about."""
-    asked = {name for _, features, _ in requests for name in features}
-    choices = {rule.name: rule.metadata.get("choices", ()) for rule in fields(Variant) if rule.name not in asked}
-    waiting: deque[dict[str, str]] = deque([{}])
+    The search is breadth-first, and changes only the features that the latest refusal is about.
+    """
+    requested_names = {name for _, features, _ in requests for name in features}
+    choices = {
+        feature.name: feature.metadata.get("choices", ())
+        for feature in fields(Variant)
+        if feature.name not in requested_names
+    }
+    queue: deque[dict[str, str]] = deque([{}])
     seen: set[frozenset[tuple[str, str]]] = set()
     for _ in range(MOST_TRIED):
-        if not waiting:
+        if not queue:
             return
-        extra = waiting.popleft()
-        blamed = next(filter(None, (_blamed(request, extra) for request in requests)), ())
-        if extra and not blamed:
-            yield extra
-        for name in (name for name in blamed if name in choices and name not in extra):
+        extra_settings = queue.popleft()
+        blamed_features = next(filter(None, (_blamed(request, extra_settings) for request in requests)), ())
+        if extra_settings and not blamed_features:
+            yield extra_settings
+        for name in (name for name in blamed_features if name in choices and name not in extra_settings):
             for choice in sorted(choices[name], key=lambda choice: choice not in _PREFERRED):
-                if (key := frozenset({*extra.items(), (name, choice)})) not in seen:
+                if (key := frozenset({*extra_settings.items(), (name, choice)})) not in seen:
                     seen.add(key)
-                    waiting.append({**extra, name: choice})
+                    queue.append({**extra_settings, name: choice})
 
 
-def _blamed(request: Request, extra: Mapping[str, str]) -> Sequence[str]:
-    """The features of which one has to change; none if the request is valid."""
+def _blamed(request: Request, extra_settings: Mapping[str, str]) -> Sequence[str]:
+    """Return the features of which one has to change, or none if the request is valid with the extra settings."""
     spec, features, bounds = request
     if not isinstance(spec.protocol_source, KafkaSource):
         return ()
     try:
-        chosen, sizes = split_settings({**features, **extra}, {}, spec.protocol_source.rules)
-        rules = spec.protocol_source.rules.changed(chosen)
+        chosen_features, implied_bounds = split_settings({**features, **extra_settings}, {}, spec.protocol_source.rules)
+        rules = spec.protocol_source.rules.changed(chosen_features)
     except UsageError as error:
         # The error's advice names features, as in `crash=process`, and its key is the feature that was refused.
         suspects = (*re.findall(r"(\w+) ?=", error.instead), error.key)
         if error.key in ("synchrony", "truncation"):  # these must fit the way in which followers truncate
             return (*suspects, "truncates")
         return suspects
-    unused = (bound for bound in (*bounds, *sizes) if bound in rules.unused_bounds)
-    return [name for bound in unused for name in _FOR_BOUND.get(bound, ())]
+    unused_bounds = (bound for bound in (*bounds, *implied_bounds) if bound in rules.unused_bounds)
+    return [name for bound in unused_bounds for name in _FOR_BOUND.get(bound, ())]

@@ -1,4 +1,9 @@
-"""What the folder of a mechanism has, although no check may run it."""
+"""Finds code in and beside a user's mechanism that may never be checked, so that `tidegauge gate` can warn of it.
+
+A mechanism is a Python file whose function `install` adds state, actions and options (features) to the Kafka model. A
+user may forget to list the file in a spec, to add a function in `install`, or to select a feature's choice. CI would
+then pass without ever running that code.
+"""
 
 from __future__ import annotations
 
@@ -12,26 +17,38 @@ from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 
+# A name, the warning to give if no spec uses it, its location, and whether it counts as used for this spec.
 Offer: TypeAlias = tuple[str, str, SourceLocation, bool]
 
 
 def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
-    """A function or a file counts as used if the folder mentions it anywhere else, outside comments."""
+    """Yield the usage of each choice but a default, of each `install` in the folder, and of unmentioned functions.
+
+    A function or a file counts as used if the folder mentions it anywhere else, outside comments.
+    """
     for path, mechanism in zip(paths, load_mechanisms(paths), strict=True):
-        for name, choice in ((each.name, choice) for each in mechanism.features for choice in each.choices[1:]):
-            text = f'No spec selects {name} = "{choice}", so that choice is not checked.'
-            yield f"{name}={choice}", text, SourceLocation(str(path), 0), chosen.get(name) == choice
-        beside = sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml")))
-        texts = {file: re.sub(r"(?<!\S)#.*", "", source_text(file)) for file in beside}
-        words = Counter(re.findall(r"\w+", " ".join(texts.values())))
+        for name, choice in (
+            (feature.name, choice) for feature in mechanism.features for choice in feature.choices[1:]
+        ):
+            warning = f'No spec selects {name} = "{choice}", so that choice is not checked.'
+            yield f"{name}={choice}", warning, SourceLocation(str(path), 0), chosen.get(name) == choice
+        sibling_files = sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml")))
+        texts = {file: re.sub(r"(?<!\S)#.*", "", source_text(file)) for file in sibling_files}
+        word_counts = Counter(re.findall(r"\w+", " ".join(texts.values())))
         for file, source in texts.items():
-            for found in re.finditer(r"^def (\w+)\(", source, re.MULTILINE):
-                name = found[1]
-                line_number = source.count("\n", 0, found.start()) + 1
-                place = SourceLocation(str(file), line_number)
+            for match in re.finditer(r"^def (\w+)\(", source, re.MULTILINE):
+                name = match[1]
+                line_number = source.count("\n", 0, match.start()) + 1
+                location = SourceLocation(str(file), line_number)
                 if name == "install":
                     mention = re.compile(rf"{re.escape(file.name)}|(from|import) \.?{re.escape(file.stem)}\b")
-                    is_used = file in paths or any(mention.search(texts[each]) for each in texts if each != file)
-                    yield name, f"{file.name} is not installed. List it under mechanisms.", place, is_used
-                elif file == path and words[name] == 1:
-                    yield name, f"Nothing mentions {name}. To check it, add it to the model in install.", place, False
+                    is_used = file in paths or any(mention.search(texts[other]) for other in texts if other != file)
+                    yield name, f"{file.name} is not installed. List it under mechanisms.", location, is_used
+                # its definition is the only mention
+                elif file == path and word_counts[name] == 1:
+                    yield (
+                        name,
+                        f"Nothing mentions {name}. To check it, add it to the model in install.",
+                        location,
+                        False,
+                    )

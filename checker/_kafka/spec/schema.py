@@ -1,7 +1,10 @@
-"""The JSON Schema of spec files, for editors that complete and check TOML.
+"""Generates the JSON Schema of spec files, for editors that complete and check TOML.
 
-It is made from the code, so that the two cannot differ:
-`python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json`.
+A spec checks either a custom protocol or a variant of the Kafka model, which is a choice for each of its features. For
+Kafka, the schema also lists the valid names of properties and actions (the vocabulary). It is made from the code, so
+that the two cannot differ:
+
+    python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json
 """
 
 from __future__ import annotations
@@ -69,8 +72,10 @@ _SEVERAL: Final = {
 
 
 def spec_schema() -> Schema:
-    """The whole schema. Names of invariants, witnesses and actions are those of every variant together; which of them a
-    spec may use depends on its variant, which is known only once it is loaded."""
+    """Return the whole schema.
+
+    It allows the names of all variants together, since which names a spec may use is known only once it is loaded.
+    """
     vocabulary = _every_vocabulary()
     keys = _keys()
     return {
@@ -85,12 +90,12 @@ def spec_schema() -> Schema:
             {"required": [EXTENDS]},
             {"required": [PROTOCOL], "properties": {PROTOCOL: _text(f"{re.escape(SUFFIX)}$")}},
             *(
-                {"required": ["title", model, asked]}
-                for model in (VARIANT, PROTOCOL)
-                for asked in (INVARIANTS, PROGRESS, DEADLOCK)
+                {"required": ["title", model_key, goal_key]}
+                for model_key in (VARIANT, PROTOCOL)
+                for goal_key in (INVARIANTS, PROGRESS, DEADLOCK)
             ),
         ],
-        # Names and bounds of a protocol of one's own are known to its file only.
+        # Only the user's code knows the names and bounds that it defines, so those are checked only for plain Kafka.
         "if": {"anyOf": [{"required": [PROTOCOL]}, {"required": [MECHANISMS]}, _perhaps_inherited()]},
         "then": {
             "not": {
@@ -173,8 +178,8 @@ def _keys() -> dict[str, Schema]:
 
 def _scenario() -> Schema:
     steps = {"type": "array", "items": {"type": "string"}}
-    about = "A run: its steps, a condition that is true after them, and steps that are then refused."
-    return _table(about, {"steps": steps, "then": _text(r"\S"), "refused": steps}) | {"minProperties": 1}
+    description = "A run: its steps, a condition that is true after them, and steps that are then refused."
+    return _table(description, {"steps": steps, "then": _text(r"\S"), "refused": steps}) | {"minProperties": 1}
 
 
 def _certify() -> Schema:
@@ -193,20 +198,19 @@ def _certify() -> Schema:
 def _perhaps_inherited() -> Schema:
     """Specs that may inherit a custom protocol from the spec that they extend: a file, or a shipped example."""
     examples = [name for name in shipped_specs() if name.startswith(EXAMPLES)]
-    short = [name.rpartition("/")[2] for name in examples]
-    base = "|".join([rf".*{re.escape(SPEC_SUFFIX)}", *map(re.escape, (*examples, *short))])
+    short_names = [name.rpartition("/")[2] for name in examples]
+    base_pattern = "|".join([rf".*{re.escape(SPEC_SUFFIX)}", *map(re.escape, (*examples, *short_names))])
     return {
         "required": [EXTENDS],
-        "properties": {EXTENDS: {"pattern": f"^(?:{base})$"}},
+        "properties": {EXTENDS: {"pattern": f"^(?:{base_pattern})$"}},
         "not": {"required": [VARIANT]},
     }
 
 
 def _bounds_of_kafka(vocabulary: Vocabulary) -> dict[str, Schema]:
-    """What is known of bounds and actions in specs of the Kafka protocol."""
-    swept = {"propertyNames": {"enum": list(asdict(Bounds()))}}
+    sweep_schema = {"propertyNames": {"enum": list(asdict(Bounds()))}}
     actions = {"items": {"enum": list(vocabulary.actions)}}
-    return {"never_enabled": actions, "bounds": _bounds(), "quick": _bounds(defaults=False), SWEEP: swept}
+    return {"never_enabled": actions, "bounds": _bounds(), "quick": _bounds(defaults=False), SWEEP: sweep_schema}
 
 
 def _kafka_properties(vocabulary: Vocabulary) -> dict[str, Schema]:
@@ -239,8 +243,8 @@ def _own_bounds(description: str) -> Schema:
 def _bounds(defaults: bool = True) -> Schema:
     properties: dict[str, Schema] = {}
     for name, default in asdict(Bounds()).items():
-        whole = _whole(_least_bound(name)) | {"maximum": LARGEST_BOUND, "description": _BOUNDED[name]}
-        properties[name] = whole | ({"default": default} if defaults else {})
+        integer = _whole(_least_bound(name)) | {"maximum": LARGEST_BOUND, "description": _BOUNDED[name]}
+        properties[name] = integer | ({"default": default} if defaults else {})
     return {"properties": properties, "additionalProperties": False}
 
 
@@ -253,26 +257,27 @@ def _least_bound(name: str) -> int:
 
 
 def _features() -> dict[str, Schema]:
-    return {rule.name: _feature(rule) for rule in fields(Variant)}
+    return {feature.name: _feature(feature) for feature in fields(Variant)}
 
 
-def _feature(rule: Field[Any]) -> Schema:
-    doc = rule.metadata["doc"]
-    choices = {"enum": list(rule.metadata["choices"])}
-    own = _text(re.escape(SUFFIX) + (r":\w+$" if rule.metadata["own"] else "$"))
-    allowed = {"anyOf": [choices, own]} if rule.name == "truncation" or rule.metadata["own"] else choices
-    return {**allowed, "default": rule.default, "description": f"{doc[:1].upper()}{doc[1:]}."}
+def _feature(feature: Field[Any]) -> Schema:
+    doc = feature.metadata["doc"]
+    choices = {"enum": list(feature.metadata["choices"])}
+    # A feature marked "own" also takes a user's `file.py:function`, and `truncation` takes a whole `file.py`.
+    user_code = _text(re.escape(SUFFIX) + (r":\w+$" if feature.metadata["own"] else "$"))
+    allowed = {"anyOf": [choices, user_code]} if feature.name == "truncation" or feature.metadata["own"] else choices
+    return {**allowed, "default": feature.default, "description": f"{doc[:1].upper()}{doc[1:]}."}
 
 
 def _initial() -> Schema:
-    members = {"type": "string", "pattern": _MEMBER}
-    whole = {
+    replica_name = {"type": "string", "pattern": _MEMBER}
+    partition_keys = {
         "leader_epoch": _whole(0) | {"description": "The last leader epoch that the controller gave."},
-        **{key: members | {"description": text} for key, text in _ONE.items()},
-        **{key: _names(text) | {"items": members} for key, text in _SEVERAL.items()},
+        **{key: replica_name | {"description": text} for key, text in _ONE.items()},
+        **{key: _names(text) | {"items": replica_name} for key, text in _SEVERAL.items()},
         "committed": _names("Records that were acknowledged, and could be read.") | {"items": _text(RECORD)},
     }
-    table = _table("The state that everything starts from, instead of the variant's own.", whole)
+    table = _table("The state that everything starts from, instead of the variant's own.", partition_keys)
     return table | {"patternProperties": {_MEMBER: _initial_replica()}}
 
 
@@ -293,7 +298,7 @@ def _text(pattern: str) -> Schema:
 
 
 def _expect() -> Schema:
-    counts = {name: _whole(least) | {"description": _COUNTED[name]} for name, least in LEAST_COUNT.items()}
+    counts = {name: _whole(minimum) | {"description": _COUNTED[name]} for name, minimum in LEAST_COUNT.items()}
     table = _table("Exact sizes of the state space.", counts) | {"minProperties": 1}
     return {
         "type": "object",
@@ -315,49 +320,53 @@ def _exact() -> Schema:
     return {"const": EXACT, "description": "Compare every count given, with a second search if necessary."}
 
 
-def _whole(least: int) -> Schema:
-    return {"type": "integer", "minimum": least}
+def _whole(minimum: int) -> Schema:
+    return {"type": "integer", "minimum": minimum}
 
 
 def _every_vocabulary() -> Vocabulary:
-    """The names of all variants that differ from a named one in one rule and what it needs: no rule goes unseen."""
-    found = [each._offered for each in _vocabularies()]
+    """Return the names that any variant offers to a spec."""
+    vocabularies = [vocabulary._offered for vocabulary in _vocabularies()]
     return Vocabulary(
-        tuple(dict.fromkeys(name for each in found for name in each.invariants)),
-        tuple(dict.fromkeys(name for each in found for name in each.witnesses)),
-        {name: parameters for each in found for name, parameters in each.actions.items()},
-        progress=tuple(dict.fromkeys(name for each in found for name in each.progress)),
+        tuple(dict.fromkeys(name for vocabulary in vocabularies for name in vocabulary.invariants)),
+        tuple(dict.fromkeys(name for vocabulary in vocabularies for name in vocabulary.witnesses)),
+        {name: parameters for vocabulary in vocabularies for name, parameters in vocabulary.actions.items()},
+        progress=tuple(dict.fromkeys(name for vocabulary in vocabularies for name in vocabulary.progress)),
     )
 
 
 def _vocabularies() -> Iterator[Vocabulary]:
-    seen = set[Variant]()
-    known = set[str]()
-    for named, change in itertools.product(NAMED_VARIANTS.values(), list(_changes())):
+    """Yield the vocabularies of variants that differ from a named variant in one feature, and in what that needs.
+
+    There are too many variants to try them all, but this leaves out no choice of any feature.
+    """
+    seen_variants = set[Variant]()
+    seen_names = set[str]()
+    for base_variant, change in itertools.product(NAMED_VARIANTS.values(), list(_changes())):
         with contextlib.suppress(UsageError, ModelError):  # these rules do not go together
-            variant = named.changed(change)
-            if variant not in seen:
-                seen.add(variant)
+            variant = base_variant.changed(change)
+            if variant not in seen_variants:
+                seen_variants.add(variant)
                 names = set(map(name_of, assemble(variant, Bounds()).parts))
-                if not names <= known:  # staging is slow
+                if not names <= seen_names:  # building the protocol is slow, so do it only for new names
                     yield kafka_vocabulary(variant)
-                    known |= names
+                    seen_names |= names
 
 
 def _changes() -> Iterator[dict[str, str]]:
-    """Each choice of each rule, alone and with each of the rules that may have to be there for it."""
-    for rule in fields(Variant):
-        needs = [_pair(need) for need in rule.metadata["needs"]]
-        for choice, needed in itertools.product(rule.metadata["choices"], [{}, *needs]):
-            yield {**needed, rule.name: choice}
-            for also in rule.metadata["choice_needs"].get(choice, ()):
-                yield {**needed, **_pair(also), rule.name: choice}
+    """Yield each choice of each feature, alone and with each of the settings that it may need."""
+    for feature in fields(Variant):
+        needs = [_pair(need) for need in feature.metadata["needs"]]
+        for choice, prerequisites in itertools.product(feature.metadata["choices"], [{}, *needs]):
+            yield {**prerequisites, feature.name: choice}
+            for choice_need in feature.metadata["choice_needs"].get(choice, ()):
+                yield {**prerequisites, **_pair(choice_need), feature.name: choice}
     # Some actions exist only where these meet.
     yield _pair("batches=up-to-two with retention=delete with fetch_answers=may-be-late with consumer=from-leader")
 
 
-def _pair(need: str) -> dict[str, str]:
-    return dict(pair.split("=") for pair in need.split(WITH))
+def _pair(text: str) -> dict[str, str]:
+    return dict(pair.split("=") for pair in text.split(WITH))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,9 @@
-"""The one mapping from Kafka's configuration names to the model's bounds and features, as in `--set NAME=VALUE`."""
+"""Translates Kafka's configuration names into the model's bounds and features, for `--set` and for real clusters.
+
+A feature is one option of the model, and its value is called a rule. For example, `min.insync.replicas=2` becomes the
+bound `min_insync`, and `controlled.shutdown.enable=true` gives the feature `shutdown` the rule `controlled`. What a
+setting means may depend on the `current` rules, above all on whether eligible leader replicas (ELR, KIP-966) are on.
+"""
 
 from __future__ import annotations
 
@@ -33,51 +38,60 @@ def canonical_rule(feature: str, rule: T) -> T | str:
 def split_settings(
     settings: Mapping[str, str], bounds: Mapping[str, int], rules: Variant
 ) -> tuple[dict[str, str], dict[str, int]]:
-    """The features that `settings` choose, and `bounds` with those that they add. Raises `UsageError`."""
+    """Return the features that `settings` choose, and `bounds` with those that they add. Raises `UsageError`."""
     features: dict[str, str] = {}
-    sizes = dict(bounds)
-    bound_names = {each.name: each.name for each in fields(Bounds)} | BOUND_NAMES
+    new_bounds = dict(bounds)
+    bound_names = {field.name: field.name for field in fields(Bounds)} | BOUND_NAMES
     for name, value in settings.items():
         if name in bound_names:
             if not re.fullmatch(r"-?\d{1,9}", str(value)):
                 raise UsageError(f"{name} is {value!r}", key=name, instead="Use an integer")
-            _assign(sizes, bound_names[name], int(value))
+            _assign(new_bounds, bound_names[name], int(value))
+        # only Kafka's names have dots, so this is a feature of the model
         elif "." not in name:
             _assign(features, name, canonical_rule(name, value))
         elif name not in _TO_FEATURES:
-            known = nearest(name, [*BOUND_NAMES, *_TO_FEATURES, "acks"])
-            raise UsageError(f"the Kafka setting {name!r} is not modelled", key=name, instead=known)
-    implied: dict[str, str] = {}
+            suggestion = nearest(name, [*BOUND_NAMES, *_TO_FEATURES, "acks"])
+            raise UsageError(f"the Kafka setting {name!r} is not modelled", key=name, instead=suggestion)
+    # Kafka's settings come last, since their meaning depends on the features chosen above.
+    implied_features: dict[str, str] = {}
     for name, translate in _TO_FEATURES.items():
         if name in settings:
-            implied |= translate(name, str(settings[name]), asdict(rules) | features | implied)
-    for name, rule in implied.items():
+            implied_features |= translate(name, str(settings[name]), asdict(rules) | features | implied_features)
+    for name, rule in implied_features.items():
         _assign(features, name, rule)
-    return features, sizes
+    return features, new_bounds
 
 
 def _switch(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
-    feature, on, off = SWITCHES[name]
+    feature, rule_if_true, rule_if_false = SWITCHES[name]
     if value.lower() not in ("true", "false"):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Write true or false")
-    return {feature: on} if value.lower() == "true" else _replacing(name, current, feature, (on,), off)
+    return (
+        {feature: rule_if_true}
+        if value.lower() == "true"
+        else _replacing(name, current, feature, (rule_if_true,), rule_if_false)
+    )
 
 
 def _unclean_election(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
-    """With ELR, `PartitionChangeBuilder.electAnyLeader` tries the eligible replicas and the last known leader first."""
+    """With ELR, add unclean elections to the current rule instead of replacing it.
+
+    Kafka's `PartitionChangeBuilder.electAnyLeader` still tries the eligible replicas and the last known leader first.
+    """
     if value.lower() == "true" and current["controller"] == "kraft" and current["restart"] in _ELR_RESTARTS:
         return {"election_by_hand": "unclean"}
     return _switch(name, value, current)
 
 
 def _controlled_shutdown(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
-    """KRaft lets a leader without a successor stop too."""
+    """Translate the switch. Under KRaft, it also lets a leader without a successor stop."""
     is_kraft = value.lower() == "true" and current["controller"] == "kraft"
     return _switch(name, value, current) | ({"clean_stops": "any"} if is_kraft else {})
 
 
 def _eligible_replicas(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
-    """The rules in which Kafka 4 differs with and without ELR. Unclean elections stay enabled."""
+    """Return the rules in which Kafka 4 differs with and without ELR. Unclean elections stay enabled."""
     if value not in ("0", "1"):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Write 0 or 1")
     if current["controller"] != "kraft":
@@ -91,7 +105,7 @@ def _eligible_replicas(name: str, value: str, current: Mapping[str, str]) -> dic
 
 
 def _flush(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
-    """Only an interval of one record guarantees anything."""
+    """Treat every interval above one record as background flushing, since it guarantees nothing."""
     if not re.fullmatch(r"[1-9][0-9]{0,18}", value):
         raise UsageError(f"{name} is {value!r}", key=name, instead="Use a positive integer")
     rule = "before-it-counts"
@@ -99,10 +113,11 @@ def _flush(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
 
 
 def _replacing(name: str, current: Mapping[str, str], feature: str, old: tuple[str, ...], new: str) -> dict[str, str]:
-    """The feature with `new` in place of any of the `old` rules; another shipped rule stays."""
+    """Set the feature to `new` if it has one of the `old` rules. Any other shipped rule stays."""
+    # a user's rule, written `file.py:function`
     if ":" in current[feature]:
-        what = f"{name} cannot change the custom rule {current[feature]}"
-        raise UsageError(what, key=name, instead=f"To replace the rule, write {feature}={new}")
+        message = f"{name} cannot change the custom rule {current[feature]}"
+        raise UsageError(message, key=name, instead=f"To replace the rule, write {feature}={new}")
     return {feature: new if current[feature] in old else current[feature]}
 
 

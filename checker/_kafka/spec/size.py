@@ -24,7 +24,10 @@ from tidegauge.model.language.signature import parameters_of
 
 @dataclass(frozen=True, slots=True)
 class Estimate:
-    """`bits` of one packed state; `steps` is an upper bound, as some choices of parameters turn out impossible."""
+    """The size of a protocol. A state has `cells` scalar values, which are packed into `bits`.
+
+    `steps` counts every action with every choice of arguments. It is an upper bound, since some choices are impossible.
+    """
 
     replicas: int
     cells: int
@@ -44,24 +47,27 @@ class Estimate:
 
 
 def estimate(variant: Variant, bounds: Bounds, mechanisms: UserMechanisms | None = None) -> Estimate:
-    """The size of `kafka(variant, bounds)`. Takes the same time for any bounds."""
-    custom = mechanisms or UserMechanisms()
-    model = assemble(variant, bounds, None, custom.paths, custom.chosen)
+    """Return the size of `kafka(variant, bounds)` with the user's extensions. Takes the same time for any bounds."""
+    extensions = mechanisms or UserMechanisms()
+    model = assemble(variant, bounds, None, extensions.paths, extensions.chosen)
     cells, bits = _size(Record(**model.state()))
-    actions = [parameters_of(part.function, model.domains) for part in model.parts if isinstance(part, ActionFunction)]
-    steps = sum(prod(parameter.domain.size for parameter in parameters) for parameters in actions)
+    parameter_lists = [
+        parameters_of(part.function, model.domains) for part in model.parts if isinstance(part, ActionFunction)
+    ]
+    steps = sum(prod(parameter.domain.size for parameter in parameters) for parameters in parameter_lists)
     return Estimate(bounds.replicas, cells, bits, steps)
 
 
 def _size(domain: Domain) -> tuple[int, int]:
-    """The number of cells of a domain, and their bits together."""
     match domain:
         case Map(key, value):
             return _times(key.size, _size(value))
         case Set(element):
+            # one flag for each possible element
             return element.size, element.size
         case Sequence(capacity=capacity, slot=slot):
             cells, bits = _times(capacity, _size(slot))
+            # one more cell has the length
             return cells + 1, bits + capacity.bit_length()
         case Record(fields=fields):
             parts = [_size(part) for part in fields.values()]

@@ -1,4 +1,13 @@
-"""Specs of the Kafka protocol: a named variant, the features in which they differ from it, and bounds."""
+"""`KafkaSource`, the description of one configuration of the Kafka model, as read from a spec or a stored trace.
+
+The model has features, such as `election`, and a `Variant` chooses a rule for each. A spec names a shipped variant, and
+may change features and bounds. It may also bring the user's own code: a rule (`file.py:function`), a log truncation
+policy (`file.py`), or mechanisms, which add state and actions. The checker derives changed copies of a source, and
+calls `protocol()` to stage one, which builds its steps and properties.
+
+Some variants model a request and its arrival as separate steps. If those messages would bypass the user's code, the
+model falls back to merged steps, unless the user has chosen the feature explicitly.
+"""
 
 from __future__ import annotations
 
@@ -43,19 +52,23 @@ from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 
 TRUNCATION: Final = "truncation"  # the feature whose rule may be a file of the user's own
-_VARIABLES: Final = {"fetch_requests": "'late_fetch'", "isr_messages": "'late_copies'"}  # as a printed state has them
+# For each feature with separate messages, a variable that a stored state has only if the feature is on.
+_VARIABLES: Final = {"fetch_requests": "'late_fetch'", "isr_messages": "'late_copies'"}
 
 #: Named variants in which every property holds (a test checks their specs).
 SAFE: Final = ("published/kip-320", "brokers/kip-320", "brokers/truncate-on-fetch")
 
-#: Large enough for a truncation policy to be called: there is a follower, and an epoch for it to adopt.
+#: The bounds of a trial staging of the user's code. A policy needs a follower, and an epoch for it to adopt.
 REHEARSAL: Final = Bounds(replicas=2, log_size=1, records=1, epochs=2)
 
 
 @dataclass(frozen=True, slots=True)
 class KafkaSource:
-    """`rules` are those of the named variant with the spec's features, what is the user's own as the spec names it;
-    `folder` is where those files are. The same rules under two names are the same."""
+    """The Kafka model with certain rules and bounds (`size`), not yet staged.
+
+    `rules` are those of the variant `name`, changed by the spec's features. The user's files in them are relative to
+    `folder`. Sources with the same rules are equal, whatever their names.
+    """
 
     name: str = field(compare=False)
     rules: Variant
@@ -63,14 +76,16 @@ class KafkaSource:
     folder: Path = Path()
     initial: Initial | None = None
     mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
+    # Whether the user gave the bound `losses` (crashes that lose records), as opposed to leaving its default of 0.
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
     _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)  # unused, but released
-    # For `Traits.fitted`: the features that the user chose, and the choices that it switched off.
+    # The features that the user chose explicitly, and the choices that the fallback to merged steps switched off.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    # Also the source that it returned, and why messages are off although nobody asked for that.
+    # The source for which the fallback was last decided, and the reason for each feature that fell back.
     _fitted: KafkaSource | None = field(default=None, compare=False, repr=False, kw_only=True)
     _conflict: Fallback = field(default=(), compare=False, repr=False, kw_only=True)
+    # Whether to leave out the corrections of release 0.5.0, in order to open what an older release stored.
     _as_in_0_4: bool = field(default=False, repr=False, kw_only=True)
 
     @property
@@ -86,18 +101,20 @@ class KafkaSource:
     @property
     def _own_rules(self) -> dict[str, Path]:
         """The files of the user's own rules, by feature."""
-        rules = ((each.name, getattr(self.rules, each.name)) for each in fields(self.rules))  # `asdict` is slow
+        # This avoids `asdict`, which is slow.
+        rules = ((feature.name, getattr(self.rules, feature.name)) for feature in fields(self.rules))
         return {name: self.folder / user_file(rule) for name, rule in rules if is_user_rule(rule)}
 
     @property
     def variant(self) -> Variant:
         """The rules, with the user's own files as paths that can be opened."""
-        own = {name: f"{path}:{_name_in_file(self.rules, name)}" for name, path in self._own_rules.items()}
+        user_rules = {name: f"{path}:{_name_in_file(self.rules, name)}" for name, path in self._own_rules.items()}
         policy = {} if self.policy is None else {TRUNCATION: str(self.policy)}
-        return replace(self.rules, **own, **policy) if own or policy else self.rules
+        return replace(self.rules, **user_rules, **policy) if user_rules or policy else self.rules
 
     @property
     def code(self) -> tuple[Path, ...]:
+        """The user's files that staging runs."""
         files = (*dict.fromkeys(self._own_rules.values()), *self.mechanisms.paths)
         if self.policy is None:
             return files
@@ -117,13 +134,14 @@ class KafkaSource:
         return self.rules.takes_losses and is_user_rule(self.rules.crash) and self.size.losses == 0
 
     def document(self) -> dict[str, Any]:
-        given = {} if self.initial is None else {INITIAL: initial_document(self.initial)}
+        """Return the JSON entries by which results and traces identify this model."""
+        initial_entry = {} if self.initial is None else {INITIAL: initial_document(self.initial)}
         files = {MECHANISMS: list(self.mechanisms.files)} if self.mechanisms.files else {}
         return {
             VARIANT: self.name,
             **files,
             FEATURES: {**asdict(self._as_staged().rules), **self.mechanisms.chosen},
-            **given,
+            **initial_entry,
         }
 
     def vocabulary(self) -> Vocabulary:
@@ -138,29 +156,35 @@ class KafkaSource:
         size = estimate(self.variant, self.size, self.mechanisms) if self.code else _estimate(self.rules, self.size)
         if problems := size.problems:
             bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
-            what = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
-            raise UsageError(what, instead="Choose smaller bounds")
+            message = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
+            raise UsageError(message, instead="Choose smaller bounds")
 
     def protocol(self) -> Protocol:
-        """Nothing of the size of bounds that are too large is made."""
+        """Stage the model, after refusing bounds that are too large.
+
+        A protocol with the user's code is reused until one of the files that it read changes.
+        """
         self._require_size()
         arguments = self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen
         if not self.code and not self._as_in_0_4:
             return kafka(*arguments)
-        stated = self._stated.intersection(MESSAGES)
-        kept = _kept(self.variant, self.size, self.initial, self.mechanisms, stated, self._as_in_0_4)
-        if not kept or not all(is_current(*each) for each in kept[0][1]):
+        stated_messages = self._stated.intersection(MESSAGES)
+        cache_entry = _kept(self.variant, self.size, self.initial, self.mechanisms, stated_messages, self._as_in_0_4)
+        if not cache_entry or not all(is_current(*file_version) for file_version in cache_entry[0][1]):
             with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
-            kept[:] = [(staged, files)]
+            cache_entry[:] = [(staged, files)]
         # Even a reused protocol must register its files and repeat its warnings.
-        protocol, file_versions = kept[0]
+        protocol, file_versions = cache_entry[0]
         READ.get(set()).update(file_versions)
         warn(protocol._cautions)
         return protocol
 
     def _as_staged(self) -> KafkaSource:
-        """With the rules of its protocol. They differ only if a program made the source, without `Traits.fitted`."""
+        """Return the source with the rules that its protocol has, after any fallback to merged steps.
+
+        They differ only if a program made the source, since loading a spec already decides the fallback.
+        """
         if self == self._fitted or not (self.code and optional_messages(self.rules, self._stated)):
             return self
         with sized_for_proofs(), prints_aside():
@@ -169,23 +193,25 @@ class KafkaSource:
         return replace(self, rules=self.rules.changed(dict(staged._replaced)), _conflict=fallback)
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
-        known = self.bounds()
+        current_bounds = self.bounds()
         for name in changes:
-            if name not in known:
-                raise UsageError(f"there is no bound {name!r}", instead=nearest(name, known))
-        size = Bounds(**{**known, **changes})
+            if name not in current_bounds:
+                raise UsageError(f"there is no bound {name!r}", instead=nearest(name, current_bounds))
+        size = Bounds(**{**current_bounds, **changes})
         require_use_for([name for name in _useless(size, self.rules) if name in changes], self, owner)
-        # A bound that was of use until a feature changed goes back to where it does no harm.
-        harmless = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
-        changed = replace(self, size=replace(size, **harmless))
+        # A bound that a change of features has left unused goes back to its default.
+        default_values = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
+        source = replace(self, size=replace(size, **default_values))
         is_lowered = "losses" in changes and self.size.losses > 0
-        if is_lowered and changed._has_unlimited_losses and changed._loses_without_limit():
-            what = "losses=0 sets no limit on a custom crash rule"
-            raise UsageError(what, instead="Give 1 or more, or write a rule that keeps the log")
-        return changed._honouring_losses(is_stated=is_lowered)
+        if is_lowered and source._has_unlimited_losses and source._loses_without_limit():
+            message = "losses=0 sets no limit on a custom crash rule"
+            raise UsageError(message, instead="Give 1 or more, or write a rule that keeps the log")
+        return source._honouring_losses(is_stated=is_lowered)
 
     def _ignored_bounds(self) -> list[str]:
-        """Those that are 0 and do not limit a custom crash rule. A default of 0 losses is not shown as a bound."""
+        """Return the bounds that are 0 and yet do not limit a custom crash rule. A default of 0 losses does not
+        count.
+        """
         if not is_user_rule(self.rules.crash):
             return []
         ignored = []
@@ -202,15 +228,17 @@ class KafkaSource:
             return []
         staged = self.protocol()
         name = name_of(assemble(self.variant, self.size)._rule("crash")) if is_custom else None
-        assigned = ((step, {staged.cells[each.cell].path.names for each in step.updates}) for step in staged.steps)
-        return [paths for step, paths in assigned if step.action == name or ("crashes_left",) in paths]
+        paths_by_step = (
+            (step, {staged.cells[update.cell].path.names for update in step.updates}) for step in staged.steps
+        )
+        return [paths for step, paths in paths_by_step if step.action == name or ("crashes_left",) in paths]
 
     def _honouring_losses(self, *, is_stated: bool) -> KafkaSource:
         """Raise `UsageError` if losses = 0 was asked for, now or earlier, and shipped crashes lose records anyway."""
         is_stated = is_stated or self._states_losses
         if is_stated and not self.size.losses and not is_user_rule(self.rules.crash) and self._loses_without_limit():
-            what = "losses=0 sets no limit under the ZooKeeper controller"
-            raise UsageError(what, instead="Leave out the bound, or set crash=process")
+            message = "losses=0 sets no limit under the ZooKeeper controller"
+            raise UsageError(message, instead="Leave out the bound, or set crash=process")
         return replace(self, _states_losses=is_stated)
 
     def _loses_without_limit(self) -> bool:
@@ -219,18 +247,19 @@ class KafkaSource:
         return any("log" in names for paths in self._assigned_by_crashes() for names in paths)
 
     def with_settings(self, changes: Mapping[str, str]) -> KafkaSource:
-        changed = self.with_features(changes)
-        rules = changed.rules
-        fenced = "leader-epoch"
-        is_loosened = rules.truncation_fencing not in (fenced, self.rules.truncation_fencing)
-        if is_loosened and rules.truncates == "on-fetch" and rules.fetch_fencing == fenced:
+        """Apply the features that `--set` gives, and refuse a change of fencing that would have no effect."""
+        source = self.with_features(changes)
+        rules = source.rules
+        epoch_fencing = "leader-epoch"
+        is_loosened = rules.truncation_fencing not in (epoch_fencing, self.rules.truncation_fencing)
+        if is_loosened and rules.truncates == "on-fetch" and rules.fetch_fencing == epoch_fencing:
             raise UsageError(
                 f"truncation_fencing={rules.truncation_fencing} has no effect with truncates=on-fetch",
                 key="truncation_fencing",
                 why="Followers send no OffsetsForLeaderEpoch requests",
                 instead="Set fetch_fencing=none, or truncates=by-asking",
             )
-        return changed
+        return source
 
     def with_features(self, changes: Mapping[str, str]) -> KafkaSource:
         """As `with_settings`, but accepts a choice that has no effect, as stored traces may have one."""
@@ -242,14 +271,15 @@ class KafkaSource:
         for rule in filter(_is_own, changes.values()):
             if not watched(Path(_file_of(rule))).exists():
                 raise UsageError(f"there is no file {_file_of(rule)!r}")
-        stays = any(_is_own(rule) for name, rule in asdict(self.rules).items() if name not in changes)
-        folder = self.folder if stays else Path()
-        given = {name: _seen_from(folder, rule) for name, rule in changes.items()}
-        rules, mechanisms = self.mechanisms.setting(self.rules, given)
-        changed = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
-        earlier = (each for each in self._conflict if each[0] not in changes)
-        changed = replace(changed, _conflict=(*earlier, *ruled_out(asdict(self.rules) | given, rules)))
-        return changed.validated() if any(map(_is_own, given.values())) else changed
+        # All the user's files are relative to one folder, which must stay while an unchanged rule refers to it.
+        keeps_user_rule = any(_is_own(rule) for name, rule in asdict(self.rules).items() if name not in changes)
+        folder = self.folder if keeps_user_rule else Path()
+        new_rules = {name: _seen_from(folder, rule) for name, rule in changes.items()}
+        rules, mechanisms = self.mechanisms.setting(self.rules, new_rules)
+        source = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
+        earlier_fallbacks = (fallback for fallback in self._conflict if fallback[0] not in changes)
+        source = replace(source, _conflict=(*earlier_fallbacks, *ruled_out(asdict(self.rules) | new_rules, rules)))
+        return source.validated() if any(map(_is_own, new_rules.values())) else source
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
         table.want_only(self.bounds())
@@ -274,6 +304,7 @@ class KafkaSource:
         return replace(self, initial=initial)
 
     def relative_to_safe(self) -> KafkaSource:
+        """Rename the source after the nearest safe variant, so that `features` lists the suspects for a violation."""
         nearest_safe = min(SAFE, key=lambda name: len(differences(self.rules, named_variant(name))))
         return replace(self, name=nearest_safe)
 
@@ -281,6 +312,7 @@ class KafkaSource:
         return {**asdict(named_variant(self.name)), **self.mechanisms.defaults}
 
     def validated(self) -> KafkaSource:
+        """Stage the user's code at tiny bounds, so that its errors are reported before any search."""
         if self.code and not self.mechanisms.paths:  # mechanisms are staged for their vocabulary
             fitting(self.variant, REHEARSAL, keep=self._stated)
         return self
@@ -294,7 +326,7 @@ _estimate = lru_cache(maxsize=500)(estimate)  # only for shipped rules, since a 
 
 @lru_cache(maxsize=MOST_KEPT)
 def _kept(*_source: object) -> list[tuple[Protocol, set[tuple[Path, bytes]]]]:
-    """The place for a source's last staged protocol, with the files that staging read: code may load others."""
+    """Return the list that holds a source's last staged protocol, with the versions of the files that staging read."""
     return []
 
 
@@ -305,7 +337,7 @@ def differences(rules: Variant, named: Variant) -> dict[str, str]:
 
 
 def _useless(bounds: Bounds, variant: Variant) -> list[str]:
-    """Bounds that ask for what the variant does not have. To ask for no crash where there is none is fine."""
+    """Return the bounds that the variant does not use, unless they have their defaults, such as 0 crashes."""
     return [name for name in variant.unused_bounds if getattr(bounds, name) != getattr(Bounds(), name)]
 
 
@@ -313,15 +345,15 @@ def _useless(bounds: Bounds, variant: Variant) -> list[str]:
 
 
 def kafka_source(top: Table) -> KafkaSource:
-    """What a spec says of its rules; its bounds are the usual ones. Raises `SpecError`, with the line."""
+    """Read the rules from a spec's top-level table, with default bounds. Raises `SpecError`, with the line."""
     name = top.text(VARIANT)
     if name not in NAMED_VARIANTS:
         raise top.error(f"there is no variant {shown(name)}", VARIANT, instead=nearest(name, NAMED_VARIANTS))
     rules, mechanisms = _rules(top, name)
-    stated = top.values.get(FEATURES, {})
-    fallback = tuple(ruled_out(asdict(named_variant(name)) | stated, rules))
+    stated_features = top.values.get(FEATURES, {})
+    fallback = tuple(ruled_out(asdict(named_variant(name)) | stated_features, rules))
     source = KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms)
-    return replace(source, _stated=frozenset(stated), _conflict=fallback)
+    return replace(source, _stated=frozenset(stated_features), _conflict=fallback)
 
 
 def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
@@ -344,7 +376,7 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
 
 
 def _folder(top: Table) -> Path:
-    """Files of the user's own are beside the spec that names them. Raises `SpecError` for one that is not there."""
+    """Return the folder of the spec that names the user's rules. Raises `SpecError` if a rule's file is missing."""
     table = top.table(FEATURES)
     folder = Path()
     if not table:
@@ -364,7 +396,7 @@ def _is_own(rule: object) -> bool:
 
 
 def _file_of(rule: str) -> str:
-    """The file that one's own rule is in; a policy is a file of its own."""
+    """Return the file of a user's rule. A truncation policy is named by its file alone."""
     return user_file(rule) if is_user_rule(rule) else rule
 
 
@@ -373,7 +405,7 @@ def _name_in_file(rules: Variant, feature: str) -> str:
 
 
 def _seen_from(folder: Path, rule: str) -> str:
-    """A file that is named from the working directory, as the spec's own folder has it."""
+    """Turn a user's rule that is named from the working directory into one that is relative to the spec's folder."""
     return os.path.relpath(rule, folder) if _is_own(rule) and folder != Path() else rule
 
 
@@ -381,9 +413,12 @@ def _seen_from(folder: Path, rule: str) -> str:
 
 
 def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: Path | None) -> KafkaSource:
-    """The source that a stored trace refers to. `code` has the files of the spec given with the trace, and `policy` is
-    a truncation policy that no spec names: only their code may be run. Raises `TraceError` if a file that the trace
-    needs is missing, `UsageError` for names that the current model lacks."""
+    """Return the source that a stored trace refers to.
+
+    Only files that the user gave with the trace may be run: `code` has those of a spec, and `policy` is a truncation
+    policy that no spec names. Raises `TraceError` if a file that the trace needs is missing, and `UsageError` for names
+    that the current model lacks.
+    """
     name = document.get(VARIANT)
     if not isinstance(name, str):
         raise TraceError("spec and variant must be strings")
@@ -394,24 +429,28 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     if not isinstance(reasons, dict) or not all(key in MERGED and isinstance(reasons[key], str) for key in reasons):
         raise TraceError(f"{FALLBACK} must give a text for {' or '.join(MERGED)}")
     # Messages that its states have were kept then, whatever today's fallback would decide.
-    kept = frozenset(name for name, variable in _VARIABLES.items() if variable in str(document.get("states")))
-    blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=kept)
-    return replace(blank.with_features(_with_files(features, code, policy)), _conflict=tuple(reasons.items()))
+    message_features = frozenset(
+        name for name, variable in _VARIABLES.items() if variable in str(document.get("states"))
+    )
+    base_source = KafkaSource(
+        name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=message_features
+    )
+    return replace(base_source.with_features(_with_files(features, code, policy)), _conflict=tuple(reasons.items()))
 
 
 def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:
     """The features of a trace with the user's own files as they are named now."""
-    given = dict(features)
+    resolved_features = dict(features)
     for feature, rule in features.items():
         if feature == TRUNCATION and _is_own(rule):
             file = policy or file_among(code, rule)
             if file is None:
                 raise unknown_code("a custom truncation policy", rule, ", or the file: --policy path/to/policy.py")
-            given[feature] = str(file)
+            resolved_features[feature] = str(file)
         elif _is_own(rule):
             file = file_among(code, user_file(rule))
             function = rule.rpartition(":")[2]
             if file is None:
                 raise unknown_code("a custom rule", rule)
-            given[feature] = f"{file}:{function}"
-    return given
+            resolved_features[feature] = f"{file}:{function}"
+    return resolved_features

@@ -1,4 +1,14 @@
-"""The `Traits` of Kafka specs, and of custom protocols, which may call `kafka()`."""
+"""Answers the generic checker's model-specific questions (`Traits`) for the configurable Kafka model.
+
+The checker asks which bounds to try, which other rules might explain a counterexample, and what a report must warn of.
+The model has features, such as `election`, and a variant chooses a rule for each. A user's code may supply a rule, a
+log truncation policy, or a mechanism with further state and actions. Staging builds a protocol from all these.
+
+Variants whose names end in `-messages` model a request and its arrival as separate steps. If those messages would
+bypass the user's code or make states too large, the model falls back to merged steps. That can hide a loss, so reports
+say so. A source's `_stated` features were chosen by the user and never fall back, and its `_conflict` has the reason
+for each feature that did.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +61,8 @@ _STEPS: Final = {
     "isr_messages": "AlterPartition responses and metadata records",
     "fetch_requests": "fetch requests and their arrival",
 }
-#: Without its partner, a further record would fit no log, and a further crash could lose nothing.
+#: The bounds that `--stretch` raises, each with any partner that rises with it. Without its partner, a further record
+#: would fit no log, and a further crash could lose nothing.
 _RAISED: Final = {
     "epochs": "",
     "records": "log_size",
@@ -65,6 +76,7 @@ _ENOUGH: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losse
 _GLOSSES: Final = {"Durability": "no acks=all loss", "Agreement": "no divergence below the high watermark"}
 #: The defaults of these features leave a failure out of the model, and fix nothing.
 _LEFT_OUT: Final = ("page_cache", "fetch_recording", "failed_directory")
+# Variables that no real node could change, each with the change by which a user's code would hide behaviour.
 _BOOKKEEPING: Final = {
     **dict.fromkeys(("next_epoch", "next_record", "recovering"), "raised"),
     **dict.fromkeys(("crashes_left", "losses_left"), "lowered"),
@@ -78,13 +90,14 @@ _FORMER_MOST_BITS: Final = 512
 
 
 def merged_name(variant: str) -> str:
-    """The variant that the presets had in place of this one."""
+    """Return the name of the variant with merged steps, which earlier releases' presets had in place of this one."""
     return variant.removesuffix(_SUFFIX)
 
 
 class CustomTraits(Traits):
-    """A protocol that calls `kafka()` has its invariants, and may have fallen back to merged steps."""
+    """The answers for a user's own protocol. It may call `kafka()`, and so have Kafka's invariants and fallback."""
 
+    # by invariant: what it skips, and a stronger invariant
     stronger = STRONGER | EXEMPT
     glosses = _GLOSSES
     printer = KafkaPrinter
@@ -95,12 +108,14 @@ class CustomTraits(Traits):
         return {}
 
     def slips(self) -> dict[SourceLocation, str]:
+        """Return warnings for the user's lines that misname a parameter or a choice."""
         return self._wiring().slips
 
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
         return self._wiring().handlers()
 
     def _wiring(self) -> Wiring:
+        """Return the record of how the user's code was attached to the model."""
         source = self.source
         with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
             if isinstance(source, KafkaSource) and not source.mechanisms.paths:  # staging would add nothing
@@ -110,6 +125,7 @@ class CustomTraits(Traits):
         return Wiring()
 
     def uncorrected(self) -> ProtocolSource:
+        """Return the source without the corrections of release 0.5.0, to open what an older release stored."""
         source = self.source
         if isinstance(source, KafkaSource) and (source.code or source.rules.assumption != "none"):
             return replace(source, _as_in_0_4=True)
@@ -123,17 +139,23 @@ class CustomTraits(Traits):
 
 
 class KafkaTraits(CustomTraits):
-    """`Traits` documents the methods."""
+    """The answers for a spec that names a variant of Kafka."""
 
     source: KafkaSource
     is_shipped = True
+    # those that release 0.2.0 lacks
     later_features = HIDEABLE
+    # shortens the sentence of a step
     abridged = staticmethod(abridged)
+    # says what a step does wrong
     mistake = staticmethod(mistake)
     bookkeeping = _BOOKKEEPING
 
     def sizes(self) -> Collection[str]:
-        """A custom crash rule, or the ZooKeeper controller, may take 0 crashes or losses for no limit."""
+        """Return the bounds that only limit runs, so that a run at lower values is also a run at higher values.
+
+        That may exclude crashes and losses: a custom crash rule, or the ZooKeeper controller, may take 0 for no limit.
+        """
         if self.source.rules.counts_losses and not self.has_custom_crashes():
             return (*SIZES, *COUNTS)
         return tuple(SIZES)
@@ -142,59 +164,73 @@ class KafkaTraits(CustomTraits):
         return split_settings(settings, bounds, self.source.rules)
 
     def stating(self, bounds: Collection[str]) -> KafkaSource:
+        """Note that the user gave these bounds explicitly. Raises `UsageError` if `losses=0` would be ignored."""
         return self.source._honouring_losses(is_stated=True) if "losses" in bounds else self.source
 
     def fitted(self, stated: Collection[str] = (), change: Change = lambda same: same) -> ProtocolSource:
-        """Without the messages of its variant that would bypass its custom code or make its states too large. Each
-        call decides that anew, except for features that are `stated` now or were before."""
+        """Apply `change` to the source, and switch off the messages that do not fit its custom code or its bounds.
+
+        Each call first restores the messages and decides anew, except for features that the user has stated.
+        """
         source = self.source
         if not source.name.endswith(_SUFFIX):
             return change(source)
         left_out = dict(source._left_out)
         stated = source._stated.union(stated)
-        whole = replace(source, rules=source.rules.changed(left_out), _stated=stated, _fitted=None)
-        whole = replace(whole, _conflict=tuple(each for each in source._conflict if each[0] not in left_out))
+        with_messages = replace(source, rules=source.rules.changed(left_out), _stated=stated, _fitted=None)
+        with_messages = replace(
+            with_messages, _conflict=tuple(conflict for conflict in source._conflict if conflict[0] not in left_out)
+        )
 
-        def changed(rules: Variant) -> KafkaSource:
-            found = change(replace(whole, rules=rules, _left_out=tuple(differences(whole.rules, rules).items())))
-            assert isinstance(found, KafkaSource)
-            return found
+        def with_rules(rules: Variant) -> KafkaSource:
+            candidate = change(
+                replace(with_messages, rules=rules, _left_out=tuple(differences(with_messages.rules, rules).items()))
+            )
+            assert isinstance(candidate, KafkaSource)
+            return candidate
 
-        def attempt(rules: Variant) -> KafkaSource:
-            found = changed(rules)
-            found._require_size()
-            if found.code:
-                for name, reason in found.protocol()._conflict:
+        def try_rules(rules: Variant) -> KafkaSource:
+            candidate = with_rules(rules)
+            candidate._require_size()
+            if candidate.code:
+                for name, reason in candidate.protocol()._conflict:
                     raise Misfit(f"{name} does not fit", why=reason)
-            return replace(found, _fitted=found)
+            return replace(candidate, _fitted=candidate)
 
-        found, fallback = first_fitting(whole.rules, stated, attempt, otherwise=changed)  # staging reports the error
-        return replace(found, _conflict=(*found._conflict, *fallback))
+        # If nothing fits, go on regardless, since staging will report the error.
+        candidate, fallback = first_fitting(with_messages.rules, stated, try_rules, otherwise=with_rules)
+        return replace(candidate, _conflict=(*candidate._conflict, *fallback))
 
     def stretched_bounds(self) -> dict[str, str]:
-        used = self.source.used_bounds()
-        if used.get("losses", 0) >= used.get("crashes", 0):
-            used.pop("losses", None)  # every crash may lose records already
-        return {name: partner for name, partner in _RAISED.items() if name in used}
+        used_bounds = self.source.used_bounds()
+        if used_bounds.get("losses", 0) >= used_bounds.get("crashes", 0):
+            used_bounds.pop("losses", None)  # every crash may lose records already
+        return {name: partner for name, partner in _RAISED.items() if name in used_bounds}
 
     def bounds_table(self) -> KafkaBounds:
         return KafkaBounds()
 
     def smaller_bounds(self) -> list[dict[str, int]]:
-        """As few replicas as min ISR allows. Then one more, with one record."""
-        own = self.source.used_bounds()
-        fewest = max(2, self.source.size.min_insync)
-        limits = {**_ENOUGH, "replicas": fewest}, {**_ENOUGH, "replicas": fewest + 1, "records": 1, "log_size": 1}
-        sizes = [{name: most for name, most in each.items() if most < own.get(name, 0)} for each in limits]
-        return [each for each in sizes if each]
+        """Return cheaper bounds to search first: as few replicas as min ISR allows, and then one more with one
+        record.
+        """
+        spec_bounds = self.source.used_bounds()
+        min_replicas = max(2, self.source.size.min_insync)
+        limits = (
+            {**_ENOUGH, "replicas": min_replicas},
+            {**_ENOUGH, "replicas": min_replicas + 1, "records": 1, "log_size": 1},
+        )
+        sizes = [{name: limit for name, limit in caps.items() if limit < spec_bounds.get(name, 0)} for caps in limits]
+        return [bounds for bounds in sizes if bounds]
 
     def has_custom_crashes(self) -> bool:
         return is_user_rule(self.source.features.get("crash", ""))
 
     def fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
-        for bug, faulty, action, rule in FIXES:
+        """Yield the source with the fix for each known bug that it has, and that a trace of these actions can show."""
+        for bug, faulty_rule, action, rule in FIXES:
             ((name, fixed),) = bug.fix.items()
-            if getattr(self.source.rules, name) == faulty and action in (*actions, ""):
+            if getattr(self.source.rules, name) == faulty_rule and action in (*actions, ""):
                 with suppress(UsageError):  # the feature means nothing to these rules
                     source = replace(self.source, rules=self.source.rules.changed({name: fixed}))
                     fault = f"{FAULTS.get(bug.name, 'has a known bug')} ({bug.name})"
@@ -204,15 +240,19 @@ class KafkaTraits(CustomTraits):
         return offers(self.source.mechanisms.paths, self.source.mechanisms.chosen)
 
     def other_choices(self) -> Iterator[OtherRules]:
+        """Yield the source with Kafka's policy in place of the user's, and with each other choice of a custom
+        feature.
+        """
         if self.source.policy:
             yield OtherRules("truncation=kip-279", self.source.with_features({"truncation": "kip-279"}))
-        mine = self.source.mechanisms
-        for feature in (each for mechanism in load_mechanisms(mine.paths) for each in mechanism.features):
-            for choice in (each for each in feature.choices if each != mine.chosen[feature.name]):
+        mechanisms = self.source.mechanisms
+        for feature in (feature for mechanism in load_mechanisms(mechanisms.paths) for feature in mechanism.features):
+            for choice in (choice for choice in feature.choices if choice != mechanisms.chosen[feature.name]):
                 with suppress(UsageError):
                     yield OtherRules(f"{feature.name}={choice}", self.source.with_features({feature.name: choice}))
 
     def excerpt(self, invariant: str, steps: Collection[str], /) -> Protocol | None:
+        """Stage only this invariant and these steps, or return None if the rest of the model could matter to them."""
         source = self.source
         is_plain = not (source.code or source.initial or source._as_in_0_4)
         return excerpt(source.variant, source.size, (invariant,), frozenset(steps)) if is_plain else None
@@ -226,76 +266,90 @@ class KafkaTraits(CustomTraits):
     def symbolic_form(
         self, fixed: Collection[str], requested: Collection[str], place: Place
     ) -> tuple[Form, dict[str, int]]:
+        """Return the model with symbolic bounds, for a proof for all sizes, and the least value of each such bound."""
         from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
 
         if self.has_initial():
-            what = "a spec with [initial] has no symbolic form"
-            raise UsageError(what, where=place(INITIAL), instead="Remove the table")
+            message = "a spec with [initial] has no symbolic form"
+            raise UsageError(message, where=place(INITIAL), instead="Remove the table")
         source = self.source._as_staged()
-        unknown = unknown_bounds(source.variant, source.size, fixed)
-        mine = source.mechanisms
-        return symbolic_kafka(source.variant, source.size, unknown, mine.paths, mine.chosen, requested), unknown
+        symbolic_bounds = unknown_bounds(source.variant, source.size, fixed)
+        mechanisms = source.mechanisms
+        return symbolic_kafka(
+            source.variant, source.size, symbolic_bounds, mechanisms.paths, mechanisms.chosen, requested
+        ), symbolic_bounds
 
     @prints_aside()
     def require_sizeless(self) -> None:
-        """A missing `cut` defaults to KIP-279's, which would be proved in place of the user's."""
+        """Refuse to prove a policy without the function `cut`, since KIP-279's would be proved in its place."""
         if (path := self.source.policy) and "cut" not in read_policy(path):
             instead = f"Define cut({', '.join(FUNCTIONS['cut'])}), or import Kafka's from {kip_279.__name__}"
             raise ModelError("the policy has no function cut", where=SourceLocation(str(path), 0), instead=instead)
 
     @prints_aside()
     def restricted_actions(self) -> list[str]:
-        """Of those that are not `possible`, the ones that a mechanism leaves no step, or names and adds a guard to."""
+        """Return the actions that need not run in Kafka either, but that a user's mechanism could be blocking.
+
+        The mechanism either leaves such an action no step, or extends it by name and adds a guard.
+        """
         if not self.source.mechanisms.paths:
             return []
         with suppress(TidegaugeError):  # a file has changed, or a custom rule needs the mechanism
             source = self.source._as_staged()
             staged = source.protocol()
-            mine = source.mechanisms
-            model = assemble(source.variant, source.size, source.initial, mine.paths, mine.chosen)
-            places = ((step.action, each.place) for step in staged.steps for each in step.guard)
-            guarded = {action for action, place in places if place and not place.is_ours}
-            usual = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
-            emptied = usual - {step.action for step in staged.steps}
-            excused = (each.name for each in staged.actions if not each.possible)
-            return [name for name in excused if name in emptied or (name in guarded and extensions_of(model, [name]))]
+            mechanisms = source.mechanisms
+            model = assemble(source.variant, source.size, source.initial, mechanisms.paths, mechanisms.chosen)
+            places = ((step.action, condition.place) for step in staged.steps for condition in step.guard)
+            guarded_by_user = {action for action, place in places if place and not place.is_ours}
+            shipped_actions = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
+            without_steps = shipped_actions - {step.action for step in staged.steps}
+            optional_actions = (action.name for action in staged.actions if not action.possible)
+            return [
+                name
+                for name in optional_actions
+                if name in without_steps or (name in guarded_by_user and extensions_of(model, [name]))
+            ]
         return []
 
     def without_code(self, document: Document) -> KafkaSource | None:
+        """Return the source with shipped rules in place of the user's code, or None if no code can block a step."""
         source = self.source
         # A policy cannot call `require`, but on a fetch its answer decides which step is taken.
-        own = [*source._own_rules]
+        user_features = [*source._own_rules]
         if source.policy and source.rules.truncates == "on-fetch":
-            own.append("truncation")
-        if not (own or source.mechanisms.paths):
+            user_features.append("truncation")
+        if not (user_features or source.mechanisms.paths):
             return None
-        usual = asdict(named_variant(source.name))
-        if own:  # a spec that this one extends may have chosen another shipped rule than the variant's
+        shipped_rules = asdict(named_variant(source.name))
+        if user_features:  # a spec that this one extends may have chosen another shipped rule than the variant's
             for path in reversed(document.files):
-                stated = load_document(path).data.get(FEATURES, {})
-                rules = {name: canonical_rule(name, stated[name]) for name in own if name in stated}
-                usual |= {name: rule for name, rule in rules.items() if rule in SHIPPED_FEATURES[name].choices}
-        variant = replace(source._as_staged().rules, **{name: usual[name] for name in own})
+                file_features = load_document(path).data.get(FEATURES, {})
+                rules = {
+                    name: canonical_rule(name, file_features[name]) for name in user_features if name in file_features
+                }
+                shipped_rules |= {name: rule for name, rule in rules.items() if rule in SHIPPED_FEATURES[name].choices}
+        variant = replace(source._as_staged().rules, **{name: shipped_rules[name] for name in user_features})
         return replace(source, rules=variant, mechanisms=UserMechanisms())
 
     def has_initial(self) -> bool:
         return self.source.initial is not None
 
     def epochs_per_broker(self) -> int:
-        """Its view and its registration. Under KRaft it has only one of the two at a time."""
+        """Count the epochs that a broker holds: its view's and its registration's, under KRaft only one at a time."""
         return 1 if self.source.rules.controller == "kraft" else 2
 
     def assumption(self) -> str:
         return assumption(self.source.rules, self.source.size.min_insync)
 
     def unreleased_fixes(self) -> list[str]:
+        """Return the known bugs of real Kafka that these rules could model, but take to be fixed."""
         rules = asdict(self.source._as_staged().rules)
         return [
             bug.name
             for bug, faulty, *_ in FIXES
             for name, fixed in bug.fix.items()
             if rules["controller"] == "kraft" and rules[name] != faulty and name not in _LEFT_OUT
-            if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: each}) for each in (faulty, fixed))
+            if not any(SHIPPED_FEATURES[name]._unmet(rules | {name: rule}) for rule in (faulty, fixed))
         ]
 
     def initial_text(self) -> str:
@@ -322,24 +376,31 @@ class KafkaTraits(CustomTraits):
         return merged if rules.controller == "kraft" else {}
 
     def lacks_messages(self, written: ProtocolSource | None) -> bool:
+        """Whether messages are switched off that the named variant has, or that the spec has as its file writes it."""
         source = self.source._as_staged()
         expected = [named_variant(source.name)]
         if isinstance(written, KafkaSource):
             expected.append(written.rules)
         merged = [(name, rule) for name, rule in MERGED.items() if getattr(source.rules, name) == rule]
-        return bool(source._conflict) or any(getattr(each, name) != rule for name, rule in merged for each in expected)
+        return bool(source._conflict) or any(
+            getattr(variant, name) != rule for name, rule in merged for variant in expected
+        )
 
     def before_messages(self) -> KafkaSource:
-        off = {name: SHIPPED_FEATURES[name].choices[0] for name in HIDEABLE}
-        return replace(self.source, name=self.earlier_name(), rules=self.source.rules.changed(off))
+        """Return the source without the features that release 0.2.0 lacks, to open what that release stored."""
+        default_rules = {name: SHIPPED_FEATURES[name].choices[0] for name in HIDEABLE}
+        return replace(self.source, name=self.earlier_name(), rules=self.source.rules.changed(default_rules))
 
     def earlier_name(self) -> str:
         return merged_name(self.source.name)
 
     def narrowed_features(self, chosen: Collection[str]) -> dict[str, str]:
+        """Return the features that release 0.3.0 would have merged, to fit its limit on the size of a state."""
         source = self.source
-        absent = MERGED.keys() - {*chosen, *source._stated}
-        merged = {name: rule for name, rule in MERGED.items() if name in absent and getattr(source.rules, name) != rule}
+        unstated = MERGED.keys() - {*chosen, *source._stated}
+        merged = {
+            name: rule for name, rule in MERGED.items() if name in unstated and getattr(source.rules, name) != rule
+        }
         is_wide = merged and estimate(source.variant, source.size, source.mechanisms).bits > _FORMER_MOST_BITS
         return merged if is_wide else {}
 

@@ -1,6 +1,7 @@
-"""The names that a spec may use with a variant of the Kafka protocol: invariants, witnesses, actions.
+"""Lists the names of the properties and actions that a spec may use with a variant of the Kafka model.
 
-They are read off the protocol itself, staged at the smallest bounds, so that there is no second list to keep.
+The spec loader needs them to report a misspelt name. They are read off the protocol itself, built at the smallest
+bounds, so that there is no second list to maintain.
 """
 
 from __future__ import annotations
@@ -18,26 +19,30 @@ from tidegauge.model.kafka._staging.build import fitting
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
 from tidegauge.model.user_code import SUFFIX
 
-#: Functions of the state that say who is who; queries may call them.
+#: Functions of the state that a user may call in a query, a condition given as text.
 HELPERS: Final = {
-    each.__name__: each for each in (follows, holds_the_same, is_active, is_true_leader, presumes_leadership)
+    function.__name__: function
+    for function in (follows, holds_the_same, is_active, is_true_leader, presumes_leadership)
 }
 
 SMALLEST: Final = Bounds(replicas=1, log_size=1, records=1, epochs=1)
 
 
 def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = (), _requested: tuple[str, ...] = ()) -> Vocabulary:
-    """What the protocol of this variant has; parameters have their domains at the smallest bounds. Cost: some ten
-    milliseconds the first time.
+    """Return the variant's names. Parameters have their domains at the smallest bounds.
 
-    A truncation policy of the user's own is not asked: it adds no names. Other rules of the user's own are read each
-    time: what they say may change.
+    Building the protocol takes tens of milliseconds, so the result is cached for shipped rules. A user's truncation
+    policy adds no names, and is replaced by the default. A user's other rules are run each time, since their files may
+    change.
+
+    `fitting` builds such a protocol, and switches off messages that would bypass the user's code, except for the
+    features in `_keep`. `_requested` names properties that are built only on request.
     """
-    is_own = variant.truncation.endswith(SUFFIX)
-    asked = variant.changed({"truncation": DEFAULT}) if is_own else variant
-    if asked.is_shipped:
-        return _vocabulary(asked, _requested)
-    return vocabulary_of(fitting(asked, SMALLEST, keep=_keep)._including(_requested))
+    has_user_policy = variant.truncation.endswith(SUFFIX)
+    effective_variant = variant.changed({"truncation": DEFAULT}) if has_user_policy else variant
+    if effective_variant.is_shipped:
+        return _vocabulary(effective_variant, _requested)
+    return vocabulary_of(fitting(effective_variant, SMALLEST, keep=_keep)._including(_requested))
 
 
 @cache
