@@ -121,15 +121,15 @@ def command(
         )
     assessment = replace(assessment, not_modelled=tuple(sorted(inputs.not_modelled)))
     traces = _stored(assessment, output)
-    closing_lines: list[Line] = []
+    footer: list[Line] = []
     if report is not None:
-        closing_lines += traces.add_report(report, assess_pages(assessment))
-    closing_lines += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
+        footer += traces.add_report(report, assess_pages(assessment))
+    footer += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
     if text := reuse_text([answer._is_cached for answer in _answers(assessment)]):
-        closing_lines.append(line(text, Style.FAINT))
+        footer.append(line(text, Style.FAINT))
     document = assess_document(assessment, traces.paths)
     emit(
-        lambda width: (*assess_report(assessment, traces.paths, width, _verbose=verbose), *closing_lines),
+        lambda width: (*assess_report(assessment, traces.paths, width, _verbose=verbose), *footer),
         document,
         json_file,
         quiet,

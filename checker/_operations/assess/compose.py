@@ -173,7 +173,8 @@ class Project:
         programs_note = _UNREAD + ", ".join(re.sub(r"[^\w.-]", "?", name[:60]) for name in app_names)
         for app in (service for service in services if service.name not in nodes):
             app_mounts = mounts[app.name]
-            mounting.check_targets(inputs, app_mounts if app.image()[0] else (), (), shared)
+            if app.image()[0]:
+                mounting.check_targets(inputs, app_mounts, (), shared)
             _other(inputs, app, app_mounts, hosts, _has_a_log(app, app_mounts, logs))
             if not app.image()[0]:
                 inputs.note(app.layers[0].where, programs_note)
@@ -183,8 +184,9 @@ class Project:
 
     def _check_file(self, document: Tree, services: Tree) -> None:
         """Note what lies outside the services, above all other files that Compose would find and merge by itself."""
-        for where in () if services is document else document.others(_TOP_KEYS):
-            self._inputs.unclear(where, "this key of a Compose file is not known")
+        if services is not document:
+            for where in document.others(_TOP_KEYS):
+                self._inputs.unclear(where, "this key of a Compose file is not known")
         for content in (trees[0]["content"] for trees in document["configs"].mapping().values()):
             check_client(self._inputs, "", content.text or "", content.where)
         for section, tree in (("services", services), ("volumes", document["volumes"])):
@@ -211,9 +213,9 @@ class Project:
                 self._inputs.unclear(where, "COMPOSE_FILE makes Compose read other files")
         if used_names := set(re.findall(r"\$\{?(\w+)", " ".join(services.words()).replace("$$", ""))):
             self._inputs.note(services.where, "each ${VARIABLE} from the shell is assumed to be a single value")
-        for name, variable in env.parse_env(text, str(dotenv)).items() if used_names else ():
-            if name in used_names and not are_usual_options(variable.text) and not is_one_value("", variable.text):
-                self._inputs.unclear(variable.where or document.where, _SEVERAL)
+            for name, variable in env.parse_env(text, str(dotenv)).items():
+                if name in used_names and not are_usual_options(variable.text) and not is_one_value("", variable.text):
+                    self._inputs.unclear(variable.where or document.where, _SEVERAL)
 
     def brokers(self, nodes: int) -> int:
         """Count the brokers, or return 0 if the cluster may have more. `nodes` counts the nodes in all input files."""
@@ -232,9 +234,8 @@ class Project:
         for layer in reversed(service.layers):
             service.own |= env.by_name(_environment(layer["environment"]))
         files = [self._env_file(service, entry) for entry in service.every("env_file")]
-        for env_file in {
-            id(env_file): env_file for env_file in files
-        }.values():  # a repeated file keeps its first place
+        distinct_files = {id(env_file): env_file for env_file in files}  # a repeated file keeps its first place
+        for env_file in distinct_files.values():
             service.variables |= env_file
         service.variables |= service.own
         return service
@@ -306,6 +307,7 @@ class Project:
                 inputs.unclear(setting.where or where, "this directory is relative, so its mount is not known")
         cluster_ids = [variable.text for name, variable in service.variables.items() if name.endswith("CLUSTER_ID")]
         unique_ids = [node.id, *((mount.source, mount.target, *logs) for mount in log_mounts if mount.source)]
+        # All nodes must have the same cluster ids (stored under ""), and no two the same node id or log.
         for claim, owner in (("", cluster_ids), *((token, service.name) for token in unique_ids if token)):
             if self._owners.setdefault(claim, owner) != owner:
                 inputs.note(service.layers[0].where, _CLASH)
@@ -315,7 +317,9 @@ class Project:
 
 
 def _listed(tree: Tree) -> Sequence[Tree]:
-    return tree.items if tree.items is not None else [tree] if tree else []
+    if tree.items is not None:
+        return tree.items
+    return [tree] if tree else []
 
 
 def _existing(reference: Tree) -> Path:
@@ -342,7 +346,8 @@ def _is_likely(service: _Service) -> bool:
 
 
 def _is_node(service: _Service) -> bool:
-    command, is_known = service.command(), service.image()[0] is not None
+    command = service.command()
+    is_known = service.image()[0] is not None
     is_configured = env.is_of_node(service.variables) and _is_likely(service)
     if _SERVER.search(command):
         return True
@@ -355,7 +360,8 @@ def _is_node(service: _Service) -> bool:
 
 def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None:
     """Note a start that may ignore the variables. Bitnami applies them in its entrypoint, others in the command."""
-    command, entrypoint = service.command(), service.get("entrypoint")
+    command = service.command()
+    entrypoint = service.get("entrypoint")
     skips_setup = image is Image.BITNAMI and entrypoint and "entrypoint.sh" not in command
     if skips_setup or (command and not re.search(START, command)):
         where = (service.get("command") or entrypoint).where
@@ -434,9 +440,10 @@ def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Co
     if is_tool and kind is Kind.UNKNOWN and not (is_kafka_image or start):
         inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
     runs_own_code = not start or unknown or re.search(START, start)
-    for variable in service.variables.values() if is_kafka_image or not runs_own_code else ():
-        if not is_one_value(variable.name, variable.text):
-            inputs.unclear(variable.where or where, _SEVERAL)
+    if is_kafka_image or not runs_own_code:
+        for variable in service.variables.values():
+            if not is_one_value(variable.name, variable.text):
+                inputs.unclear(variable.where or where, _SEVERAL)
     # An image's own entrypoint runs before a command that is understood.
     if not is_kafka_image and kind is not Kind.PASSIVE and (runs_own_code or not service.get("entrypoint")):
         _check_orders(inputs, service, mounts, kind, uses_kafka)
@@ -444,7 +451,8 @@ def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Co
 
 def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], kind: Kind, uses_kafka: bool) -> None:
     """Check the files, build arguments and variables that an application's code may read."""
-    where, is_built = service.layers[0].where, bool(service.get("build"))
+    where = service.layers[0].where
+    is_built = bool(service.get("build"))
     places = [mount.where for mount in mounts if not applications.is_plain_mount(mount, is_built, uses_kafka)]
     places += [line for line, text in service.texts("build") if SETTING.search(text) or "dockerfile_inline" in text]
     if kind is Kind.UNKNOWN:

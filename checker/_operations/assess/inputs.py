@@ -138,9 +138,9 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
     _require_kraft(settings)
     is_node = any(name in settings for name in _OF_NODES)
     has_defaults = is_node or any(name in settings for name in NODE_SETTINGS)
-    for entry in (
-        parsed_entry for parsed_entry in entries_of(text, file) if parsed_entry.key != "export"
-    ):  # a shell's line has no effect
+    for entry in entries_of(text, file):
+        if entry.key == "export":  # a shell's line has no effect
+            continue
         where = SourceLocation(file, entry.line)
         check_setting(inputs, entry.key, entry.value, where, has_defaults)
         if entry.key in LOG_SETTINGS and any(re.match(r"/tmp(?:/|$)", normal(path)) for path in entry.value.split(",")):

@@ -107,9 +107,8 @@ def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | No
                 window_start = position
                 window = os.pread(descriptor, read_size, position)
             try:
-                batch = tuple.__new__(
-                    Batch, HEADER.unpack_from(window, position - window_start)
-                )  # `_make`, without a Python call
+                # This is `Batch._make`, without the cost of a Python call.
+                batch = tuple.__new__(Batch, HEADER.unpack_from(window, position - window_start))
             except struct.error:
                 batch = None
             ending = _ending(batch, size - position) or (
