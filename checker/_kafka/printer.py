@@ -237,7 +237,7 @@ class KafkaPrinter(Pruner):
                 before, after = self._around(call)
                 callbacks = (f"{stack}.callback({line.replace('(', ', ', 1)}" for line in reversed(after))
                 return [indent + line for line in (*before, *callbacks)]
-            # This bookkeeping matters only to a user's handlers.
+            # `Unfinished` only makes a user's handlers wait for `finish`, so without any it is left out.
             case ast.With([ast.withitem(ast.Call(ast.Name("Unfinished")))], body) if not self._has_custom_handlers():
                 return dedented(self.block(body))
             case ast.Expr(ast.Call(ast.Attribute(ast.Name(), "finish" | "cancel"))) if not self._has_custom_handlers():
@@ -266,7 +266,7 @@ class KafkaPrinter(Pruner):
                 callees = self._only(function)
                 if not callees:
                     return None
-                if all(self._is_empty(line) for line, _ in callees) or len(callees) > 1:
+                if all(self._is_empty(callee) for callee, _ in callees) or len(callees) > 1:
                     return [indent + line for line in self._calls(callees, arguments, keywords)]
         return None
 
@@ -285,13 +285,13 @@ class KafkaPrinter(Pruner):
         for function, argument_count in callees:
             if not self._is_empty(function):
                 keyword_names = inspect.getfullargspec(function).kwonlyargs
-                keyword_texts = [
+                named_args = [
                     f"{keyword.arg}={self.text(keyword.value)}"
                     for keyword in keywords
                     if argument_count is None or keyword.arg in keyword_names
                 ]
                 lines.append(
-                    f"{self._name(function)}({', '.join([*map(self.text, arguments[:argument_count]), *keyword_texts])})"
+                    f"{self._name(function)}({', '.join([*map(self.text, arguments[:argument_count]), *named_args])})"
                 )
         return lines
 

@@ -6,7 +6,6 @@ copy of the whole state machine. Each `start` function writes the files of one s
 
 from __future__ import annotations
 
-from functools import partial
 from pathlib import Path
 
 import click

@@ -158,7 +158,7 @@ class KafkaTraits(CustomTraits):
         """
         if self.source.rules.counts_losses and not self.has_custom_crashes():
             return (*SIZES, *COUNTS)
-        return tuple(SIZES)
+        return SIZES
 
     def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
         return split_settings(settings, bounds, self.source.rules)
