@@ -10,6 +10,7 @@ import json
 import shlex
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 import click
@@ -121,25 +122,29 @@ def command(
         )
     assessment = replace(assessment, not_modelled=tuple(sorted(inputs.not_modelled)))
     traces = _stored(assessment, output)
-    footer: list[Line] = []
-    if report is not None:
-        footer += traces.add_report(report, assess_pages(assessment))
-    footer += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
-    if text := reuse_text([answer._is_cached for answer in _answers(assessment)]):
-        footer.append(line(text, Style.FAINT))
+    footer = _write_report_and_footer(assessment, traces, report, spec_files)
     document = assess_document(assessment, traces.paths)
-    emit(
-        lambda width: (*assess_report(assessment, traces.paths, width, _verbose=verbose), *footer),
-        document,
-        json_file,
-        quiet,
-    )
+    report_lines = partial(assess_report, assessment, traces.paths, _verbose=verbose)
+    emit(lambda width: (*report_lines(width), *footer), document, json_file, quiet)
     for file, result in zip(spec_files, assessment.groups, strict=False):
         write_text(file, _spec_text(assessment, result))
     traces.raise_failure()
     if assessment.exit_code is ExitCode.MISTAKE:
         raise not_understood(assessment._unclear)
     return assessment.exit_code
+
+
+def _write_report_and_footer(
+    assessment: Assessment, traces: TraceFolder, report: Path | None, spec_files: Sequence[Path]
+) -> list[Line]:
+    """Write the HTML report if it was asked for, and return the lines that end the terminal report."""
+    footer: list[Line] = []
+    if report is not None:
+        footer += traces.add_report(report, assess_pages(assessment))
+    footer += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
+    if text := reuse_text([answer._is_cached for answer in _answers(assessment)]):
+        footer.append(line(text, Style.FAINT))
+    return footer
 
 
 def _stored(assessment: Assessment, output: Path) -> TraceFolder:
