@@ -56,7 +56,8 @@ class Kind:
 
 
 #: The bytes of a file, and the levels of a plain one's syntax tree. Its rewriting multiplies both.
-_LARGEST, _LARGEST_PLAIN = 2_000_000, 200_000
+_LARGEST = 2_000_000
+_LARGEST_PLAIN = 200_000
 _DEEPEST_PLAIN = 80
 
 _LANGUAGE: Final = "tidegauge.model.language"
@@ -127,7 +128,8 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
             return __import__(name, scope, local, names, level)
         key = file.resolve()
         if key not in loaded:
-            loaded[key], made = None, ModuleType(name)
+            loaded[key] = None
+            made = ModuleType(name)
             vars(made).update(_run(file, kind, parsed(file, kind), loaded))
             loaded[key] = made
         if (module := loaded[key]) is None:
@@ -154,7 +156,9 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
 
 def sources(path: Path, kind: Kind) -> dict[Path, bytes]:
     """The content of a file and of all files that it imports, directly or not. Nothing is run."""
-    found, seen, waiting = {}, set(), [path]
+    found = {}
+    seen = set()
+    waiting = [path]
     while waiting:
         file = waiting.pop()
         if file.resolve() not in seen:

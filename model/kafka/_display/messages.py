@@ -104,7 +104,8 @@ def draw_replay_known(before: Snapshot, after: Snapshot, leader: str) -> tuple[D
 
 def describe_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:
     broker = before.replicas[follower]
-    return f"{follower} sends {broker.leader} a fetch from offset {len(broker.log)} in epoch {broker.leader_epoch}, delayed."
+    offset = len(broker.log)
+    return f"{follower} sends {broker.leader} a fetch from offset {offset} in epoch {broker.leader_epoch}, delayed."
 
 
 def draw_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> tuple[Drawn, ...]:

@@ -79,7 +79,8 @@ def describe_ask_and_truncate(
         return (
             f"To truncate, {follower} asks {leader} where epoch {asked_epoch} ends; "
             f"{leader}'s epoch cache is {_cache(before, leader)}. "
-            f"{leader} returns {_end_text(epoch, end)}. {_truncation(before, after, follower, asked_epoch, epoch)}{suffix}."
+            f"{leader} returns {_end_text(epoch, end)}. "
+            f"{_truncation(before, after, follower, asked_epoch, epoch)}{suffix}."
         )
     return f"{follower} asks {leader} where {follower}'s last epoch ends, and {cut(before, after, follower)}{suffix}."
 

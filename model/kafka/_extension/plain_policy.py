@@ -128,7 +128,8 @@ def compare_with_python(name: str, function: Function) -> None:
                 where = line_in(function.__code__.co_filename, error.__traceback__)
             if model_result != python_result:
                 raise ModelError(
-                    f"{name}({', '.join(map(repr, arguments))}) gives {python_result} in Python, but {model_result} in the model",
+                    f"{name}({', '.join(map(repr, arguments))}) gives {python_result} in Python, "
+                    f"but {model_result} in the model",
                     where=where or definition(function),
                     instead="Use only Python and tidegauge.model.plain. If you do, please report this as a bug",
                 )

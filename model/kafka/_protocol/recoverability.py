@@ -51,14 +51,19 @@ class _Partition:
     def __init__(
         self, protocol: Protocol, state: Any, min_insync: int, host: Protocol, added: set[str], twins: Twins | None
     ) -> None:
-        self.protocol, self.state, self.quorum, self.replicas = protocol, state, state.quorum, state.replicas
+        self.protocol = protocol
+        self.state = state
+        self.quorum = state.quorum
+        self.replicas = state.replicas
         paths = ([part.name for part in cell.path.parts if isinstance(part, Field)] for cell in host.cells)
         self.has = ({".".join(names[:2]) for names in paths} - added).__contains__
-        named, self.kafkas = protocol.action_named, (twins.original if twins else host).action_named
+        named = protocol.action_named
+        self.kafkas = (twins.original if twins else host).action_named
         self.own = tuple(e.name for e in protocol.actions if _is_own(e, self.kafkas.get(e.name) if twins else None))
         self.twin = twins.twin if twins else lambda step: None if step.action in self.own else step
         self.parties = twins.parties if twins else lambda _: ()
-        self.added, self.custom = added, [step for step in protocol.steps if twins and twins.is_custom(step)]
+        self.added = added  # the paths of the user's variables
+        self.custom = [step for step in protocol.steps if twins and twins.is_custom(step)]
         writes = [step for step in protocol.steps if self.may_write(step) and not named[step.action]._is_fault]
         clients = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
         self.writes = [e for e in clients if e.action in self.kafkas or not named[e.action].fairness] or clients
@@ -256,7 +261,8 @@ class _Partition:
     @cached_property
     def unclear(self) -> dict[int, Expr]:
         """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
-        lengths, found = [length for *_, length in self.roles], defaultdict[int, list[Expr]](list)
+        lengths = [length for *_, length in self.roles]
+        found = defaultdict[int, list[Expr]](list)
         for step, log in product(() if self.fills_log else self.custom, lengths):
             found[step.number].append(ex.conjunction(ex.less(each.expr, _after(step, log)) for each in lengths))
         for broker, own in zip(self.brokers, self.replicas.values(), strict=False):
@@ -288,7 +294,8 @@ class _Partition:
 
     def room(self) -> tuple[Truth, dict[str, int]]:
         """Whether the bounds leave enough to recover in, and the most that this takes. A low estimate costs a proof."""
-        named, epoch = self.protocol.action_named, self.state.next_epoch
+        named = self.protocol.action_named
+        epoch = self.state.next_epoch
         fair = [step for step in self.protocol.steps if named[step.action].fairness]
         own = (e for e in fair if e.action in self.own or (self.has_own_epoch(e) and e not in self.shrinking))
         steps_down = any(_changes(step, epoch) is not ex.FALSE for step in own)
@@ -300,7 +307,8 @@ class _Partition:
             leaving = ([(e.fair_where, can, self.shrinks(e, one)) for e, can in due] for one in self.replicas)
             counted = (Truth(Formula(Shape.STEPS, ex.disjunction(map(ex.conjunction, each)))) for each in leaving)
             needed += minimum(sum(where(each, 1, 0) for each in counted), len(self.roles) - 1)
-        has_room, spare = epoch + needed <= epoch.expr.high, {"epochs": needed.expr.high}
+        has_room = epoch + needed <= epoch.expr.high
+        spare = {"epochs": needed.expr.high}
         if any(map(self.may_write, fair)):
             return has_room & self.record_fits(), spare | {"records": 1, "log_size": 1}
         return has_room, spare
@@ -325,7 +333,8 @@ class _Partition:
     def recovery(self) -> Recovery:
         whole = self.clause(True, all_of(), "Even if faults stop")
         degraded = self.clause(False, self.can_do_without_stopped(), "While the stopped brokers stay down")
-        goal, (has_room, spare) = Formula(Shape.STEPS, whole.goal), self.room()
+        goal = Formula(Shape.STEPS, whole.goal)
+        has_room, spare = self.room()
         return Recovery(
             *(RECOVERABILITY, goal, definition(with_recoverability), _SUMMARY, Course.ALWAYS_REACHABLE),
             clauses=(whole, degraded),
@@ -344,7 +353,8 @@ def with_recoverability(
     for feature, why in (each for action, each in _UNCOVERED.items() if action in protocol.action_named):
         instead = f'Set {feature} = "none", or leave {RECOVERABILITY} out'
         raise UsageError(f"{RECOVERABILITY} does not cover the feature {feature}", why=why, instead=instead)
-    staged, matched = list[Recovery](), twins() if twins else None  # that stages a protocol, which a property cannot
+    staged = list[Recovery]()
+    matched = twins() if twins else None  # this stages a protocol, which cannot be done inside a property
 
     @reachable
     def recoverability(state: Any) -> Truth:

@@ -24,20 +24,25 @@ class Broker:
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
         own = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in own if own[cell] == each) for each in ("up", "leader"))
-        self._protocol, self._name, nets = protocol, name, networks(protocol.variables)
+        self._protocol = protocol
+        self._name = name
+        nets = networks(protocol.variables)
         own = {cell: "" if f"replicas.{field}" in added else field for cell, field in own.items()}  # whatever its name
         self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
         self._all = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
         self._sent = {cell.number for cell in own if own[cell] in _SENT}
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
-        self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
+        self._entries = set[int]()  # the broker's entries in the user's global variables
+        self._noted = set[int]()  # cells held elsewhere that may be about the broker
+        self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
         self._at_controller = set[int]()  # what it notes about the broker
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             is_added = any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2])))
             notes = self._at_controller if variable == "quorum" else self._noted
             if variable in nets:
-                key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
+                kind = nets[variable]._kinds[rest[0]]
+                key = {**dict(zip(kind.keys, rest[1:], strict=False)), **kind.ends}
                 if key.get(SENDER) != name:
                     self._noted.add(number)
                 if rest[-1] == COPIES:
@@ -96,7 +101,8 @@ class Broker:
 
     def _is_named(self, step: Step) -> Expr:
         """By a parameter, or as the receiver in the payload of a message that the guard reads."""
-        reads, by_payload = {*ex.cells_read(step.enabled)}, (e for e in self._copies[RECEIVER] if e.op is Op.IF)
+        reads = {*ex.cells_read(step.enabled)}
+        by_payload = (e for e in self._copies[RECEIVER] if e.op is Op.IF)
         pending = (ex.less(ex.constant(0), e) for e in by_payload if reads.intersection(ex.cells_read(e)))
         return ex.disjunction((ex.truth(self._name in self._protocol.arguments(step).values()), *pending))
 

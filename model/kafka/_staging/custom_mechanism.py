@@ -56,7 +56,8 @@ class CustomMechanism:
 
 def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
     """Run the files. Raises `ModelError`."""
-    loaded, known = [], dict(SHIPPED_FEATURES)
+    loaded = []
+    known = dict(SHIPPED_FEATURES)
     for path in paths:
         tree = parsed(path, _KIND)
         mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]

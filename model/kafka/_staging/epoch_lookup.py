@@ -27,7 +27,8 @@ def with_lookup(action: Action, protocol: Protocol, rules: Mapping[str, Any]) ->
 
 def _lookup(protocol: Protocol, rules: Mapping[str, Any], before: Snapshot, follower: str, leader: str) -> list[int]:
     draft = Draft([cell.read() for cell in protocol.cells])
-    draft.mechanisms, policy = rules, rules["truncation_policy"]
+    draft.mechanisms = rules
+    policy = rules["truncation_policy"]
     state: Any = view(Record(**protocol.variables), draft, 0)
     with being_staged(draft):
         replicas = {repr(each): state.replicas[each] for each in state.replicas}

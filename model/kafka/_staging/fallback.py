@@ -105,7 +105,8 @@ def require_no_bypass(
 ) -> None:
     """Raise `Misfit` if messages that are not kept bypass custom code."""
     for name in optional_messages(variant, keep):
-        model, choice = assembled(), getattr(variant, name)
+        model = assembled()
+        choice = getattr(variant, name)
         causes = misses_late_fetches(model) if name == "fetch_requests" else misses_isr_messages(model, staged)
         if not extensions_of(model, [_LATE[name]]) and (found := next(causes, None)):
             cause, call = found

@@ -25,8 +25,11 @@ LEAST: Final = {"log_size": 1, "records": 1, "epochs": 1, "crashes": 0, "min_ins
 def unknown_bounds(variant: Variant, bounds: Bounds, fixed: Collection[str] = ()) -> dict[str, int]:
     """The bounds that are not `fixed`, each with its least value. Under a custom crash rule, 0 switches a count off."""
     least = dict(LEAST)
-    for name in ("crashes", "losses") if is_user_rule(variant.crash) else ():
-        least[name], fixed = 1, (*fixed, *([] if getattr(bounds, name) else [name]))
+    if is_user_rule(variant.crash):
+        for name in ("crashes", "losses"):
+            least[name] = 1
+            if not getattr(bounds, name):
+                fixed = (*fixed, name)
     return {name: value for name, value in least.items() if name not in (*fixed, *variant.unused_bounds)}
 
 

@@ -37,7 +37,8 @@ def _module(function: Any, feature: str) -> str:
 
 def rule_of(variant: Variant, feature: str) -> Any:
     """The rule that a variant names for a feature. Raises `ModelError` for an error in a custom one."""
-    choice, kind = getattr(variant, feature), MECHANISMS[feature]
+    choice = getattr(variant, feature)
+    kind = MECHANISMS[feature]
     if is_user_rule(choice):
         return load_rule(kind, choice)
     shipped = kind.rules[choice]
@@ -73,8 +74,10 @@ def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: st
 
 def _action_text(example: ActionFunction, head: str, doc: str) -> str:
     """An action takes the mechanisms that it asks for by name."""
-    function, fair = example.function, f'(fair="{example.fairness.value}")' if example.fairness else ""
+    function = example.function
+    fair = f'(fair="{example.fairness.value}")' if example.fairness else ""
     asked = [name for name, each in inspect.signature(function).parameters.items() if each.kind is each.KEYWORD_ONLY]
-    names, passed = ", ".join(asked), ", ".join(f"{name}={name}" for name in asked)
+    names = ", ".join(asked)
+    passed = ", ".join(f"{name}={name}" for name in asked)
     call = f"{function.__name__}.function(state, replica, {passed})"
     return f'{head}\n\n\n@action{fair}\ndef ours(state, replica: "Replica", *, {names}):\n    {doc}\n    {call}\n'

@@ -17,7 +17,8 @@ from tidegauge.model.language.domains import Scalar
 def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -> dict[str, Whereabouts]:
     """By the record's name. Without deletion there is no rule, and a log stores all its entries."""
     draft = Draft([cell.read() for cell in protocol.cells])
-    draft.mechanisms, is_stored = rules, rules.get("is_stored")
+    draft.mechanisms = rules
+    is_stored = rules.get("is_stored")
     state: Any = view(Record(**protocol.variables), draft, 0)
 
     def stores(replica: Any, record: Number, is_committed: bool = False) -> Truth:

@@ -13,7 +13,8 @@ from tidegauge.model.language import Truth, all_of, any_of, lemma
 def some_replica_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
     """Some assigned replica has each committed record, and no leader that it may yet follow would make it truncate
     that."""
-    everyone, quorum = each_broker(state, rules), state.quorum
+    everyone = each_broker(state, rules)
+    quorum = state.quorum
     stay = [
         each.intact & (~quorum.removed.has(name) if features.reassignment != "none" else True)
         for name, each in everyone
