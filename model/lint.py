@@ -82,18 +82,18 @@ def _read(tree: ast.AST) -> set[str]:
 
 
 def _unused(tree: ast.Module, functions: list[_Function]) -> Iterator[Slip]:
-    """Marked functions in a file that puts a protocol together, but not of them."""
-    read = _read(tree)
-    if "protocol" not in read or read & {"globals", "locals", "vars"}:
+    """Yield the marked functions that a file never uses, although it calls `protocol`."""
+    read_names = _read(tree)
+    if "protocol" not in read_names or read_names & {"globals", "locals", "vars"}:
         return
     for function in functions:
-        if (mark := _mark(function)) and function.name not in read:
+        if (mark := _mark(function)) and function.name not in read_names:
             what = f"{function.name} is marked with @{mark} but never used"
             yield Slip(function, what, "Give it to protocol(...), or remove its mark")
 
 
 def _never_read(function: _Function) -> Iterator[Slip]:
-    read = _read(function)
+    read_names = _read(function)
     declared = {
         name for node in ast.walk(function) if isinstance(node, ast.Global | ast.Nonlocal) for name in node.names
     }
@@ -102,7 +102,11 @@ def _never_read(function: _Function) -> Iterator[Slip]:
             node.targets if isinstance(node, ast.Assign) else [node.target] if isinstance(node, ast.AnnAssign) else []
         )
         for target in targets:
-            if isinstance(target, ast.Name) and target.id not in read | declared and not target.id.startswith("_"):
+            if (
+                isinstance(target, ast.Name)
+                and target.id not in read_names | declared
+                and not target.id.startswith("_")
+            ):
                 what = f"{target.id} is a local variable that is never read"
                 yield Slip(node, what, f"Write {_STATE}.{target.id} = … to change the state, or remove the line")
 
@@ -142,15 +146,15 @@ def _miscompared(function: _Function, is_plain: bool) -> Iterator[Slip]:
 def _may_compare_sets(node: ast.Compare, junction: ast.BinOp) -> bool:
     """Whether this is like `x in a | b` or `a & b == c`, and unlike `x == y | z == w` or `x > 0 & ready`."""
     parts = junction.left, junction.right, *node.comparators
-    return len(node.ops) == 1 and not any(isinstance(each, ast.Constant | ast.Compare) for each in parts)
+    return len(node.ops) == 1 and not any(isinstance(part, ast.Constant | ast.Compare) for part in parts)
 
 
 def _symbolic(function: _Function) -> set[str]:
     """The names that stand for values of the state or of parameters, as far as the source shows."""
     names = set(_parameters(function)) if _mark(function) else {_STATE}
-    before: set[str] = set()
-    while names != before:
-        before = set(names)
+    previous_names: set[str] = set()
+    while names != previous_names:
+        previous_names = set(names)
         for node in ast.walk(function):
             match node:
                 case ast.Assign(targets=targets, value=value) if _read(value) & names:

@@ -76,7 +76,7 @@ def decode_text(
 
 def encoding_of(content: bytes) -> tuple[bytes, str]:
     """The byte order mark, which may be empty, and the encoding of what follows it."""
-    return next((each for each in _MARKS if content.startswith(each[0])), (b"", "UTF-8"))
+    return next((entry for entry in _MARKS if content.startswith(entry[0])), (b"", "UTF-8"))
 
 
 def _with_newlines(text: str) -> str:

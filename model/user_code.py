@@ -31,7 +31,7 @@ from tidegauge.model.text_files import decode_text, encoding_of
 #: How the name of such a file ends.
 SUFFIX: Final = ".py"
 
-#: What reaches beyond the file: that could change while the file, and with it every kept result, stays as it is.
+#: Built-ins that depend on more than the file. Cached results are keyed by the file, and would go stale.
 REACHES_OUT: Final = ("open", "input", "eval", "exec", "compile", "__import__")
 
 #: The standard library modules that any of them may import: those that only compute, with the same results on every
@@ -55,7 +55,8 @@ class Kind:
     imports_files: bool = False
 
 
-#: The bytes of a file, and the levels of a plain one's syntax tree. Its rewriting multiplies both.
+#: Limits on a file's bytes and syntax depth. A file in plain Python has lower limits, since it is rewritten before it
+#: runs, which multiplies both.
 _LARGEST = 2_000_000
 _LARGEST_PLAIN = 200_000
 _DEEPEST_PLAIN = 80
@@ -72,7 +73,7 @@ def written_in_language(name: str, purpose: str) -> Kind:
 
 
 def _of_the_model(module: str) -> tuple[str, ...] | None:
-    """The language and its modules, and the Kafka protocol, from which one may take what one likes."""
+    """Return the public names of a module of the language or the Kafka model, or None for any other module."""
     if module not in (_LANGUAGE, _KAFKA, _REPLICATION, PLAIN) and not module.startswith(
         (f"{_LANGUAGE}.", f"{_KAFKA}.")
     ):
@@ -129,9 +130,9 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
         key = file.resolve()
         if key not in loaded:
             loaded[key] = None
-            made = ModuleType(name)
-            vars(made).update(_run(file, kind, parsed(file, kind), loaded))
-            loaded[key] = made
+            new_module = ModuleType(name)
+            vars(new_module).update(_run(file, kind, parsed(file, kind), loaded))
+            loaded[key] = new_module
         if (module := loaded[key]) is None:
             raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
         if is_plain(tree) and not is_plain(module.__syntax__):  # its code would see every key of a Dict
@@ -156,18 +157,20 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
 
 def sources(path: Path, kind: Kind) -> dict[Path, bytes]:
     """The content of a file and of all files that it imports, directly or not. Nothing is run."""
-    found = {}
+    contents = {}
     seen = set()
     waiting = [path]
     while waiting:
         file = waiting.pop()
         if file.resolve() not in seen:
             seen.add(file.resolve())
-            found[file] = b""
+            contents[file] = b""
             with suppress(ModelError):  # reported when the file is run
-                found[file] = content(file, kind)
-                waiting += filter(None, (_local_file(file, kind, *each) for each in _imports(file, kind, found[file])))
-    return found
+                contents[file] = content(file, kind)
+                waiting += filter(
+                    None, (_local_file(file, kind, *target) for target in _imports(file, kind, contents[file]))
+                )
+    return contents
 
 
 @lru_cache(maxsize=100)
@@ -209,12 +212,12 @@ def own_names(path: Path, namespace: Mapping[str, Any]) -> dict[str, Any]:
 
 def line_in(file: str, traceback: TracebackType | None) -> SourceLocation | None:
     """The innermost line of one file that an exception went through."""
-    found = None
+    location = None
     while traceback is not None:
         if traceback.tb_frame.f_code.co_filename == file:
-            found = SourceLocation(file, traceback.tb_lineno)
+            location = SourceLocation(file, traceback.tb_lineno)
         traceback = traceback.tb_next
-    return found
+    return location
 
 
 def _tree(path: Path, kind: Kind, text: bytes) -> ast.Module:
@@ -233,8 +236,8 @@ def _tree(path: Path, kind: Kind, text: bytes) -> ast.Module:
         raise ModelError(f"the {kind.name} cannot be parsed as Python", where=where) from error
     level: list[ast.AST] = [tree] if is_plain(tree) else []
     for _ in range(_DEEPEST_PLAIN):
-        where = next((SourceLocation(str(path), each.lineno) for each in level if hasattr(each, "lineno")), where)
-        if not (level := [part for each in level for part in ast.iter_child_nodes(each)]):
+        where = next((SourceLocation(str(path), node.lineno) for node in level if hasattr(node, "lineno")), where)
+        if not (level := [child for node in level for child in ast.iter_child_nodes(node)]):
             return tree
     return _refuse_depth(kind, where)
 
@@ -279,16 +282,16 @@ def _want_harmless(path: Path, kind: Kind, node: ast.AST) -> None:
 def _want_names(path: Path, kind: Kind, node: ast.ImportFrom, module: str, names: list[str]) -> None:
     if module in kind.standard:
         return
-    known = _of_the_model(module) if module == PLAIN else kind.importable(module)
-    if known is None:
+    allowed_names = _of_the_model(module) if module == PLAIN else kind.importable(module)
+    if allowed_names is None:
         _refuse_module(path, kind, node, module)
     for name in names:
-        if name not in known:
+        if name not in allowed_names:
             raise ModelError(
                 f"a {kind.name} cannot import {name!r} from {module}",
                 where=SourceLocation(str(path), node.lineno),
                 why="There is no such name" if _is_lacking(module, name) else kind.purpose,
-                instead=advice_on(name) or nearest(name, known),
+                instead=advice_on(name) or nearest(name, allowed_names),
             )
 
 

@@ -1,6 +1,10 @@
-"""For the lemmas of an edited machine: terms of Kafka's argument, and facts about its history (docs/proofs.md).
+"""Helpers for users who write lemmas about their edited copy of the one-file Kafka model, called a machine.
 
-List a restated term or a lemma from here under `protocol(lemmas=[…])`. None of it is trusted, or changes a property.
+Kafka's safety proof (the argument) is stated in a few terms, such as `electable`. A design that changes who may be
+elected can redefine that term with `@restates`, and so reuse the proof. This module also exports facts about past
+leader epochs, and two ready-made lemmas. docs/proofs.md is the guide.
+
+List a restated term or a lemma under `protocol(lemmas=[…])`. Lemmas are proved before use, and change no property.
 """
 
 from __future__ import annotations

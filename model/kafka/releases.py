@@ -78,8 +78,8 @@ class Release:
 
 
 RELEASES: Final[Mapping[str, Release]] = {
-    each.version: each
-    for each in (
+    entry.version: entry
+    for entry in (
         Release("3.9", "3.9.2", supports_elr=False, elr_by_default=False, bugs=(RE_ELECTION, *_ALWAYS)),
         Release(
             "4.0", "4.0.2", supports_elr=True, elr_by_default=False, bugs=(RE_ELECTION, FENCED_LEADER, *_SINCE_ELR)
@@ -95,7 +95,7 @@ CURRENT: Final = RELEASES["4.4"]
 
 def release(version: str) -> Release:
     """The release `4.3` or `4.3.1`. Raises `UsageError` for one that is not in the table."""
-    found = re.fullmatch(r"([0-9]+\.[0-9]+)(\.[0-9]{1,3})?", version.strip())
-    if found is None or found[1] not in RELEASES:
+    match = re.fullmatch(r"([0-9]+\.[0-9]+)(\.[0-9]{1,3})?", version.strip())
+    if match is None or match[1] not in RELEASES:
         raise UsageError(f"Kafka {version!r} is not a known release", instead=f"Known releases: {', '.join(RELEASES)}")
-    return RELEASES[found[1]]
+    return RELEASES[match[1]]

@@ -1,4 +1,4 @@
-"""A variant is one choice for each feature of the shipped mechanisms.
+"""Defines the variants of the Kafka model. A variant is one choice for each feature, such as `controller="kraft"`.
 
 The default of every feature is what the published model of KIP-320 does, so a named variant lists only what it changes.
 """
@@ -20,10 +20,10 @@ Class = TypeVar("Class", bound=type)
 
 def _with_features(cls: Class) -> Class:
     """Give the class a dataclass field for each registered feature."""
-    for name, each in SHIPPED_FEATURES.items():
-        metadata = {key: getattr(each, key) for key in ("choices", "doc", "needs", "choice_needs")}
+    for name, feature in SHIPPED_FEATURES.items():
+        metadata = {key: getattr(feature, key) for key in ("choices", "doc", "needs", "choice_needs")}
         cls.__annotations__[name] = "str"
-        setattr(cls, name, field(default=each.choices[0], metadata={**metadata, "own": each.custom is not None}))
+        setattr(cls, name, field(default=feature.choices[0], metadata={**metadata, "own": feature.custom is not None}))
     return cls
 
 
@@ -39,6 +39,7 @@ class Variant(Features):
     def __post_init__(self) -> None:
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES}
         for name, feature in SHIPPED_FEATURES.items():
+            # A choice that only came with a named variant gives way if its prerequisites are no longer met.
             if isinstance(chosen[name], Inherited) and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
                 object.__setattr__(self, name, chosen[name])

@@ -1,6 +1,9 @@
-"""The history of epochs, and facts about it. A message may outlive its sender, and the history outlives both.
+"""Adds history variables that remember each leader epoch's log, and defines facts about them for use in lemmas.
 
-Only a machine's proof has these variables. No step and no property reads them.
+A message may outlive its sender's leadership, so a lemma about it cannot refer to the sender's current log. It can say
+instead that the leader of the message's epoch `had_record` at some offset.
+
+Only the proof of a machine (a user's copy of the one-file model) has these variables. No guard or property reads them.
 """
 
 from __future__ import annotations

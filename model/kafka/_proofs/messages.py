@@ -35,7 +35,7 @@ def unread_isrs_shrink(state: State) -> Truth:
     """Each unread record of an epoch has its leader in the ISR, and a smaller ISR than the record before it."""
 
     def shrinks(epoch: Epoch) -> Truth:
-        isrs = [each.isr for each in records_of(state, epoch)]
+        isrs = [record.isr for record in records_of(state, epoch)]
         return all_of(
             *(isr.is_empty | isr.has(state.requests[epoch].leader) for isr in isrs),
             *(later.is_empty | _is_within(later, earlier) & (later != earlier) for earlier, later in pairwise(isrs)),
@@ -48,7 +48,7 @@ def unread_isrs_shrink(state: State) -> Truth:
 def last_record_has_the_isr(state: State) -> Truth:
     """The last unread record of the current epoch has the controller's ISR. With none, the leader has that ISR."""
     quorum = state.quorum
-    isrs = [each.isr for each in records_of(state, quorum.leader_epoch)]
+    isrs = [record.isr for record in records_of(state, quorum.leader_epoch)]
     has_read_all = isrs[0].is_empty
     return all_of(
         *(isr.is_empty | _is_within(quorum.isr, isr) for isr in isrs),
@@ -150,8 +150,8 @@ def requests_know_min_insync(state: State) -> Truth:
     return all_of(
         *(knows(leader) for leader in state.replicas),
         *(
-            each.isr.is_empty | (each.min_insync <= quorum.min_insync)
-            for each in records_of(state, quorum.leader_epoch)
+            record.isr.is_empty | (record.min_insync <= quorum.min_insync)
+            for record in records_of(state, quorum.leader_epoch)
         ),
         (implies(quorum.leader_epoch == epoch, first[epoch] <= quorum.min_insync) for epoch in first),
     )
@@ -210,8 +210,8 @@ def obsolete_records(state: State, epoch: Epoch) -> None:
 
 
 def _forget_records(state: State, epoch: Epoch) -> None:
-    for each in records_of(state, epoch):
-        reset(each, *each._domain.fields)
+    for record in records_of(state, epoch):
+        reset(record, *record._domain.fields)
 
 
 @normaliser(late_steps="skipped")

@@ -106,8 +106,10 @@ def only_followers_truncate(state: State) -> Truth:
 
 def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     """The broker is in an old epoch, or could adopt one. One that restarted in this epoch could not save earlier."""
-    own, now = state.replicas[replica], state.quorum.leader_epoch
-    could_adopt = (state.requests[each].leader.is_some & (each < now) & may_adopt(own, each) for each in state.requests)
+    own, current_epoch = state.replicas[replica], state.quorum.leader_epoch
+    could_adopt = (
+        state.requests[each].leader.is_some & (each < current_epoch) & may_adopt(own, each) for each in state.requests
+    )
     return is_behind(state, replica) & any_of(own.leader_epoch.is_some, own.truncating, *could_adopt)
 
 
@@ -166,8 +168,8 @@ def _lemmas(variant: Features) -> Iterator[PredicateFunction]:
 def _late(model: Model, condition: Any, *names: str) -> Iterator[Late]:
     """For those of the actions that the model has, with that parameter: a custom mechanism may have replaced one."""
     _, parameter = signature(condition).parameters
-    actions = (each for each in model.parts if isinstance(each, ActionFunction) and name_of(each) in names)
-    return (late(each)(condition) for each in actions if parameter in signature(each.function).parameters)
+    actions = (part for part in model.parts if isinstance(part, ActionFunction) and name_of(part) in names)
+    return (late(action)(condition) for action in actions if parameter in signature(action.function).parameters)
 
 
 def install(model: Model) -> None:

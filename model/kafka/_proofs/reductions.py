@@ -251,9 +251,11 @@ def crash_count(state: State, *, crashes: int) -> None:
 def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
     """Those worth trying on a variant, normalisers in the order in which they apply."""
     present = {action.function.__name__: signature(action.function).parameters for action in actions}
-    for each in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
-        _, parameter = signature(each.function).parameters  # a custom mechanism may have replaced an action
-        yield replace(each, actions=tuple(name for name in each.actions if parameter in present.get(name, ())))
+    for condition in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
+        _, parameter = signature(condition.function).parameters  # a custom mechanism may have replaced an action
+        yield replace(
+            condition, actions=tuple(name for name in condition.actions if parameter in present.get(name, ()))
+        )
     yield from lemmas_for(variant)
     crashes, kraft = variant.crash != "none", variant.controller == "kraft"
     resets = variant.has_positions and variant.positions != "kept"
@@ -278,7 +280,7 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
         Refund(epoch_ranks, "epochs", "next_epoch", counts_up=True, parameter="epoch"): True,
         Refund(crash_count, "crashes", "crashes_left"): crashes,
     }
-    yield from (each for each, applies in tried.items() if applies)
+    yield from (reduction for reduction, applies in tried.items() if applies)
 
 
 def _explained(model: Model) -> Iterator[Leaf]:
@@ -296,8 +298,8 @@ def install(model: Model) -> None:
     def add_first() -> None:
         cells = list(_explained(model))
         model.provide(_epochs=EPOCHS._also_of(model.epoch, cells), _records=RECORDS._also_of(model.record, cells))
-        found = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
-        model.parts[:0] = [each for each in found if isinstance(each, Reduction)]
+        candidates = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
+        model.parts[:0] = [part for part in candidates if isinstance(part, Reduction)]
 
     if not is_symbolic(model.bounds.epochs):  # reductions are for searches
         model.deferred.append(add_first)

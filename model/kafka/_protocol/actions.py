@@ -34,7 +34,7 @@ MERGED: Final = {
     "leader_replays_partition": replace(isr_changes.leader_replays_partition, **_AS_ONE_STEP),
 }
 _TRUNCATING: Final = (follower.follow, follower.ask_and_truncate, fetch.fetch_diverging, fetch.receive_divergence)
-_WITH_KAFKA_10706: Final = {each: follower.leaving_entries(each) for each in _TRUNCATING}
+_WITH_KAFKA_10706: Final = {action: follower.leaving_entries(action) for action in _TRUNCATING}
 
 
 def of_controller(features: Features) -> Iterator[ActionFunction]:
@@ -74,8 +74,8 @@ def of_leader(features: Features) -> Iterator[ActionFunction]:
 
 
 def of_follower(features: Features) -> Iterator[ActionFunction]:
-    for each in _following(features):
-        yield _WITH_KAFKA_10706.get(each, each) if features.cache_cleaning == "with-records" else each
+    for action in _following(features):
+        yield _WITH_KAFKA_10706.get(action, action) if features.cache_cleaning == "with-records" else action
 
 
 def _following(features: Features) -> Iterator[ActionFunction]:

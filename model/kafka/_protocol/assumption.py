@@ -43,8 +43,8 @@ CLAUSES: Final = {
 
 
 def clauses_text(variant: Features) -> str:
-    clauses = [each.text for each in CLAUSES.values() if each.applies(variant)]
-    return "; ".join(f"({number}) {each}" for number, each in enumerate(clauses, start=1))
+    clauses = [clause.text for clause in CLAUSES.values() if clause.applies(variant)]
+    return "; ".join(f"({number}) {clause}" for number, clause in enumerate(clauses, start=1))
 
 
 def _assume(state: State, clause: str, is_kept: Truth | bool) -> None:

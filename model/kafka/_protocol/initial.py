@@ -68,8 +68,8 @@ def starting_from(initial: Initial) -> Callable[..., None]:
 
     def begin(state: State) -> None:
         replicas = list(state.replicas)
-        for replica, found in zip(replicas, initial.replicas, strict=True):
-            _restore(state.replicas[replica], found, initial.leader_epoch)
+        for replica, initial_replica in zip(replicas, initial.replicas, strict=True):
+            _restore(state.replicas[replica], initial_replica, initial.leader_epoch)
         _register(state, initial, replicas)
         state.next_record = max(initial.offsets, default=-1) + 1
         for written in initial.committed:
@@ -83,18 +83,18 @@ def starting_from(initial: Initial) -> Callable[..., None]:
     return begin
 
 
-def _restore(own: ReplicaState, found: InitialReplica, leader_epoch: int) -> None:
-    for written, epoch in found.log:
+def _restore(own: ReplicaState, initial_replica: InitialReplica, leader_epoch: int) -> None:
+    for written, epoch in initial_replica.log:
         own.log.append(record(id=written, epoch=epoch))
-    for epoch, start in found.epoch_cache:
+    for epoch, start in initial_replica.epoch_cache:
         own.epoch_cache[epoch] = start
-    own.high_watermark = found.high_watermark
-    if found.up:
+    own.high_watermark = initial_replica.high_watermark
+    if initial_replica.up:
         own.registration = leader_epoch
     if features.has_flushed_offset:
-        own.flushed = len(found.log)
+        own.flushed = len(initial_replica.log)
     if features.has_clean_mark:
-        own.clean = found.clean
+        own.clean = initial_replica.clean
 
 
 def _register(state: State, initial: Initial, replicas: list[Replica]) -> None:

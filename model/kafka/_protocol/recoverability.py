@@ -1,10 +1,14 @@
-"""Recoverability: from every reachable state, some run of benign steps leads to a recovered partition.
+"""Defines the property `Recoverability`: from every reachable state, some run without faults recovers the partition.
 
 It has two clauses. In the first, every broker restarts. In the second, stopped brokers stay down, and the others must
-recover if they number min ISR and include an ISR member.
+recover if they number min ISR and include an ISR member. "Recovered" is a list of milestones, such as "a leader is
+elected", and the steps that may be used to reach them are called benign.
 
-This file is trusted. It reads variables and staged steps, and calls none of the design's rules, so a design cannot
-excuse its own stall. It serves any protocol that has Kafka's variables.
+A user's design is compared with unedited Kafka. A step's twin is Kafka's step with the same action and arguments, and a
+step is custom if it lacks a twin or differs from it.
+
+Verdicts rely on this file. It reads only variables and the formulas of steps, and calls none of the design's rules, so
+a design cannot excuse its own stall. It serves any protocol that has Kafka's variables.
 """
 
 from __future__ import annotations
@@ -57,27 +61,40 @@ class _Partition:
         self.replicas = state.replicas
         paths = ([part.name for part in cell.path.parts if isinstance(part, Field)] for cell in host.cells)
         self.has = ({".".join(names[:2]) for names in paths} - added).__contains__
-        named = protocol.action_named
+        actions = protocol.action_named
         self.kafkas = (twins.original if twins else host).action_named
-        self.own = tuple(e.name for e in protocol.actions if _is_own(e, self.kafkas.get(e.name) if twins else None))
+        self.own = tuple(
+            action.name
+            for action in protocol.actions
+            if _is_own(action, self.kafkas.get(action.name) if twins else None)
+        )
         self.twin = twins.twin if twins else lambda step: None if step.action in self.own else step
+        # the brokers that take part in a step
         self.parties = twins.parties if twins else lambda _: ()
         self.added = added  # the paths of the user's variables
         self.custom = [step for step in protocol.steps if twins and twins.is_custom(step)]
-        writes = [step for step in protocol.steps if self.may_write(step) and not named[step.action]._is_fault]
-        clients = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
-        self.writes = [e for e in clients if e.action in self.kafkas or not named[e.action].fairness] or clients
-        self.fills_log = any(named[step.action].fairness for step in writes)
+        writes = [step for step in protocol.steps if self.may_write(step) and not actions[step.action]._is_fault]
+        client_writes = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
+        self.writes = [
+            step for step in client_writes if step.action in self.kafkas or not actions[step.action].fairness
+        ] or client_writes
+        self.fills_log = any(actions[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
-        self.is_led = any_of((self.quorum.leader == each) & self.runs(each) for each in self.replicas)
-        self.shrinking = [e for e in protocol.steps if self.has_own_epoch(e) and self.shrinks(e) is not ex.FALSE]
+        self.is_led = any_of((self.quorum.leader == name) & self.runs(name) for name in self.replicas)
+        self.shrinking = [
+            step for step in protocol.steps if self.has_own_epoch(step) and self.shrinks(step) is not ex.FALSE
+        ]
         # Where a shrink starts an epoch, its leader stays the leader, so no step may drop its records meanwhile.
-        cuts = any(self.departs(step, own.log.length) for step in self.custom for own in self.replicas.values())
-        spans_epochs = self.shrinking or (cuts and any(map(self.keeps_leader, protocol.steps)))
+        changes_logs = any(
+            self.departs(step, broker.log.length) for step in self.custom for broker in self.replicas.values()
+        )
+        spans_epochs = self.shrinking or (changes_logs and any(map(self.keeps_leader, protocol.steps)))
         leads = self.is_in_office if spans_epochs else self.leads
         # Asked about every step, so staged once.
-        self.roles = [(leads(name), self.stays(name), own.log.length) for name, own in self.replicas.items()]
-        self.serving = [(leads(at) & self.stays(at), ~_has_committed(own)) for at, own in self.replicas.items()]
+        self.roles = [(leads(name), self.stays(name), broker.log.length) for name, broker in self.replicas.items()]
+        self.serving = [
+            (leads(name) & self.stays(name), ~_has_committed(broker)) for name, broker in self.replicas.items()
+        ]
 
     def runs(self, replica: Replica) -> Truth:
         return all_of(self.replicas[replica].up if self.has("replicas.up") else True)
@@ -99,20 +116,21 @@ class _Partition:
 
     def can_do_without_stopped(self) -> Truth:
         return all_of(
-            any_of(~self.stays(each) for each in self.replicas),
-            sum(where(self.takes_part(each), 1, 0) for each in self.replicas) >= self.min_insync,
-            any_of(self.takes_part(each) & self.quorum.isr.has(each) for each in self.replicas),
+            any_of(~self.stays(replica) for replica in self.replicas),
+            sum(where(self.takes_part(replica), 1, 0) for replica in self.replicas) >= self.min_insync,
+            any_of(self.takes_part(replica) & self.quorum.isr.has(replica) for replica in self.replicas),
         )
 
     # A recovered partition. The order only steers proofs and reports.
 
     def milestones(self, restarts: bool) -> _Milestones:
-        for each in self.replicas:
-            yield f"{each} never completes its shutdown", implies(self.runs(each), self.stays(each))
-            yield f"{each} never restarts", self.runs(each) | (not restarts)
-        for each in self.replicas if self.has("quorum.fenced") else ():
-            yield f"{each} is never fenced", self.runs(each) | self.is_in("fenced", each) | restarts
-            yield f"{each} is never unfenced", implies(self.runs(each), ~self.is_in("fenced", each))
+        """Yield each condition of a recovered partition, after the text that reports a failure to reach it."""
+        for replica in self.replicas:
+            yield f"{replica} never completes its shutdown", implies(self.runs(replica), self.stays(replica))
+            yield f"{replica} never restarts", self.runs(replica) | (not restarts)
+        for replica in self.replicas if self.has("quorum.fenced") else ():
+            yield f"{replica} is never fenced", self.runs(replica) | self.is_in("fenced", replica) | restarts
+            yield f"{replica} is never unfenced", implies(self.runs(replica), ~self.is_in("fenced", replica))
         yield "no leader is ever elected", self.is_led
         yield from self.leading()
         yield from self.following()
@@ -123,13 +141,15 @@ class _Partition:
 
     def leading(self) -> _Milestones:
         def knows(variable: str) -> Truth:
-            return self.of_leader(lambda own: getattr(own, variable) == getattr(self.quorum, variable))
+            return self.of_leader(lambda leader: getattr(leader, variable) == getattr(self.quorum, variable))
 
         yield "the elected leader never takes over", knows("leader") & knows("leader_epoch")
         if self.has("replicas.proposal"):
-            yield "the leader's ISR change never ends", self.of_leader(lambda own: own.proposal.isr.is_empty)
+            yield "the leader's ISR change never ends", self.of_leader(lambda leader: leader.proposal.isr.is_empty)
         if self.has("replicas.isr_response"):
-            unread = any_of((self.quorum.leader == each) & has_unread(self.state, each) for each in self.replicas)
+            unread = any_of(
+                (self.quorum.leader == replica) & has_unread(self.state, replica) for replica in self.replicas
+            )
             yield "the leader never reads its metadata", ~unread
         if self.has("quorum.min_insync"):
             yield "the leader never learns min ISR", knows("min_insync")
@@ -138,8 +158,11 @@ class _Partition:
     def following(self) -> _Milestones:
         def agrees(_: Replica, own: Any, leader: Any) -> Truth:
             starts = (own.log_start, leader.log_start) if self.has("replicas.log_start") else ()
-            stored = {at: all_of(own.log.has(at), *(start <= at for start in starts)) for at in own.log.offsets}
-            equal = (implies(is_stored, own.log[at] == leader.log[at]) for at, is_stored in stored.items())
+            stored = {
+                offset: all_of(own.log.has(offset), *(start <= offset for start in starts))
+                for offset in own.log.offsets
+            }
+            equal = (implies(is_stored, own.log[offset] == leader.log[offset]) for offset, is_stored in stored.items())
             return all_of(own.log.length <= leader.log.length, *equal)
 
         def has_copied(offset: int, _: Replica, own: Any, leader: Any) -> Truth:
@@ -150,7 +173,7 @@ class _Partition:
 
         yield from self.of_followers("follows the leader", partial(_same, "leader_epoch"))
         if self.has("replicas.truncating"):
-            yield from self.of_followers("completes its truncation", lambda _, own, __: ~own.truncating)
+            yield from self.of_followers("completes its truncation", lambda _, follower, __: ~follower.truncating)
         yield from self.of_followers("drops the records that the leader lacks", agrees)
         for offset in next(iter(self.replicas.values())).log.offsets:
             yield from self.of_followers("catches up with the leader", partial(has_copied, offset))
@@ -166,22 +189,23 @@ class _Partition:
             for step in self.writes
             for enabled in (step.enabled, self.at_bound(step, self.twin(step)) if self.fills_log else ex.FALSE)
         )
-        fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda own: ~own.log.is_full)
+        fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda leader: ~leader.log.is_full)
         return implies(fits | self.fills_log, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
 
     def grows_leader(self, step: Step) -> Expr:
-        each = (
-            ((self.quorum.leader == name).expr, _rises(step, own.log.length)) for name, own in self.replicas.items()
+        cases = (
+            ((self.quorum.leader == name).expr, _rises(step, broker.log.length))
+            for name, broker in self.replicas.items()
         )
-        return ex.disjunction(map(ex.conjunction, each))
+        return ex.disjunction(map(ex.conjunction, cases))
 
     def of_leader(self, claim: Callable[[Any], Truth]) -> Truth:
         return all_of(implies(self.quorum.leader == leader, claim(self.replicas[leader])) for leader in self.replicas)
 
     def of_followers(self, what: str, claim: Callable[[Replica, Any, Any], Truth]) -> _Milestones:
-        for name, own in self.replicas.items():
+        for name, follower in self.replicas.items():
             holds = all_of(
-                implies(self.quorum.leader == leader, claim(name, own, self.replicas[leader]))
+                implies(self.quorum.leader == leader, claim(name, follower, self.replicas[leader]))
                 for leader in self.replicas
                 if leader != name
             )
@@ -190,7 +214,10 @@ class _Partition:
     # Benign steps
 
     def counts(self, step: Step, restarts: bool) -> Expr:
-        """A fair step counts. So does an unmarked custom one, unless it acts like a fault, an operator or a client."""
+        """Return the condition under which the step is benign.
+
+        A fair step counts. So does a user's unmarked step, unless it acts like a fault, an operator or a client.
+        """
         action = self.protocol.action_named[step.action]
         if action._is_fault or not (action.fairness or action.name in self.own):
             return ex.FALSE
@@ -201,16 +228,27 @@ class _Partition:
             budgets = filter(self.has, ("next_record", "crashes_left", "losses_left"))
             harms += [_changes(step, getattr(self.state, name)) for name in budgets]
             harms.append(ex.conjunction((self.is_led.expr, _changes(step, self.state.next_epoch))))
-            for each in self.replicas:
-                kept = self.stays(each), ~self.is_in("removed", each), self.runs(each) & ~self.is_in("fenced", each)
-                harms += [ex.conjunction((one.expr, _changes(step, one))) for one in kept]
+            for replica in self.replicas:
+                healthy_conditions = (
+                    self.stays(replica),
+                    ~self.is_in("removed", replica),
+                    self.runs(replica) & ~self.is_in("fenced", replica),
+                )
+                harms += [
+                    ex.conjunction((condition.expr, _changes(step, condition))) for condition in healthy_conditions
+                ]
         return ex.conjunction((step.fair_where, ex.negate(ex.disjunction(harms))))
 
     def abandons(self, step: Step) -> Expr:
         """The step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
         so it is treated like a bound: no proof uses it, and no state that allows it is stuck."""
-        ends = (ex.conjunction((one.expr, is_behind.expr, _changes(step, one))) for one, is_behind in self.serving)
-        is_kafkas = self.keeps_leader(step) and not any(self.departs(step, one) for one, _ in self.serving)
+        ends = (
+            ex.conjunction((is_serving.expr, is_behind.expr, _changes(step, is_serving)))
+            for is_serving, is_behind in self.serving
+        )
+        is_kafkas = self.keeps_leader(step) and not any(
+            self.departs(step, is_serving) for is_serving, _ in self.serving
+        )
         return ex.FALSE if is_kafkas else ex.disjunction(ends)
 
     def keeps_leader(self, step: Step) -> bool:
@@ -219,6 +257,7 @@ class _Partition:
         return (reassigns or step.action in _SHRINKING) and self.twin(step) is not None
 
     def departs(self, step: Step, value: Any) -> bool:
+        """Return whether the step updates the value differently from its twin, or at all if it has no twin."""
         return _after(step, value) is not (_after(twin, value) if (twin := self.twin(step)) else value.expr)
 
     def has_own_epoch(self, step: Step) -> bool:
@@ -227,8 +266,8 @@ class _Partition:
 
     def shrinks(self, step: Step, *members: Replica) -> Expr:
         """One of these, by default any replica, leaves the ISR in a new epoch of the same leader."""
-        isr = (self.quorum.isr.has(each) for each in members or self.replicas)
-        leaves = ex.disjunction(ex.conjunction((each.expr, _changes(step, each))) for each in isr)
+        isr = (self.quorum.isr.has(replica) for replica in members or self.replicas)
+        leaves = ex.disjunction(ex.conjunction((is_member.expr, _changes(step, is_member))) for is_member in isr)
         return ex.conjunction(
             (leaves, _rises(step, self.state.next_epoch), ex.negate(_changes(step, self.quorum.leader)))
         )
@@ -249,29 +288,39 @@ class _Partition:
 
     @cached_property
     def taken_by_brokers(self) -> set[int]:
-        return {step.number for step in self.custom if any(each.takes(step) for each in self.brokers)}
+        return {step.number for step in self.custom if any(broker.takes(step) for broker in self.brokers)}
 
     def presumed(self) -> Iterator[tuple[str, str]]:
         """The actions that count as the controller's only because the design names no actors, each with a caveat."""
-        steps = (e for e in self.custom if self.brokers and not (self.parties(e) or e.number in self.taken_by_brokers))
-        new = (step for step in steps if not (twin := self.twin(step)) or twin.enabled is not step.enabled)
-        for name in dict.fromkeys(step.action for step in new):
+        steps = (
+            step
+            for step in self.custom
+            if self.brokers and not (self.parties(step) or step.number in self.taken_by_brokers)
+        )
+        changed_steps = (step for step in steps if not (twin := self.twin(step)) or twin.enabled is not step.enabled)
+        for name in dict.fromkeys(step.action for step in changed_steps):
             yield name, f"It assumes that {name} is the controller's step, and so runs while a broker is down."
 
     @cached_property
     def unclear(self) -> dict[int, Expr]:
         """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
         lengths = [length for *_, length in self.roles]
-        found = defaultdict[int, list[Expr]](list)
+        doubts = defaultdict[int, list[Expr]](list)
         for step, log in product(() if self.fills_log else self.custom, lengths):
-            found[step.number].append(ex.conjunction(ex.less(each.expr, _after(step, log)) for each in lengths))
-        for broker, own in zip(self.brokers, self.replicas.values(), strict=False):
+            doubts[step.number].append(ex.conjunction(ex.less(length.expr, _after(step, log)) for length in lengths))
+        for broker, replica in zip(self.brokers, self.replicas.values(), strict=False):
             # Kafka's own steps, too, could run on a stopped broker that keeps its role.
-            keeps_role = any(self.departs(step, each) for step in self.custom for each in (own.up, own.leader))
+            keeps_role = any(
+                self.departs(step, variable) for step in self.custom for variable in (replica.up, replica.leader)
+            )
             for step in self.protocol.steps if keeps_role else self.custom:
                 is_taken = step.number in self.taken_by_brokers
-                found[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step), is_taken))
-        return {number: when for number, each in found.items() if (when := ex.disjunction(each)) is not ex.FALSE}
+                doubts[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step), is_taken))
+        return {
+            number: when
+            for number, conditions in doubts.items()
+            if (when := ex.disjunction(conditions)) is not ex.FALSE
+        }
 
     def may_write(self, step: Step) -> bool:
         return _changes(step, self.state.next_record) is not ex.FALSE
@@ -279,34 +328,47 @@ class _Partition:
     # Bounds. Reaching one is neither a stall nor a recovery.
 
     def record_fits(self) -> Truth:
-        return _is_below_bound(self.state.next_record) & all_of(~own.log.is_full for own in self.replicas.values())
+        return _is_below_bound(self.state.next_record) & all_of(
+            ~broker.log.is_full for broker in self.replicas.values()
+        )
 
     def at_bound(self, step: Step, twin: Step | None = None) -> Expr:
         """The step is disabled, but only by conditions on something that is used up, which any `twin` has too."""
         used_up = {self.state.next_epoch.expr: _runs_out(step, self.state.next_epoch)}
         if self.may_write(step):
-            sizes = self.state.next_record, *(own.log.length for own in self.replicas.values())
-            used_up |= {each.expr: _runs_out(step, each) for each in sizes}
+            sizes = self.state.next_record, *(broker.log.length for broker in self.replicas.values())
+            used_up |= {size.expr: _runs_out(step, size) for size in sizes}
         parts = step.enabled.args if step.enabled.op is ex.Op.AND else (step.enabled,)
         bounds = {part: ex.walk([part]) for part in parts if not twin or part in ex.walk([twin.enabled])}
-        lifted = ex.conjunction(ex.disjunction((e, *filter(None, map(used_up.get, bounds.get(e, ()))))) for e in parts)
-        return ex.FALSE if lifted is step.enabled else ex.conjunction((lifted, ex.negate(step.enabled)))
+        relaxed_guard = ex.conjunction(
+            ex.disjunction((part, *filter(None, map(used_up.get, bounds.get(part, ()))))) for part in parts
+        )
+        return ex.FALSE if relaxed_guard is step.enabled else ex.conjunction((relaxed_guard, ex.negate(step.enabled)))
 
     def room(self) -> tuple[Truth, dict[str, int]]:
         """Whether the bounds leave enough to recover in, and the most that this takes. A low estimate costs a proof."""
-        named = self.protocol.action_named
+        actions = self.protocol.action_named
         epoch = self.state.next_epoch
-        fair = [step for step in self.protocol.steps if named[step.action].fairness]
-        own = (e for e in fair if e.action in self.own or (self.has_own_epoch(e) and e not in self.shrinking))
-        steps_down = any(_changes(step, epoch) is not ex.FALSE for step in own)
+        fair = [step for step in self.protocol.steps if actions[step.action].fairness]
+        user_steps = (
+            step
+            for step in fair
+            if step.action in self.own or (self.has_own_epoch(step) and step not in self.shrinking)
+        )
+        steps_down = any(_changes(step, epoch) is not ex.FALSE for step in user_steps)
         needed = where(self.is_led, 0, where(self.quorum.leader.is_none, 1, 2)) + int(steps_down)
-        if named.keys() & self.kafkas.keys() & _SHRINKING:
-            needed += self.quorum.isr.filter(lambda each: ~self.runs(each) & (self.quorum.leader != each)).size
+        if actions.keys() & self.kafkas.keys() & _SHRINKING:
+            needed += self.quorum.isr.filter(lambda member: ~self.runs(member) & (self.quorum.leader != member)).size
         # A shrink counts only while it is due, or else the state after it would lack room again.
-        if due := [(e, ex.disjunction((e.enabled, self.at_bound(e)))) for e in fair if e in self.shrinking]:
-            leaving = ([(e.fair_where, can, self.shrinks(e, one)) for e, can in due] for one in self.replicas)
-            counted = (Truth(Formula(Shape.STEPS, ex.disjunction(map(ex.conjunction, each)))) for each in leaving)
-            needed += minimum(sum(where(each, 1, 0) for each in counted), len(self.roles) - 1)
+        if due := [
+            (step, ex.disjunction((step.enabled, self.at_bound(step)))) for step in fair if step in self.shrinking
+        ]:
+            leaving = (
+                [(step.fair_where, is_due, self.shrinks(step, replica)) for step, is_due in due]
+                for replica in self.replicas
+            )
+            counted = (Truth(Formula(Shape.STEPS, ex.disjunction(map(ex.conjunction, cases)))) for cases in leaving)
+            needed += minimum(sum(where(is_leaving, 1, 0) for is_leaving in counted), len(self.roles) - 1)
         has_room = epoch + needed <= epoch.expr.high
         spare = {"epochs": needed.expr.high}
         if any(map(self.may_write, fair)):
@@ -316,14 +378,16 @@ class _Partition:
     # The property
 
     def clause(self, restarts: bool, qualifies: Truth, setting: str) -> Clause:
-        wanted = (Predicate(RECOVERABILITY, each.formula, None, text) for text, each in self.milestones(restarts))
+        goals = (
+            Predicate(RECOVERABILITY, condition.formula, None, text) for text, condition in self.milestones(restarts)
+        )
         counted = ((step, self.counts(step, restarts)) for step in self.protocol.steps)
         benign = tuple((step, counts) for step, counts in counted if counts is not ex.FALSE)
         unknown = [ex.conjunction((counts, self.at_bound(step))) for step, counts in benign]
         unknown += [ex.conjunction((counts, step.enabled, self.abandons(step))) for step, counts in benign]
         benign = tuple((step, ex.conjunction((counts, ex.negate(self.abandons(step))))) for step, counts in benign)
-        milestones = tuple(each for each in wanted if each.expr is not ex.TRUE)
-        marked = {each.name for each in self.protocol.actions if each.fairness or each._is_fault}
+        milestones = tuple(goal for goal in goals if goal.expr is not ex.TRUE)
+        marked = {action.name for action in self.protocol.actions if action.fairness or action._is_fault}
         unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.own} - marked and restarts)
         writes = tuple((step, self.grows_leader(step)) for step in self.writes)
         return Clause(
@@ -331,13 +395,13 @@ class _Partition:
         )
 
     def recovery(self) -> Recovery:
-        whole = self.clause(True, all_of(), "Even if faults stop")
+        with_restarts = self.clause(True, all_of(), "Even if faults stop")
         degraded = self.clause(False, self.can_do_without_stopped(), "While the stopped brokers stay down")
-        goal = Formula(Shape.STEPS, whole.goal)
+        goal = Formula(Shape.STEPS, with_restarts.goal)
         has_room, spare = self.room()
         return Recovery(
             *(RECOVERABILITY, goal, definition(with_recoverability), _SUMMARY, Course.ALWAYS_REACHABLE),
-            clauses=(whole, degraded),
+            clauses=(with_restarts, degraded),
             has_room=has_room.expr,
             spare=tuple(spare.items()),
             custom=self.own,
@@ -350,7 +414,7 @@ def with_recoverability(
 ) -> Protocol:
     """The protocol has the variables of `host`, a Kafka model, and a design has `added` some and gives its `twins`.
     Raises `UsageError` for a feature that the definition does not cover."""
-    for feature, why in (each for action, each in _UNCOVERED.items() if action in protocol.action_named):
+    for feature, why in (refusal for action, refusal in _UNCOVERED.items() if action in protocol.action_named):
         instead = f'Set {feature} = "none", or leave {RECOVERABILITY} out'
         raise UsageError(f"{RECOVERABILITY} does not cover the feature {feature}", why=why, instead=instead)
     staged = list[Recovery]()
@@ -386,7 +450,7 @@ def _is_below_bound(number: Any) -> Truth:
 
 
 def _after(step: Step, value: Any) -> Expr:
-    return substituted(value.expr, {each.cell: each.value for each in step.updates})
+    return substituted(value.expr, {update.cell: update.value for update in step.updates})
 
 
 def _changes(step: Step, value: Any) -> Expr:

@@ -1,4 +1,11 @@
-"""Where a step uses a broker that is down. No proof of recovery takes it there, so this file is trusted."""
+"""Finds the states in which a step would make a broker act although it is down.
+
+A user's action may forget to require that its broker is up. A proof that the partition can recover must not rely on
+such a step, so `recoverability` excludes it in those states, and its verdict depends on this file.
+
+The analysis looks at which cells (the scalar parts of the state) a step reads and writes. A step's twin is the step of
+unedited Kafka with the same action and arguments.
+"""
 
 from __future__ import annotations
 
@@ -22,23 +29,25 @@ class Broker:
     message in its name. In a new action, so does its entry in a variable of the design's own, such as `held[B]`."""
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
-        own = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
-        self.up, self.leader = (next(cell for cell in own if own[cell] == each) for each in ("up", "leader"))
+        fields = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
+        self.up, self.leader = (next(cell for cell in fields if fields[cell] == field) for field in ("up", "leader"))
         self._protocol = protocol
         self._name = name
         nets = networks(protocol.variables)
-        own = {cell: "" if f"replicas.{field}" in added else field for cell, field in own.items()}  # whatever its name
-        self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
+        fields = {
+            cell: "" if f"replicas.{field}" in added else field for cell, field in fields.items()
+        }  # whatever its name
+        self._own = {cell.number for cell in fields if fields[cell] not in ("up", *_SENT, *_AWAITED)}
         self._all = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
-        self._sent = {cell.number for cell in own if own[cell] in _SENT}
+        self._sent = {cell.number for cell in fields if fields[cell] in _SENT}
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries = set[int]()  # the broker's entries in the user's global variables
         self._noted = set[int]()  # cells held elsewhere that may be about the broker
         self._if_present = {self.up.number: ex.TRUE}  # the values that make the broker up and unfenced
-        self._at_controller = set[int]()  # what it notes about the broker
+        self._at_controller = set[int]()  # what the controller notes about the broker
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
-            is_added = any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2])))
+            is_added = any(path in added for path in (variable, *(f"{variable}.{part}" for part in rest[:2])))
             notes = self._at_controller if variable == "quorum" else self._noted
             if variable in nets:
                 kind = nets[variable]._kinds[rest[0]]
@@ -58,30 +67,40 @@ class Broker:
         """Notes where a message is the broker's. An end that has no field of its name may be any other field."""
         is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
         slot = copies.path.names[:-1]
-        cells = [each for each in self._protocol.cells if each.path.names[: len(slot)] == slot]
+        cells = [cell for cell in self._protocol.cells if cell.path.names[: len(slot)] == slot]
         for cell in cells:
             field, *inner = cell.path.names[len(slot) :]
-            codes = (ex.constant(e, cell.domain.sort) for e in cell.domain.codes() if cell.domain.show(e) == self._name)
+            codes = (
+                ex.constant(code, cell.domain.sort)
+                for code in cell.domain.codes()
+                if cell.domain.show(code) == self._name
+            )
             is_entry = ex.negate(ex.equal(cell.read(), _lowest(cell))) if self._name in inner else ex.FALSE
             matches = (ex.equal(cell.read(), code) for code in codes)
             is_named[field] = ex.disjunction((is_named.get(field, ex.FALSE), is_entry, *matches))
-        is_other = ex.disjunction(each for field, each in is_named.items() if field not in self._copies)
+        is_other = ex.disjunction(condition for field, condition in is_named.items() if field not in self._copies)
         for end, counts in self._copies.items():
             counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
-        self._payloads += ((each.read(), self._copies[SENDER][-1]) for each in cells if each is not copies)
+        self._payloads += ((cell.read(), self._copies[SENDER][-1]) for cell in cells if cell is not copies)
 
     def takes(self, step: Step) -> bool:
         """Whether the step is plainly its own: it needs the broker to be up, or its guard tests the broker's state."""
         if (while_down := substituted(step.enabled, {self.up.number: ex.FALSE})) is ex.FALSE:
-            used = {*(at for each in step.expressions() for at in ex.cells_read(each)), *(e.cell for e in step.updates)}
-            named = self._all.intersection(self._protocol.arguments(step).values())
-            return named == {self._name} or not self._own.isdisjoint(used)
+            used_cells = {
+                *(cell for expr in step.expressions() for cell in ex.cells_read(expr)),
+                *(update.cell for update in step.updates),
+            }
+            named_brokers = self._all.intersection(self._protocol.arguments(step).values())
+            return named_brokers == {self._name} or not self._own.isdisjoint(used_cells)
         return not self._own.isdisjoint(ex.cells_read(while_down))
 
     def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str], is_taken: bool) -> Expr:
-        """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller.
-        `is_taken` says whether some broker plainly takes the step."""
-        after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
+        """Return the condition under which the step uses this broker while it is down, other than to restart it.
+
+        Where the twin runs too, the cells that the twin uses do not count: its actor may be the controller. `parties`
+        are the step's declared participants. `is_taken` says whether some broker plainly takes the step.
+        """
+        is_up_after = next((update.value for update in step.updates if update.cell == self.up.number), self.up.read())
         uses = self._uses(step, self._own | self._entries, self._sent)
         # To use what others note about a broker may be to hear from it, unless the step runs only because it is gone.
         if (is_named := self._is_named(step)) is not ex.FALSE:
@@ -92,35 +111,46 @@ class Broker:
         if parties:  # it names its actor, so only a use of the broker's own variables needs judging
             uses = ex.disjunction((ex.truth(self._name in parties), *self._reaches(step, self._own, ())))
         if twin:
-            usual = {at for each in twin.expressions() for at in ex.cells_read(each)} | {e.cell for e in twin.updates}
+            twin_cells = {cell for expr in twin.expressions() for cell in ex.cells_read(expr)} | {
+                update.cell for update in twin.updates
+            }
             # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
             as_crashed = substituted(twin.enabled, {self.leader.number: _lowest(self.leader)})
-            is_usual = ex.conjunction(each for each in (twin.enabled, as_crashed) if each is not step.enabled)
-            uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual), uses)
-        return ex.conjunction((ex.negate(self.up.read()), ex.negate(after), uses))
+            twin_runs = ex.conjunction(guard for guard in (twin.enabled, as_crashed) if guard is not step.enabled)
+            uses = ex.choose(twin_runs, self._uses(step, self._own - twin_cells, self._sent - twin_cells), uses)
+        return ex.conjunction((ex.negate(self.up.read()), ex.negate(is_up_after), uses))
 
     def _is_named(self, step: Step) -> Expr:
-        """By a parameter, or as the receiver in the payload of a message that the guard reads."""
+        """Return where the step names the broker: in an argument, or as the receiver in a payload that it reads."""
         reads = {*ex.cells_read(step.enabled)}
-        by_payload = (e for e in self._copies[RECEIVER] if e.op is Op.IF)
-        pending = (ex.less(ex.constant(0), e) for e in by_payload if reads.intersection(ex.cells_read(e)))
+        by_payload = (count for count in self._copies[RECEIVER] if count.op is Op.IF)
+        pending = (ex.less(ex.constant(0), count) for count in by_payload if reads.intersection(ex.cells_read(count)))
         return ex.disjunction((ex.truth(self._name in self._protocol.arguments(step).values()), *pending))
 
-    def _reaches(self, step: Step, own: Collection[int], sent: Collection[int]) -> list[Expr]:
-        found = _dependence([step.enabled, *(each.value for each in step.updates if each.cell not in own)], own)
-        for at, cell, value in ((each.cell, self._protocol.cells[each.cell], each.value) for each in step.updates):
-            is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own)
-            found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
-        return found
+    def _reaches(self, step: Step, own: Collection[int], request_cells: Collection[int]) -> list[Expr]:
+        """List the conditions under which the step reads or changes a local cell, or fills an empty request cell."""
+        accesses = _dependence(
+            [step.enabled, *(update.value for update in step.updates if update.cell not in own)], own
+        )
+        for number, cell, value in (
+            (update.cell, self._protocol.cells[update.cell], update.value) for update in step.updates
+        ):
+            is_unsent = ex.equal(cell.read(), _lowest(cell)) if number in request_cells else ex.truth(number in own)
+            accesses.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
+        return accesses
 
-    def _uses(self, step: Step, own: Collection[int], sent: Collection[int]) -> Expr:
-        found = self._reaches(step, own, sent)
-        then = substitution(chain(*self._copies.values(), *self._payloads), {e.cell: e.value for e in step.updates})
+    def _uses(self, step: Step, own: Collection[int], request_cells: Collection[int]) -> Expr:
+        accesses = self._reaches(step, own, request_cells)
+        after = substitution(
+            chain(*self._copies.values(), *self._payloads), {update.cell: update.value for update in step.updates}
+        )
         for part, count in self._payloads:  # to replace a message is to send one
-            found.append(ex.conjunction((ex.less(ex.constant(0), then[count]), ex.negate(ex.equal(part, then[part])))))
-        found += (ex.less(each, then[each]) for each in self._copies[SENDER] if then[each] is not each)
-        found += (ex.less(then[each], each) for each in self._copies[RECEIVER] if then[each] is not each)
-        return ex.disjunction(found)
+            accesses.append(
+                ex.conjunction((ex.less(ex.constant(0), after[count]), ex.negate(ex.equal(part, after[part]))))
+            )
+        accesses += (ex.less(copies, after[copies]) for copies in self._copies[SENDER] if after[copies] is not copies)
+        accesses += (ex.less(after[copies], copies) for copies in self._copies[RECEIVER] if after[copies] is not copies)
+        return ex.disjunction(accesses)
 
 
 def _lowest(cell: Cell) -> Expr:
@@ -129,13 +159,13 @@ def _lowest(cell: Cell) -> Expr:
 
 def _dependence(roots: list[Expr], cells: Collection[int]) -> list[Expr]:
     """For each root, where its value may depend on these cells: `not up or ready` does not where `up` is false."""
-    found: dict[Expr, Expr] = {}
+    depends: dict[Expr, Expr] = {}
     for node in ex.walk(roots):
-        parts = [found[each] for each in node.args]
-        found[node] = ex.truth(node.value in cells) if node.op is Op.READ else ex.disjunction(parts)
+        parts = [depends[operand] for operand in node.args]
+        depends[node] = ex.truth(node.value in cells) if node.op is Op.READ else ex.disjunction(parts)
         if node.op is Op.IF:
-            found[node] = ex.disjunction((parts[0], ex.choose(node.args[0], *parts[1:])))
-        elif node.op in (Op.AND, Op.OR) and found[node] is not ex.FALSE:
-            neutral = [each if node.op is Op.AND else ex.negate(each) for each in node.args]
-            found[node] = ex.conjunction((found[node], *map(ex.disjunction, zip(parts, neutral, strict=True))))
-    return [found[each] for each in roots]
+            depends[node] = ex.disjunction((parts[0], ex.choose(node.args[0], *parts[1:])))
+        elif node.op in (Op.AND, Op.OR) and depends[node] is not ex.FALSE:
+            neutral = [operand if node.op is Op.AND else ex.negate(operand) for operand in node.args]
+            depends[node] = ex.conjunction((depends[node], *map(ex.disjunction, zip(parts, neutral, strict=True))))
+    return [depends[root] for root in roots]

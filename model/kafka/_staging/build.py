@@ -1,4 +1,9 @@
-"""Assembles a `Model` from a variant and users' mechanisms, and stages it."""
+"""Builds the Kafka protocol that a spec asks for. The public function `kafka()` ends up here.
+
+There are two phases. `assemble` lets each mechanism (a shipped or user-written part of the model) add its variables,
+actions and rules to a `Model`, according to the variant's choice of features. `stage` then runs those functions on
+symbolic values, which gives a `Protocol` of expressions for the checker.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +66,10 @@ def fitting(
     settings: Mapping[str, str] | None = None,
     keep: Collection[str] = (),
 ) -> Protocol:
-    """As `kafka`, for callers that report merged steps themselves. `keep` may name any feature."""
+    """Build the protocol. If delayed messages do not fit the user's code, merge them into atomic steps.
+
+    Unlike `kafka`, this leaves it to the caller to report that fallback. `keep` names features that must not change.
+    """
     if variant.is_shipped and not mechanisms and not settings and not AS_IN_0_4.get():
         return staged_once(variant, bounds, initial)
 
@@ -79,7 +87,10 @@ def fitting(
 
 
 def _twins(design: Protocol, rules: Variant, bounds: Bounds) -> Twins:
-    """Beside the model without custom code. In place of a user's rule, that has Kafka's, or else any that fits."""
+    """Pair the design's steps with those of the model without custom code.
+
+    That model has Kafka's rule in place of each user's rule, or else any rule that fits.
+    """
     for name, feature in SHIPPED_FEATURES.items():
         for choice in (getattr(NAMED_VARIANTS["kraft/kafka-4"], name), *feature.choices):
             with suppress(UsageError):
@@ -97,8 +108,8 @@ def assemble(
     """Install every mechanism. Nothing is staged yet, so the cost does not depend on the bounds."""
     if initial is not None:
         want_possible(initial, variant, bounds)
-    custom = load_mechanisms(map(Path, mechanisms))
-    chosen = choices_of(variant, custom, settings or {})
+    user_mechanisms = load_mechanisms(map(Path, mechanisms))
+    chosen = choices_of(variant, user_mechanisms, settings or {})
     model = Model(Choices(asdict(variant)), bounds, initial)
     model.provide(lanes=partial(lanes, custom=model._custom_variables))
     for module in MODULES:
@@ -107,11 +118,14 @@ def assemble(
     wiring = model.rules[SELECTED].wiring = model._wiring
     for name, passed in FUNCTIONS.items():
         wiring.check_order(getattr(model.rules.get("truncation_policy"), name, None), "the model", passed)
-    if custom:  # whose features may hide shipped ones
-        known = {**SHIPPED_FEATURES, **{each.name: each for mechanism in custom for each in mechanism.features}}
+    if user_mechanisms:  # whose features may hide shipped ones
+        all_features = {
+            **SHIPPED_FEATURES,
+            **{feature.name: feature for mechanism in user_mechanisms for feature in mechanism.features},
+        }
         values = (asdict(variant) | chosen).items()
-        model.features = Choices({name: Choice(each).watched(known[name], wiring) for name, each in values})
-    for mechanism in custom:
+        model.features = Choices({name: Choice(choice).watched(all_features[name], wiring) for name, choice in values})
+    for mechanism in user_mechanisms:
         mechanism.install(model)
         adopt_variables(model.rules[SELECTED], model._custom_variables)
     wiring.hooks = model._hooks
@@ -120,8 +134,8 @@ def assemble(
 
 def marked(model: Model, *roles: Role) -> list[PredicateFunction]:
     """The model's functions of the state that have one of these roles."""
-    found = {part.name: part for part in model.parts if type(part) is PredicateFunction and part.role in roles}
-    return list(in_order(found, "" if Role.LEMMA in roles else PROPERTY_ORDER).values())
+    functions = {part.name: part for part in model.parts if type(part) is PredicateFunction and part.role in roles}
+    return list(in_order(functions, "" if Role.LEMMA in roles else PROPERTY_ORDER).values())
 
 
 def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
@@ -131,6 +145,7 @@ def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
     if _only is not None:
         return _protocol_of(model, _only)
     staged = _protocol_of(model)
+    # If custom code moves a high watermark, its actions are changed to record the commits, and staged again.
     staged = _protocol_of(model) if record_own_commits(model, staged) else staged
     bounds = model.bounds  # staging skips the rest of an action that the bounds rule out
     if bounds.replicas >= max(2, bounds.min_insync) and bounds.epochs > 1:
@@ -158,31 +173,37 @@ def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
         progress=properties(Role.PROGRESS, Role.ALWAYS_REACHABLE),
         terminal=properties(Role.TERMINAL),
         lemmas=lemmas,
-        reductions=[*reductions, *model.reduction_lemmas, *(each for each in lemmas if is_custom(each.function))],
+        reductions=[*reductions, *model.reduction_lemmas, *(lemma for lemma in lemmas if is_custom(lemma.function))],
         mechanisms=model.rules,
         draws_state=model.rules["lanes"],
         _only=only,
     )
-    actions = (replace(each, possible=False) if each.name in model.optional else each for each in staged.actions)
+    actions = (
+        replace(action, possible=False) if action.name in model.optional else action for action in staged.actions
+    )
     records = cache(partial(whereabouts, staged, model.record, model.rules))
     sources = zip(lemmas, staged.lemma_sources, strict=True)
     recoverable = partial(
         with_recoverability, min_insync=model.bounds.min_insync, host=staged, added=model._custom_variables
     )
     shortcuts = {
-        "NoDivergenceBelowHighWatermark": tuple(stage for each, stage in sources if rules_out_divergence(each))
+        "NoDivergenceBelowHighWatermark": tuple(stage for lemma, stage in sources if rules_out_divergence(lemma))
     }
-    told = (with_lookup(each, staged, model.rules) for each in actions)
+    described_actions = (with_lookup(action, staged, model.rules) for action in actions)
     return replace(
         staged,
-        actions=tuple(e if e.place and not e.place.is_ours else told_without(model._custom_variables, e) for e in told),
+        actions=tuple(
+            action if action.place and not action.place.is_ours else told_without(model._custom_variables, action)
+            for action in described_actions
+        ),
         _records=records,
         _in_flight=partial(in_flight, custom=model._custom_variables),
         _shown_as=_SHOWN_AS,
         _shortcuts=shortcuts,
         _spare_lemmas=partial(_lemmas_alone, staged, spare(model), model.rules),
         _on_request={
-            name: partial(adding, marked=each, mechanisms=model.rules) for name, each in model._on_request.items()
+            name: partial(adding, marked=functions, mechanisms=model.rules)
+            for name, functions in model._on_request.items()
         }
         | {RECOVERABILITY: recoverable},
         _assumes=model._assumes,
@@ -202,18 +223,18 @@ def excerpt(variant: Variant, bounds: Bounds, invariants: tuple[str, ...], steps
     model = assemble(variant, bounds)
     for finish in model.deferred:
         finish()
-    known = chain(marked(model, Role.INVARIANT), *model._on_request.values())
+    all_invariants = chain(marked(model, Role.INVARIANT), *model._on_request.values())
     staged = protocol(
         "kafka",
         variables=model.state(),
         domains=model.domains,
         initial=STARTS[model.features.start],
         actions=[part for part in model.parts if isinstance(part, ActionFunction)],
-        invariants=[each for each in known if each.name in invariants],
+        invariants=[invariant for invariant in all_invariants if invariant.name in invariants],
         mechanisms=model.rules,
         _only=steps,
     )
-    actions = tuple(with_lookup(each, staged, model.rules) for each in staged.actions)
+    actions = tuple(with_lookup(action, staged, model.rules) for action in staged.actions)
     return replace(staged, actions=actions, _shown_as=_SHOWN_AS)
 
 

@@ -1,4 +1,8 @@
-"""A mechanism in a user's file: `install(model)` and, optionally, `FEATURES`, exactly as in a shipped one."""
+"""Loads and validates a mechanism: a user's file that extends the Kafka model.
+
+The file defines `install(model)`, which adds variables, actions and rules. It may also define `FEATURES`, a list of
+settings for specs to choose. `build.assemble` installs these files after the shipped parts of the model.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ class CustomMechanism:
     sends_requests: bool = field(default=False, kw_only=True)
 
     def install(self, model: Model) -> None:
-        """Raises `ModelError`, with the line in the file."""
+        """Run the file's `install`. Any failure becomes a `ModelError` with the line in the file."""
         model.has_custom_updates = True
         model.rules[SELECTED].has_mechanisms = True
         model.rules[SELECTED].has_custom_requests |= self.sends_requests
@@ -47,9 +51,9 @@ class CustomMechanism:
         except (Exception, SystemExit) as error:
             where = line_in(str(self.path), error.__traceback__) or definition(self.names["install"])
             if isinstance(error, AttributeError) and error.obj is model:
-                known = [name for name in dir(model) if not name.startswith("_")]
+                public_names = [name for name in dir(model) if not name.startswith("_")]
                 raise ModelError(
-                    f"model has no {error.name!r}", where=where, instead=nearest(str(error.name), known)
+                    f"model has no {error.name!r}", where=where, instead=nearest(str(error.name), public_names)
                 ) from error
             raise ModelError(f"install raised {type(error).__name__}: {reason_of(error)}", where=where) from error
 
@@ -57,7 +61,7 @@ class CustomMechanism:
 def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
     """Run the files. Raises `ModelError`."""
     loaded = []
-    known = dict(SHIPPED_FEATURES)
+    all_features = dict(SHIPPED_FEATURES)
     for path in paths:
         tree = parsed(path, _KIND)
         mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
@@ -69,12 +73,12 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
             raise ModelError(
                 "the mechanism has no function install", where=SourceLocation(str(path), 0), instead=instead
             )
-        used = {node.id for node in mentions if isinstance(node.ctx, ast.Load)}
-        _want_installed(path, names, used)
+        used_names = {node.id for node in mentions if isinstance(node.ctx, ast.Load)}
+        _want_installed(path, names, used_names)
         line = next((node.lineno for node in mentions if node.id == "FEATURES"), 0)
-        features = _features(names.get("FEATURES", ()), known, SourceLocation(str(path), line))
+        features = _features(names.get("FEATURES", ()), all_features, SourceLocation(str(path), line))
         # The controller's steps depend on this, and are staged before the action that makes the call.
-        sends = any(names.get(name) is send_alter_partition for name in used)
+        sends = any(names.get(name) is send_alter_partition for name in used_names)
         loaded.append(CustomMechanism(path, names, features, sends_requests=sends))
     return loaded
 
@@ -102,16 +106,19 @@ def _quote_domains(tree: ast.Module, assigned: set[str]) -> None:
 
 
 def _compare_with_each(tree: ast.Module) -> None:
-    """`x in {"a", "b"}` becomes `x in ("a", "b")`: a set goes by hashes, so a feature would not see its members."""
+    """Rewrite `x in {"a", "b"}` as `x in ("a", "b")`.
+
+    A feature's value warns when it is compared with a misspelt choice. A set goes by hashes and would not compare.
+    """
     for node in ast.walk(tree):
         match node:
-            case ast.Compare(ops=[ast.In() | ast.NotIn()], comparators=[ast.Set(elts=members) as written]):
-                if all(isinstance(each, ast.Constant) and isinstance(each.value, str) for each in members):
-                    node.comparators = [ast.copy_location(ast.Tuple(members, ast.Load()), written)]
+            case ast.Compare(ops=[ast.In() | ast.NotIn()], comparators=[ast.Set(elts=members) as literal]):
+                if all(isinstance(member, ast.Constant) and isinstance(member.value, str) for member in members):
+                    node.comparators = [ast.copy_location(ast.Tuple(members, ast.Load()), literal)]
 
 
 def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> None:
-    """An action that is left out would hide counterexamples."""
+    """Refuse an action or property that the file never uses, since leaving it out would hide counterexamples."""
     for name, part in names.items():
         if isinstance(part, Part) and name not in used and defined_in(path, part.function):
             raise ModelError(
@@ -122,7 +129,7 @@ def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> Non
 
 
 def _features(declared: Any, known: dict[str, Feature], where: SourceLocation) -> tuple[Feature, ...]:
-    """Check a file's `FEATURES`, and enter them into `known`."""
+    """Check a file's `FEATURES`, and enter them into `all_features`."""
     if not isinstance(declared, list | tuple) or not all(map(_is_feature, declared)):
         instead = 'Write FEATURES = [Feature("name", ["default", "other"], needs=["controller=kraft"])]'
         raise ModelError("FEATURES is not a list of features with named choices", where=where, instead=instead)
@@ -134,11 +141,11 @@ def _features(declared: Any, known: dict[str, Feature], where: SourceLocation) -
     pairs = [f"{name}={choice}" for name, feature in known.items() for choice in feature.choices]
     for feature in declared:
         needs = chain(feature.needs, *feature.choice_needs.values())
-        named = [
+        references = [
             *(pair for need in needs for pair in need.split(WITH)),
-            *(f"{feature.name}={each}" for each in feature.choice_needs),
+            *(f"{feature.name}={choice}" for choice in feature.choice_needs),
         ]
-        for pair in (pair for pair in named if pair not in pairs):
+        for pair in (pair for pair in references if pair not in pairs):
             raise ModelError(
                 f"{feature.name} refers to the unknown choice {pair!r}", where=where, instead=nearest(pair, pairs)
             )
@@ -149,5 +156,5 @@ def _is_feature(feature: Any) -> bool:
     if not isinstance(feature, Feature) or feature.custom or not isinstance(feature.choice_needs, dict):
         return False
     lists = ([feature.name], feature.choices, feature.needs, *feature.choice_needs.values())
-    are_texts = all(isinstance(each, list | tuple) and all(isinstance(text, str) for text in each) for each in lists)
+    are_texts = all(isinstance(texts, list | tuple) and all(isinstance(text, str) for text in texts) for texts in lists)
     return are_texts and feature.name.isidentifier() and bool(feature.choices)

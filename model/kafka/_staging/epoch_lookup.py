@@ -1,4 +1,8 @@
-"""The epoch that a follower requests and the leader's response. No variable stores them, so the policy is run again."""
+"""Recovers, for a printed trace, which epoch a follower asked about and what the leader answered.
+
+A truncation is a single step, so no variable stores these values. They are found by running the truncation policy (the
+functions that decide the question and the answer) again on the state before the step.
+"""
 
 from __future__ import annotations
 
@@ -26,18 +30,29 @@ def with_lookup(action: Action, protocol: Protocol, rules: Mapping[str, Any]) ->
 
 
 def _lookup(protocol: Protocol, rules: Mapping[str, Any], before: Snapshot, follower: str, leader: str) -> list[int]:
+    """Return the requested epoch, and the response's epoch and end offset.
+
+    The policy is run on a symbolic state, and the resulting expressions are evaluated on the values in `before`.
+    """
     draft = Draft([cell.read() for cell in protocol.cells])
     draft.mechanisms = rules
     policy = rules["truncation_policy"]
     state: Any = view(Record(**protocol.variables), draft, 0)
     with being_staged(draft):
-        replicas = {repr(each): state.replicas[each] for each in state.replicas}
-        asked = policy.epoch_asked_by(replicas[follower])
-        end = policy.answered_by(replicas[leader], asked)
-    read = {f"replicas[{leader}].log.length": len(before.replicas[leader].log)}  # all that a policy is given
+        replicas = {repr(name): state.replicas[name] for name in state.replicas}
+        asked_epoch = policy.epoch_asked_by(replicas[follower])
+        end = policy.answered_by(replicas[leader], asked_epoch)
+    inputs = {f"replicas[{leader}].log.length": len(before.replicas[leader].log)}  # all that a policy is given
     for name in (follower, leader):
-        read |= {f"replicas[{name}].epoch_cache[{e}]": at for e, at in before.replicas[name].epoch_cache.items()}
-    codes = tuple(c.domain.code_of(read[str(c.path)]) if str(c.path) in read else c.domain.low for c in protocol.cells)
+        inputs |= {
+            f"replicas[{name}].epoch_cache[{epoch}]": start
+            for epoch, start in before.replicas[name].epoch_cache.items()
+        }
+    codes = tuple(
+        cell.domain.code_of(inputs[str(cell.path)]) if str(cell.path) in inputs else cell.domain.low
+        for cell in protocol.cells
+    )
     return [
-        each if isinstance(each, int) else evaluate(each.expr, codes) for each in (asked, end.epoch, end.end_offset)
+        value if isinstance(value, int) else evaluate(value.expr, codes)
+        for value in (asked_epoch, end.epoch, end.end_offset)
     ]

@@ -1,4 +1,11 @@
-"""The fallback to merged steps, for custom code that Kafka's separate messages would bypass or conflict with."""
+"""Falls back to a coarser Kafka model if a user's code does not fit the model with delayed messages.
+
+A fetch or an ISR change can be modelled with separate, delayed messages, or with merged steps. Code written for merged
+steps can be bypassed by the messages: a handler of ordinary fetches never sees a late fetch. `build` then retries with
+fewer kinds of message. The reason is reported, because merged steps can hide a loss of records.
+
+Throughout, `keep` names the features that must stay as the user chose them.
+"""
 
 from __future__ import annotations
 
@@ -45,22 +52,29 @@ def first_fitting(
     attempt: Callable[[Variant], Result],
     otherwise: Callable[[Variant], Result] | None = None,
 ) -> tuple[Result, Fallback]:
-    """The first `attempt` that raises no error, with ever fewer messages. If all do, an error with a line is the
-    user's, and no conflict with messages: it is raised, or its rules are given to `otherwise`."""
-    failed: dict[Variant, TidegaugeError] = {}
+    """Try variants with ever fewer messages, and return the first result with the reasons for the fallback.
+
+    If all fail, an error that has a line is taken for the user's mistake, and not for a conflict with messages. It is
+    raised, or its variant is passed to `otherwise`.
+    """
+    errors: dict[Variant, TidegaugeError] = {}
     for rules in _alternatives(variant, keep):
         try:
-            found = attempt(rules)
+            outcome = attempt(rules)
         except (ModelError, UsageError) as error:  # such as a name that the messages use too
-            failed[rules] = error
+            errors[rules] = error
             continue
         # The last failure that had a feature has the fewest other causes.
-        blamed = {name: error for each, error in failed.items() for name in optional_messages(each, keep)}
-        kept = optional_messages(rules, keep)
-        return found, tuple((name, _reason(error)) for name, error in blamed.items() if name not in kept)
-    rules = next((each for each, error in failed.items() if error.where), variant if otherwise else rules)
+        blamed = {
+            name: error for tried_variant, error in errors.items() for name in optional_messages(tried_variant, keep)
+        }
+        remaining = optional_messages(rules, keep)
+        return outcome, tuple((name, _reason(error)) for name, error in blamed.items() if name not in remaining)
+    rules = next(
+        (tried_variant for tried_variant, error in errors.items() if error.where), variant if otherwise else rules
+    )
     if otherwise is None:
-        raise failed[rules]
+        raise errors[rules]
     return otherwise(rules), ()
 
 
@@ -91,11 +105,12 @@ def optional_messages(variant: Variant, keep: Collection[str]) -> list[str]:
 def _alternatives(variant: Variant, keep: Collection[str]) -> list[Variant]:
     """The variant, then with ever fewer messages. Those stay that a feature needs which is kept or in no preset."""
     optional = {name: MERGED[name] for name in optional_messages(variant, keep)}
-    found = dict.fromkeys(map(variant.changed, ({}, *({name: rule} for name, rule in optional.items()), optional)))
-    return [each for each in found if not _lost(variant, each, keep)]
+    candidates = dict.fromkeys(map(variant.changed, ({}, *({name: rule} for name, rule in optional.items()), optional)))
+    return [candidate for candidate in candidates if not _lost(variant, candidate, keep)]
 
 
 def _lost(variant: Variant, other: Variant, keep: Collection[str]) -> list[str]:
+    """List the features that differ in `other` although they are in `keep` or are not about messages."""
     changed = (name for name, choice in asdict(variant).items() if getattr(other, name) != choice)
     return [name for name in changed if name in keep or name not in MESSAGES]
 
@@ -108,8 +123,8 @@ def require_no_bypass(
         model = assembled()
         choice = getattr(variant, name)
         causes = misses_late_fetches(model) if name == "fetch_requests" else misses_isr_messages(model, staged)
-        if not extensions_of(model, [_LATE[name]]) and (found := next(causes, None)):
-            cause, call = found
+        if not extensions_of(model, [_LATE[name]]) and (bypass := next(causes, None)):
+            cause, call = bypass
             needing = " and ".join(_lost(variant, variant.changed({name: MERGED[name]}), keep))
             raise Misfit(
                 f"{name}={choice} would bypass custom code{needing and f', and is needed by {needing}'}",
@@ -122,8 +137,8 @@ def require_no_bypass(
 
 def misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
     """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
-    yield from (("handles the hook fetch", _SEE_FETCHES) for each in model._hooks["fetch"] if _is_custom(each))
-    yield from ((each, _SEE_FETCHES) for each in extensions_of(model, _FETCHES))
+    yield from (("handles the hook fetch", _SEE_FETCHES) for handler in model._hooks["fetch"] if _is_custom(handler))
+    yield from ((cause, _SEE_FETCHES) for cause in extensions_of(model, _FETCHES))
 
 
 def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, str]]:
@@ -135,12 +150,12 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
     for name in (name for name in changes if name not in shipped):
         if not (name.startswith("propose") and model.rules[SELECTED].has_custom_requests):
             yield f"replaces {name}", "send_alter_partition" if name.startswith("propose") else ""
-    yield from ((each, _ADMIT) for each in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
+    yield from ((cause, _ADMIT) for cause in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
     for name, call in (("membership.stands", _ADMIT), ("membership.hears", "")):
         if _is_custom(model._rule(name)):
             yield f"changes {name}", call
     for step in staged.steps:
-        for update in (each for each in step.updates if each.place and not each.place.is_ours):
+        for update in (update for update in step.updates if update.place and not update.place.is_ours):
             match staged.cells[update.cell].path.names:
                 case ("replicas", *_) if AS_IN_0_3.get():
                     pass

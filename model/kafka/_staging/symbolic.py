@@ -1,4 +1,8 @@
-"""The Kafka protocol in symbolic form: the same mechanisms, installed with unknown bounds."""
+"""Builds the Kafka protocol with unknown bounds, for proofs that cover all sizes and for the export to TLA+.
+
+The model is assembled as usual, but a bound such as `log_size` is a symbolic integer. The result is a `Form`, which
+turns the model's functions into formulas with quantifiers.
+"""
 
 from __future__ import annotations
 
@@ -53,12 +57,15 @@ def symbolic_kafka(
     if model.has_custom_updates:
         record_own_commits(model)
     functions = [*marked(model, Role.INVARIANT), *marked(model, Role.WITNESS), *marked(model, Role.LEMMA)]
-    requested = {*requested} - {each.name for each in functions}
+    requested = {*requested} - {function.name for function in functions}
     return Form(
         model.state(),
         STARTS[model.features.start],
         [part for part in model.parts if isinstance(part, ActionFunction)],
-        [*functions, *(each for name, parts in model._on_request.items() if name in requested for each in parts)],
+        [
+            *functions,
+            *(function for name, parts in model._on_request.items() if name in requested for function in parts),
+        ],
         model.domains,
         model.rules,
         model._meanings,

@@ -1,4 +1,8 @@
-"""The features that take a custom rule, and a file to start one from."""
+"""Generates the starter file of `tidegauge new --rule`.
+
+Some features of the Kafka model, such as `election`, accept a user's rule: a function, an action, or a bundle (a
+dataclass of functions). The starter file defines a rule called `ours` that delegates to a shipped rule, ready to edit.
+"""
 
 from __future__ import annotations
 
@@ -56,28 +60,33 @@ def rule_text(feature: str) -> str:
     doc = f'"""{(inspect.getdoc(function) or feature).splitlines()[0]}"""'
     if isinstance(example, ActionFunction):
         return _action_text(as_imported(example, ""), head, doc)
-    given = ", ".join(mechanism.takes)
-    return f"{head}\n\n\ndef ours({given}):\n    {doc}\n    return {function.__name__}({given})\n"
+    parameters = ", ".join(mechanism.takes)
+    return f"{head}\n\n\ndef ours({parameters}):\n    {doc}\n    return {function.__name__}({parameters})\n"
 
 
 def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: str) -> str:
     functions = {part: getattr(example, part) for part in parts}
-    modules = sorted({_module(each, feature) for each in (bundle, *functions.values())})
-    known = sorted((bundle, *functions.values()), key=lambda each: (not isinstance(each, type), each.__name__))
-    taken = {
-        module: dict.fromkeys(each.__name__ for each in known if _module(each, feature) == module) for module in modules
+    modules = sorted({_module(member, feature) for member in (bundle, *functions.values())})
+    members = sorted((bundle, *functions.values()), key=lambda member: (not isinstance(member, type), member.__name__))
+    names_by_module = {
+        module: dict.fromkeys(member.__name__ for member in members if _module(member, feature) == module)
+        for module in modules
     }
-    imports = [f"from {module} import {', '.join(names)}" for module, names in taken.items()]
-    given = "".join(f"    {part}={function.__name__},\n" for part, function in functions.items())
-    return "\n".join([*imports, _PLAIN]) + f"\n\nours = {bundle.__name__}(\n{given})\n"
+    imports = [f"from {module} import {', '.join(names)}" for module, names in names_by_module.items()]
+    arguments = "".join(f"    {part}={function.__name__},\n" for part, function in functions.items())
+    return "\n".join([*imports, _PLAIN]) + f"\n\nours = {bundle.__name__}(\n{arguments})\n"
 
 
 def _action_text(example: ActionFunction, head: str, doc: str) -> str:
     """An action takes the mechanisms that it asks for by name."""
     function = example.function
     fair = f'(fair="{example.fairness.value}")' if example.fairness else ""
-    asked = [name for name, each in inspect.signature(function).parameters.items() if each.kind is each.KEYWORD_ONLY]
-    names = ", ".join(asked)
-    passed = ", ".join(f"{name}={name}" for name in asked)
+    rule_names = [
+        name
+        for name, parameter in inspect.signature(function).parameters.items()
+        if parameter.kind is parameter.KEYWORD_ONLY
+    ]
+    names = ", ".join(rule_names)
+    passed = ", ".join(f"{name}={name}" for name in rule_names)
     call = f"{function.__name__}.function(state, replica, {passed})"
     return f'{head}\n\n\n@action{fair}\ndef ours(state, replica: "Replica", *, {names}):\n    {doc}\n    {call}\n'

@@ -1,4 +1,8 @@
-"""Where each record is, by the same rule `is_stored` as the invariants use."""
+"""Builds the expressions with which an explanation of a trace follows a record from state to state.
+
+For each record they say whether it is acknowledged, whether it is committed, which replicas store it and which are
+down. They use the same rule `is_stored` as the invariants, so that the explanation agrees with the verdict.
+"""
 
 from __future__ import annotations
 
@@ -15,22 +19,22 @@ from tidegauge.model.language.domains import Scalar
 
 
 def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -> dict[str, Whereabouts]:
-    """By the record's name. Without deletion there is no rule, and a log stores all its entries."""
+    """Return the expressions by record name. Without deletion there is no `is_stored`, and every entry counts."""
     draft = Draft([cell.read() for cell in protocol.cells])
     draft.mechanisms = rules
     is_stored = rules.get("is_stored")
     state: Any = view(Record(**protocol.variables), draft, 0)
 
     def stores(replica: Any, record: Number, is_committed: bool = False) -> Truth:
-        own = state.replicas[replica]
+        broker = state.replicas[replica]
         return any_of(
-            (is_stored(state, replica, offset) if is_stored else own.log.has(offset))
-            & (own.log[offset].id == record)
-            & (offset < own.high_watermark if is_committed else True)
-            for offset in own.log.offsets
+            (is_stored(state, replica, offset) if is_stored else broker.log.has(offset))
+            & (broker.log[offset].id == record)
+            & (offset < broker.high_watermark if is_committed else True)
+            for offset in broker.log.offsets
         )
 
-    def of(record: Number) -> Whereabouts:
+    def locate_record(record: Number) -> Whereabouts:
         return Whereabouts(
             any_of(features.acks != "unobserved" and state.acknowledged[record].is_some).expr,
             any_of(stores(replica, record, is_committed=True) for replica in state.replicas).expr,
@@ -39,4 +43,4 @@ def whereabouts(protocol: Protocol, records: Scalar, rules: Mapping[str, Any]) -
         )
 
     with being_staged(draft):
-        return {records.show(record.expr.value): of(record) for record in records}
+        return {records.show(record.expr.value): locate_record(record) for record in records}

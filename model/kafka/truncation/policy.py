@@ -1,8 +1,8 @@
-"""What a truncation policy is made of. See `policies` for the policies themselves, and docs/policies.md.
+"""Defines a truncation policy: three functions that decide where a follower truncates its log (docs/policies.md).
 
-Whatever the functions of a policy return is looked at before the model uses it: an epoch, an `EpochEnd`, a `Cut`. A cut
-beyond the log's end, or below 0, leaves the domain of the log's length, which is a fault of the policy wherever the
-follower gets there; it is never moved to where it fits.
+`asked` picks the epoch that the follower asks about, `answer` is the leader's response, and `cut` gives the offset.
+Users write such functions, so each result is checked before the model uses it. An offset below 0 or beyond the log end
+is never clamped. It is reported as an error in the policy if a follower can get there.
 """
 
 from __future__ import annotations

@@ -179,7 +179,7 @@ def _optional(epoch: Number | int) -> Any:
 def _forget_from(position: Position, start: Offset | int) -> None:
     for offset in in_turn(position.read):
         entry = position.read[offset]
-        entry.id, entry.epoch = (where(offset < start, each, none) for each in (entry.id, entry.epoch))
+        entry.id, entry.epoch = (where(offset < start, value, none) for value in (entry.id, entry.epoch))
 
 
 def _take_metadata(state: State, epoch: Epoch, publishes: Rule, is_fenced: bool) -> None:
@@ -455,7 +455,7 @@ FEATURES: Final = (
         "consumer",
         ("none", "from-leader", "from-followers"),
         "whether a consumer reads, and from where",
-        [f"{each} with compaction=none" for each in CACHES],
+        [f"{need} with compaction=none" for need in CACHES],
     ),
     Feature("consumer_reset", ("earliest", "latest", "none"), "the consumer's auto.offset.reset", _ON),
     Feature("consumer_fencing", ("epoch", "none"), "whether the consumer's metadata and requests have an epoch", _ON),

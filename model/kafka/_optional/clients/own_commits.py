@@ -43,8 +43,8 @@ def record_own_commits(model: Model, staged: Protocol | None = None) -> bool:
         return False
     names = _moving(staged) if staged else {*map(name_of, model.parts)}
     model.parts[:] = (
-        _recording(each) if isinstance(each, ActionFunction) and name_of(each) in names else each
-        for each in model.parts
+        _recording(part) if isinstance(part, ActionFunction) and name_of(part) in names else part
+        for part in model.parts
     )
     return bool(names)
 
@@ -54,7 +54,7 @@ def _moving(staged: Protocol) -> set[str]:
     return {
         step.action
         for step in staged.steps
-        for cell, place in (*step._overwritten, *((each.cell, each.place) for each in step.updates))
+        for cell, place in (*step._overwritten, *((update.cell, update.place) for update in step.updates))
         if cell in marks and place and not place.is_ours
     }
 
@@ -62,12 +62,14 @@ def _moving(staged: Protocol) -> set[str]:
 def _is_moved() -> bool:
     draft = symbolic_draft()
     paths = (_HIGH_WATERMARK, _HIGH_WATERMARK[:1])
-    return not draft or any(each.path[::2] in paths and each.place and not each.place.is_ours for each in draft.writes)
+    return not draft or any(
+        write.path[::2] in paths and write.place and not write.place.is_ours for write in draft.writes
+    )
 
 
 def _recording(action: ActionFunction) -> ActionFunction:
     @functools.wraps(action.function)
-    def record_commits(state: State, *parameters: Any, **given: Any) -> Any:
+    def record_commits(state: State, *parameters: Any, **keywords: Any) -> Any:
         """A custom rule for acknowledging may count its calls, so it hears of each offset once."""
         before = [(replica, _before(state, replica)) for replica in state.replicas]
         producer, calls = rules.producer, list[tuple[Truth, Number]]()
@@ -78,7 +80,7 @@ def _recording(action: ActionFunction) -> ActionFunction:
 
         watched = {"producer": replace(producer, committed=committed)}
         with with_rules(**watched):
-            result = action.function(state, *parameters, **(given | watched if "producer" in given else given))
+            result = action.function(state, *parameters, **(keywords | watched if "producer" in keywords else keywords))
         for replica, old in before if _is_moved() else ():
             if not is_same(old.high_watermark, state.replicas[replica].high_watermark):
                 run_handler(_commit_from, state, replica, old, calls)

@@ -68,14 +68,14 @@ def _batch_at(state: State, own: ReplicaState, offset: Offset | int) -> Batch:
 
 def _remembered(state: State, own: ReplicaState, end: Offset, state_start: Rule) -> list[tuple[Truth, Batch]]:
     """The batch at each offset, and whether it is part of the producer state below `end`."""
-    found = []
+    batches = []
     for offset in own.log.offsets:
         batch = _batch_at(state, own, offset)
         is_kept = (
             own.has_producer_state[offset] & (offset >= state_start(own)) if features.retention != "none" else True
         )
-        found.append((all_of(offset < end, batch.message.is_some, is_kept), batch))
-    return found
+        batches.append((all_of(offset < end, batch.message.is_some, is_kept), batch))
+    return batches
 
 
 def _is_same(one: Batch, other: Batch) -> Truth:
@@ -85,8 +85,12 @@ def _is_same(one: Batch, other: Batch) -> Truth:
 def _is_duplicate(remembered: list[tuple[Truth, Batch]], batch: Batch) -> Truth:
     """ProducerStateEntry.findDuplicateBatch, for a batch of the latest producer epoch."""
     return any_of(
-        all_of(is_known, _is_same(known, batch), count(later for later, _ in remembered[offset:]) <= REMEMBERED_BATCHES)
-        for offset, (is_known, known) in enumerate(remembered)
+        all_of(
+            is_known,
+            _is_same(known_batch, batch),
+            count(later for later, _ in remembered[offset:]) <= REMEMBERED_BATCHES,
+        )
+        for offset, (is_known, known_batch) in enumerate(remembered)
     )
 
 
@@ -196,11 +200,12 @@ def produce_succeeds(
     require(presumes_leadership(state, leader), batch.status == "pending")
     require(may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync))
     held = {offset: _batch_at(state, own, offset) for offset in own.log.offsets}
-    found = {
-        at: (at < own.high_watermark) & (each.message == message) & _is_same(each, batch) for at, each in held.items()
+    matches = {
+        at: (at < own.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
+        for at, held_batch in held.items()
     }
-    require(any_of(*found.values()))
-    for at, is_found in found.items():  # of duplicates, the response may name either
+    require(any_of(*matches.values()))
+    for at, is_found in matches.items():  # of duplicates, the response may name either
         acknowledge(state, own.log[at].id, at, when=is_found)
         if at > 0 and features.batches != "one-record":
             is_whole = is_half(FIRST, state, leader, at - 1) & is_inside_batch(state, leader, at)
@@ -414,7 +419,7 @@ def install(model: Model) -> None:
             "The message, producer epoch and sequence number of each record.",
         ),
     )
-    model.provide(**{each.name: model.chosen(each) for each in _RULES})
+    model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
     model.provide(append_record=model.get("write").function, max_in_flight=int(features.max_in_flight))
     model.replace("write", write)
     model.add(produce_succeeds, produce_is_out_of_order, produce_is_rejected, producer_bumps_epoch)

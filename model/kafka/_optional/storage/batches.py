@@ -267,7 +267,7 @@ FEATURES: Final = (
         "overlapping_batch",
         ("rejected", "appended"),
         "what a follower does with a batch that begins below its log end (KAFKA-3919)",
-        tuple(f"batches=up-to-two with {each}" for each in UNDELAYED),
+        tuple(f"batches=up-to-two with {need}" for need in UNDELAYED),
     ),
     _RESTART,
 )

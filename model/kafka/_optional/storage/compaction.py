@@ -304,7 +304,7 @@ FEATURES: Final = (
         ("none", *_KEYS),
         "whether the topic is compacted, and how many keys it has",
         WITH_LEDGER,
-        dict.fromkeys(_KEYS, tuple(f"batches=one-record with {each}" for each in UNDELAYED)),
+        dict.fromkeys(_KEYS, tuple(f"batches=one-record with {need}" for need in UNDELAYED)),
     ),
     *_RULES,
 )
@@ -325,7 +325,7 @@ def install(model: Model) -> None:
     model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model._rule("is_stored"))
     model.provide(_record_fetch=name_of(record_fetch(model)))
     model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
-    model.provide(**{each.name: model.chosen(each) for each in _RULES})
+    model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
     model.wrap("is_stored", unless_compacted)
     model._override("_may_lack", _may_lack)
     if model.features.retention != "none":

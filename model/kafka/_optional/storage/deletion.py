@@ -108,6 +108,6 @@ def allow_deletion(model: Model) -> None:
     model.add(*structural(deleted_records_were_written), record_deleted)
     for parts in model._on_request.values():
         parts[0] = _with_deletion(parts[0])
-    for each in list(model.parts):
-        if isinstance(each, PredicateFunction) and each.name in _READ_LOGS.split() and not is_custom(each.function):
-            model.replace(each, _with_deletion(each))
+    for part in list(model.parts):
+        if isinstance(part, PredicateFunction) and part.name in _READ_LOGS.split() and not is_custom(part.function):
+            model.replace(part, _with_deletion(part))

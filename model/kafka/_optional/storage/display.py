@@ -1,4 +1,8 @@
-"""Sentences, diagrams and lanes for retention, batches, compaction and tiered storage."""
+"""Describes retention, batches, compaction and tiered storage in a printed trace.
+
+`describe_*` returns a sentence for a step, given the states before and after it, and `draw_*` the arrows and notes of a
+sequence diagram. Other functions annotate the lanes (one row for each replica) in the picture of a state.
+"""
 
 from __future__ import annotations
 
@@ -18,11 +22,12 @@ from tidegauge.model.language.show import Snapshot
 
 def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *variables: str) -> None:
     """Pass each replica's lane through `change(state, replica, lane)`, which takes over drawing `variables`."""
-    usual, drawn = model._rule("lanes"), {name.replace("_", " ") for name in variables}
+    draw_base_lanes, drawn = model._rule("lanes"), {name.replace("_", " ") for name in variables}
 
     def lanes(state: Snapshot) -> tuple[Lane, ...]:
         bare = (
-            replace(lane, facts=tuple(fact for fact in lane.facts if fact.name not in drawn)) for lane in usual(state)
+            replace(lane, facts=tuple(fact for fact in lane.facts if fact.name not in drawn))
+            for lane in draw_base_lanes(state)
         )
         return tuple(
             change(state, state.replicas[lane.name], lane) if lane.name in state.replicas else lane for lane in bare
@@ -44,16 +49,16 @@ def without_records(lane: Lane, offsets: Collection[int], text: str) -> Lane:
 
 
 def describe_delete_records(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
-    own = before.replicas[replica]
-    names = " and ".join(record.id for record in own.log[own.log_start : offset])
-    return f"{replica}, at high watermark {own.high_watermark}, deletes {names}: its log now starts at {offset}."
+    broker = before.replicas[replica]
+    names = " and ".join(record.id for record in broker.log[broker.log_start : offset])
+    return f"{replica}, at high watermark {broker.high_watermark}, deletes {names}: its log now starts at {offset}."
 
 
 def describe_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
-    own = after.replicas[follower]
-    place = "at" if len(before.replicas[follower].log) == own.log_start else "below"
+    broker = after.replicas[follower]
+    place = "at" if len(before.replicas[follower].log) == broker.log_start else "below"
     cause = f"{follower} fetches {place} {leader}'s log start"
-    return f"{cause}, and restarts its log at {own.log_start} with high watermark {own.high_watermark}."
+    return f"{cause}, and restarts its log at {broker.log_start} with high watermark {broker.high_watermark}."
 
 
 def draw_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
@@ -64,9 +69,9 @@ def draw_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: s
 
 
 def describe_racing_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, offset: int) -> str:
-    own = after.replicas[follower]
-    race = f"{leader} reads {own.log[-1].id} for {follower}, deletes up to {offset}, and responds"
-    return f"{race}; {follower} takes log start {own.log_start} at high watermark {own.high_watermark}."
+    broker = after.replicas[follower]
+    race = f"{leader} reads {broker.log[-1].id} for {follower}, deletes up to {offset}, and responds"
+    return f"{race}; {follower} takes log start {broker.log_start} at high watermark {broker.high_watermark}."
 
 
 def draw_log_start(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
@@ -147,7 +152,11 @@ def describe_write_keyed(before: Snapshot, after: Snapshot, leader: str, key: in
 
 def describe_clean(before: Snapshot, after: Snapshot, replica: str, end: int, expiring: bool) -> str:
     old, new = before.replicas[replica], after.replicas[replica]
-    gone = [record.id for at, record in enumerate(old.log) if new.compacted[str(at)] and not old.compacted[str(at)]]
+    gone = [
+        record.id
+        for offset, record in enumerate(old.log)
+        if new.compacted[str(offset)] and not old.compacted[str(offset)]
+    ]
     names = " and ".join(f"the tombstone {name}" if before.keyed_records[name].tombstone else name for name in gone)
     who = f"{replica}, at high watermark {old.high_watermark},"
     return f"{who} compacts below offset {end} and removes {names or 'no record'}."
@@ -156,11 +165,9 @@ def describe_clean(before: Snapshot, after: Snapshot, replica: str, end: int, ex
 def describe_fetch_compacted(
     before: Snapshot, after: Snapshot, follower: str, leader: str, start: int, offset: int
 ) -> str:
-    own = after.replicas[follower]
-    found = "an empty batch" if own.compacted[str(offset)] else own.log[-1].id
-    return (
-        f"{follower} fetches from {leader} at offset {start}, which is compacted, and gets {found} at offset {offset}."
-    )
+    broker = after.replicas[follower]
+    payload = "an empty batch" if broker.compacted[str(offset)] else broker.log[-1].id
+    return f"{follower} fetches from {leader} at offset {start}, which is compacted, and gets {payload} at offset {offset}."
 
 
 def draw_fetch_compacted(
@@ -172,12 +179,14 @@ def draw_fetch_compacted(
 def draw_compaction(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
     contents = [state.keyed_records[record.id] for record in own.log]
     cells = (
-        replace(cell, note=f"{cell.note} k{each.key}{'=null' if each.tombstone else ''}") if cell.note else cell
-        for cell, each in zip(lane.cells or (), contents, strict=True)
+        replace(cell, note=f"{cell.note} k{content.key}{'=null' if content.tombstone else ''}") if cell.note else cell
+        for cell, content in zip(lane.cells or (), contents, strict=True)
     )
     lane = replace(lane, cells=tuple(cells))
     for status, text in ((EMPTY_BATCH, "empty"), (GAP, "gap")):
-        lane = without_records(lane, [int(at) for at, each in own.compacted.items() if each == status], text)
+        lane = without_records(
+            lane, [int(offset) for offset, entry_status in own.compacted.items() if entry_status == status], text
+        )
     return lane
 
 
@@ -239,7 +248,7 @@ def remote_lane(state: Snapshot) -> Lane:
 
 
 def describe_hole(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
-    lost, hole = (each.replicas[replica].log[offset].id for each in (before, after))
+    lost, hole = (state.replicas[replica].log[offset].id for state in (before, after))
     return f"{replica} loses power after a segment roll. It loses {lost} but keeps its log end; {hole} marks the hole."
 
 

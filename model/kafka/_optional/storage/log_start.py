@@ -231,7 +231,7 @@ _RULES: Final = (
     rule_feature(
         "response_log_start",
         "when the log start offset in a fetch response is read (KAFKA-7104)",
-        tuple(f"retention=delete with {each}" for each in UNDELAYED),
+        tuple(f"retention=delete with {need}" for need in UNDELAYED),
         {"with-records": the_given_start, "afterwards": lambda state, leader, _: state.replicas[leader].log_start},
         "state leader log_start",
         OFFSET,
@@ -251,7 +251,7 @@ def install(model: Model) -> None:
         return
     allow_deletion(model)
     model.replica_variables(log_start=(model.offset, "The log start offset."))
-    model.provide(advance_start=raise_log_start, **{each.name: model.chosen(each) for each in _RULES})
+    model.provide(advance_start=raise_log_start, **{feature.name: model.chosen(feature) for feature in _RULES})
     model.wrap("is_stored", from_log_start)
     model.add(delete_records, restart_log, log_start_in_range, log_starts_below_high_watermark)
     model.add(log_starts_skip_only_deleted, *structural(log_starts_below_high_watermark))

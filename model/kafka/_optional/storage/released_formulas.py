@@ -58,5 +58,5 @@ def loss_is_certain(state: State) -> Truth:
 
 
 REGROUPED: Final = {
-    each.__name__: each for each in (weak_isr, strong_isr, no_divergence_below_high_watermark, loss_is_certain)
+    formula.__name__: formula for formula in (weak_isr, strong_isr, no_divergence_below_high_watermark, loss_is_certain)
 }

@@ -76,7 +76,7 @@ def _copied(state: State, own: ReplicaState, limit: Callable[[Epoch], Any]) -> N
     found: Any = 0
     for epoch in own.epoch_cache:
         highest = maximum(
-            0, *(where(each.has(at, epoch), at + 1, 0) for each in segments(state) for at in own.log.offsets)
+            0, *(where(segment.has(at, epoch), at + 1, 0) for segment in segments(state) for at in own.log.offsets)
         )
         found = where(own.epoch_cache[epoch].is_some & (highest > 0), minimum(highest, limit(epoch)), found)
     return maximum(found, 0)

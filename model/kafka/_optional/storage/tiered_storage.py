@@ -210,7 +210,7 @@ def in_either_tier(usual: IsStored) -> IsStored:
         own = state.replicas[replica]
         epoch = epoch_at(own.epoch_cache, offset)
         is_remote = any_of(
-            each.has(offset, epoch) & (each.log[offset].id == own.log[offset].id) for each in segments(state)
+            segment.has(offset, epoch) & (segment.log[offset].id == own.log[offset].id) for segment in segments(state)
         )
         return usual(state, replica, offset) & any_of(own.local_start <= offset, is_remote)
 
@@ -358,7 +358,7 @@ FEATURES: Final = (
         ("none", "remote"),
         "whether segments are copied to remote storage (KIP-405)",
         ("retention=delete",),
-        {"remote": tuple(f"compaction=none with batches=one-record with {each}" for each in UNDELAYED)},
+        {"remote": tuple(f"compaction=none with batches=one-record with {need}" for need in UNDELAYED)},
     ),
     *_RULES,
 )
@@ -375,7 +375,7 @@ def install(model: Model) -> None:
         expired_below=(model.offset, "History: the highest log start that a leader set on purpose."),
     )
     model.replica_variables(local_start=(model.offset, "The first offset that is stored locally."))
-    model.provide(**{each.name: model.chosen(each) for each in _RULES})
+    model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
     model.wrap("advance_start", with_local_start)
     model.wrap("is_stored", in_either_tier)
     model.add(copy_segment, delete_local, expire_segment, delete_segment, rebuild_from_tier)
@@ -391,4 +391,4 @@ def install(model: Model) -> None:
     model.on("restart", load_log_start)
     model.on("become_leader", find_log_start)
     text.redraw(model, text.draw_tiers, "local_start", "remote_epochs", "expired_below")
-    model.wrap("lanes", lambda usual: lambda state: (*usual(state), text.remote_lane(state)))
+    model.wrap("lanes", lambda draw_lanes: lambda state: (*draw_lanes(state), text.remote_lane(state)))

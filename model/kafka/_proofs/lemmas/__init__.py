@@ -42,8 +42,8 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
     flushes_first = variant.flush == "before-it-counts"
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and (bounds.losses == 0) is True)
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
-    given = initial.leader_epoch if initial and initial.leader is not None else None
-    written = {epoch for replica in (initial.replicas if initial else ()) for _, epoch in replica.log}
+    initial_epoch = initial.leader_epoch if initial and initial.leader is not None else None
+    written_epochs = {epoch for replica in (initial.replicas if initial else ()) for _, epoch in replica.log}
     return Rules(
         policy,
         smallest_isr,
@@ -53,7 +53,7 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy, initial: Initial
         long_responses=variant.response_records == "several",
         keeps_empty_epochs=variant.empty_epoch == "kept",
         checkpoints=variant.checkpoint == "periodic",
-        resumed_epoch=given if given in written else None,
+        resumed_epoch=initial_epoch if initial_epoch in written_epochs else None,
     )
 
 
@@ -84,7 +84,7 @@ def install(model: Model) -> None:
         elif is_user_policy(features.truncation):
             model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
-        model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
+        model.add(*(member for member in vars(step).values() if isinstance(member, PredicateFunction)))
     if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":

@@ -1,4 +1,9 @@
-"""Step 5: whatever a leader commits, even a deposed one, is on every replica that may lead after it."""
+"""Step 5 of the safety proof: whatever a leader commits, even a deposed one, is on every replica that may lead later.
+
+`state.visible[offset]` is the record first committed at an offset. In a pair of brokers, `ahead` is the leader and
+`behind` the other replica. A broker's `own` has its variables, and its `floor` is the oldest epoch in which it may
+still act. It is `intact` if no crash or reassignment may have taken records that a leader counted.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Step 4: the current leader waits for every replica that the controller may elect next."""
+"""Step 4 of the safety proof: the current leader waits for every replica that the controller may elect next.
+
+`state.quorum` is the controller's view, and `state.requests[epoch]` the leader and ISR that it announced for an epoch.
+In a pair of brokers, `ahead` is the leader and `behind` the follower. A broker's `own` has its variables.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A former leader may keep the cache entry of an epoch in which it wrote nothing. No other log has that epoch."""
+"""Lemmas of the safety proof for variants in which a former leader keeps a leftover entry in its epoch cache.
+
+The entry is for an epoch in which that leader wrote nothing, so no log has the epoch. `state.requests` is keyed by
+epoch, and a broker's `own` has its variables.
+"""
 
 from __future__ import annotations
 

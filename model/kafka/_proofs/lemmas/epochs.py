@@ -1,4 +1,7 @@
-"""Step 1 of the argument: each leader epoch has one leader, which leads it at most once."""
+"""Step 1 of the safety proof: each leader epoch has one leader, which leads it at most once.
+
+`state.quorum` is the controller's view. A broker's `floor` is the oldest epoch in which it may still act.
+"""
 
 from __future__ import annotations
 
@@ -63,6 +66,7 @@ def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
                 for offset, entry in numbered(broker.log)
             ),
         )
+        # A spec's initial state may already have records of an epoch that its leader has yet to start.
         | (rules.resumed_epoch is not None and epoch == rules.resumed_epoch)
         for epoch in state.requests
     )

@@ -1,4 +1,8 @@
-"""Lemmas about the variables of single features."""
+"""Lemmas of the safety proof about the variables of single features, such as the ELR or delayed fetch responses.
+
+The functions `of_*` select the lemmas for a variant of Kafka while its model is assembled. `state.quorum` is the
+controller's view, a broker's `own` has its variables, and a candidate is a replica that may be elected.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Step 3: what a fetch tells the leader about a follower stays true for the rest of the epoch."""
+"""Step 3 of the safety proof: what a fetch tells the leader about a follower stays true for the rest of the epoch.
+
+In each pair of brokers, `ahead` is the leader and `behind` the follower. `ahead.own.positions` has the fetch offsets
+that the leader has recorded. A broker's `floor` is the oldest epoch in which it may still act, and it is `intact` if no
+crash or reassignment may have taken records that a leader counted.
+"""
 
 from __future__ import annotations
 

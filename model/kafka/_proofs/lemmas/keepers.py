@@ -1,4 +1,8 @@
-"""What `Durability` needs where no crash loses records, and the controller may be left without a candidate."""
+"""Lemmas that prove `Durability` (some replica has each committed record) for variants whose crashes lose no records.
+
+The main proof shows that every electable replica has the commits, but here the controller may be left without one.
+`state.visible[offset]` is the record first committed at an offset, and `keepers_of` says who cannot lose it.
+"""
 
 from __future__ import annotations
 
@@ -15,12 +19,12 @@ def some_replica_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
     that."""
     everyone = each_broker(state, rules)
     quorum = state.quorum
-    stay = [
-        each.intact & (~quorum.removed.has(name) if features.reassignment != "none" else True)
-        for name, each in everyone
+    are_retained = [
+        broker.intact & (~quorum.removed.has(name) if features.reassignment != "none" else True)
+        for name, broker in everyone
     ]
     return all_of(
-        any_of(state.visible[offset].is_none, *map(all_of, stay, keepers_of(state, everyone, offset)))
+        any_of(state.visible[offset].is_none, *map(all_of, are_retained, keepers_of(state, everyone, offset)))
         for offset in state.visible
     )
 

@@ -1,5 +1,9 @@
-"""What a broker has learned to be committed, its leaders have. Retention and high watermark checkpoints rely on it,
-and so does a truncation policy that keeps what is below the high watermark."""
+"""Lemmas which say that whatever a broker has learned to be committed, its possible leaders have.
+
+Proofs need this with retention, with high watermark checkpoints, and with a user's truncation policy that keeps what is
+below the high watermark. `state.visible[offset]` is the record first committed at an offset, and a broker's `floor` is
+the oldest epoch in which it may still act.
+"""
 
 from __future__ import annotations
 
@@ -36,8 +40,8 @@ from tidegauge.model.language.marks import PredicateFunction
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
     """Offsets below which the broker has learned that everything is committed, each with the epoch that it was in."""
     late = [
-        (where(each.epoch.is_some & each.last_epoch.is_none, each.offset, 0), each.epoch)
-        for each in broker.late_fetches
+        (where(fetch.epoch.is_some & fetch.last_epoch.is_none, fetch.offset, 0), fetch.epoch)
+        for fetch in broker.late_fetches
     ]
     return [*((mark, broker.floor) for mark in broker.high_watermarks), *late]
 
@@ -52,9 +56,11 @@ def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
-        kept = listed(lambda since: (since, settled_commits(state, everyone, offset, since)[1]), state.requests)
+        coverage = listed(lambda since: (since, settled_commits(state, everyone, offset, since)[1]), state.requests)
         return all_of(
-            implies(offset < end, state.visible[offset].is_some & any_of(has & (since <= epoch) for since, has in kept))
+            implies(
+                offset < end, state.visible[offset].is_some & any_of(has & (since <= epoch) for since, has in coverage)
+            )
             for replica, broker in everyone
             for end, epoch in ends(broker)
         )
@@ -67,16 +73,16 @@ def spare(model: Model) -> list[PredicateFunction]:
 
     def custom(holder: Any, prefix: str, domain: Scalar) -> list[Any]:
         fields = holder._domain.fields.items()
-        names = [name for name, each in fields if getattr(each, "without_none", None) is domain]
+        names = [name for name, field in fields if getattr(field, "without_none", None) is domain]
         return [getattr(holder, name) for name in names if prefix + name in model._custom_variables]
 
     @lemma
     def leaders_have_custom_offsets(state: State, *, rules: Rules) -> Truth:
         def ends(broker: Broker) -> Iterable[tuple[Number, Epoch]]:
-            now = state.quorum.leader_epoch
+            current_epoch = state.quorum.leader_epoch
             for holder, prefix, epoch in (
-                (state, "", now),
-                (state.quorum, "quorum.", now),
+                (state, "", current_epoch),
+                (state.quorum, "quorum.", current_epoch),
                 (broker.own, "replicas.", broker.floor),
             ):
                 yield from product(custom(holder, prefix, model.offset), [epoch, *custom(holder, prefix, model.epoch)])
@@ -86,7 +92,7 @@ def spare(model: Model) -> list[PredicateFunction]:
     if not model.features.uses_epoch_caches or model.features.acks == "unobserved":
         return []
     guesses = leaders_have_known_commits, leaders_have_custom_offsets
-    return [each for each in guesses if each.name not in map(name_of, model.parts)]
+    return [guess for guess in guesses if guess.name not in map(name_of, model.parts)]
 
 
 def add_for_policy(model: Model) -> None:
@@ -96,8 +102,9 @@ def add_for_policy(model: Model) -> None:
 
     def probe(state: Any) -> bool:
         answer = EpochEnd(state.epoch, state.offset)
-        cuts = (policy.cut(state.cache, state.end, each, answer).offset for each in (state.mark, state.end))
-        reads.append(not is_same(*(state.end + each for each in cuts)))  # a cut may be a plain int
+        # Pass two different values as the high watermark, and see whether the resulting expressions differ.
+        cuts = (policy.cut(state.cache, state.end, watermark, answer).offset for watermark in (state.mark, state.end))
+        reads.append(not is_same(*(state.end + cut for cut in cuts)))  # a cut may be a plain int
         return True
 
     small = Range(0, 2)

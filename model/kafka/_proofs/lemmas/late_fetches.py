@@ -1,7 +1,10 @@
-"""Steps 3 and 5 for delayed fetch requests: one that the leader will serve is as good as a fetch offset that it has.
+"""Extends the safety proof to delayed fetch requests: one that the leader will serve counts like a recorded offset.
 
 The follower may have moved on before the leader even starts the epoch. The leader's log is then still open, but it can
 only serve the request with records that some log has today.
+
+In a pair of brokers, `ahead` is the leader and `behind` the follower. A broker's `floor` is the oldest epoch in which
+it may still act, and `state.visible[offset]` is the record first committed at an offset.
 """
 
 from __future__ import annotations
@@ -134,7 +137,7 @@ def _could_commit(
     everyone: list[tuple[Replica, Broker]], epoch: Epoch, view: View, source: Broker, offset: int
 ) -> Truth:
     """A leader that started the epoch with this view, and with the log that `source` has, could commit the offset."""
-    fetch = [implies(view.members.has(name), each.may_fetch(epoch, source, offset)) for name, each in everyone]
+    fetch = [implies(view.members.has(name), broker.may_fetch(epoch, source, offset)) for name, broker in everyone]
     return view.is_enough & all_of(fetch)
 
 
@@ -145,15 +148,17 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
 
     def get_them(epoch: Epoch) -> Truth:
         view, is_unstarted = committing_view(state, epoch, rules), _is_unstarted(everyone, epoch)
-        successors = [(name, each, each.may_succeed(epoch)) for name, each in everyone]
+        successors = [(name, broker, broker.may_succeed(epoch)) for name, broker in everyone]
         # SAT is faster with one goal for each offset, and z3 with one premise for all replicas.
         outside, inside = (is_unstarted, True) if is_symbolic(is_unstarted) else (True, is_unstarted)
         offsets = all_of(
             implies(
                 inside & _could_commit(everyone, epoch, view, source, offset),
                 all_of(
-                    implies(may, where(each.floor <= epoch, view.members.has(name), each.stored[offset].matches(entry)))
-                    for name, each, may in successors
+                    implies(
+                        may, where(broker.floor <= epoch, view.members.has(name), broker.stored[offset].matches(entry))
+                    )
+                    for name, broker, may in successors
                 ),
             )
             for replica, source in everyone

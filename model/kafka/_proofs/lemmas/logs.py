@@ -1,4 +1,8 @@
-"""Step 2: an offset and an epoch identify a log's prefix, so truncating by epochs makes logs match."""
+"""Step 2 of the safety proof: an offset and an epoch identify a log's prefix, so truncating by epochs makes logs match.
+
+A broker's `own` has its variables, and its `log` also includes the records of a fetch response in flight. In a pair of
+brokers, `ahead` is the leader and `behind` the follower.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,10 @@
-"""Extends Kafka's argument to the history of epochs. No lemma here is about a particular design.
+"""Extends Kafka's safety proof to history variables, which remember the log of each epoch's leader (`past_of`).
 
-A leader then need not be alive when its follower hears from it, nor a follower in the epoch when its leader does.
-The machine with late fetches would need further lemmas, and so has no history.
+A leader then need not be alive when its follower hears from it, nor a follower in the epoch when its leader does. No
+lemma here is about a particular design. The model with late fetches would need further lemmas, and so has no history.
+
+`state.past_ends[replica][epoch]` is a broker's last log end in an epoch, and `state.visible[offset]` the record first
+committed at an offset. A broker's `floor` is the oldest epoch in which it may still act.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Other readings of Kafka's lemmas, for a design that changes what a crash destroys. No lemma is trusted."""
+"""Variants ("readings") of Kafka's lemmas, to try on a user's design that changes what a crash destroys.
+
+If a design adds an offset `flushed` to each broker, for example, a lemma may hold only for the records below it.
+`Rules.counted_end` names such an offset. Every variant is proved before it is used.
+"""
 
 from __future__ import annotations
 

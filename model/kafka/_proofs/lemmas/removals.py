@@ -1,4 +1,8 @@
-"""A replica that a reassignment has removed counts for nothing until it has read of that, and so deleted its log."""
+"""Lemmas of the safety proof for reassignments: a removed replica counts for nothing until it has deleted its log.
+
+It deletes the log when it reads of its removal. `state.quorum` is the controller's view, and a broker's `floor` is the
+oldest epoch in which it may still act.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The terms of Kafka's argument that a machine may state in its own way. Only lemmas see them."""
+"""Lets a user's design redefine the terms in which Kafka's safety proof is stated.
+
+A design that elects other replicas, for example, marks a function with `@restates("electable")`. The shipped lemmas
+then use that function through `Terms.value`. Actions and invariants never see these terms.
+"""
 
 from __future__ import annotations
 
@@ -36,10 +40,11 @@ class Terms:
     restated: Mapping[str, Function] = field(default_factory=dict)
     used: set[str] = field(default_factory=set)
 
-    def value(self, term: str, usual: Truth, *arguments: Any) -> Truth:
+    def value(self, term: str, default: Truth, *arguments: Any) -> Truth:
+        """Return the user's form of the term for these arguments, or `default` if the term is not restated."""
         self.used.add(term)
         if (function := self.restated.get(term)) is None:
-            return usual
+            return default
         if not isinstance(value := function(*arguments), Truth | bool):
             what = f"this restates {term}, and gives no truth value"
             raise ModelError(what, where=definition(function), instead="Return a condition")

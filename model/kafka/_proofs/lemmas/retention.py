@@ -1,7 +1,8 @@
-"""The argument with retention. A log keeps the entries below its start, so the other lemmas stay as they are.
+"""Adapts the safety proof to retention. The model keeps the entries below a log start, so most lemmas stay as they are.
 
 A follower that has deleted all its records fetches without an epoch, and the leader compares nothing. That is safe
-because those records were committed, so with retention, step 2 rests on step 5.
+because those records were committed. So with retention, the lemmas on matching logs (step 2 of the proof) rest on those
+about commits (step 5). `state.visible[offset]` is the record first committed at an offset.
 """
 
 from __future__ import annotations

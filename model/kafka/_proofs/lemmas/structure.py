@@ -1,4 +1,8 @@
-"""The structural lemmas that Kafka's reductions rest on. They hold for broken variants too, and are cheap to prove."""
+"""Simple facts about the shape of every reachable state. They hold for broken variants too, and are cheap to prove.
+
+The proofs of reductions (ways for a search to skip states) assume them. `state.quorum` is the controller's view,
+`state.requests[epoch]` what it announced for an epoch, and `state.visible[offset]` the first record committed there.
+"""
 
 from __future__ import annotations
 
@@ -19,27 +23,31 @@ def _replicas(state: State) -> list[ReplicaState]:
 
 
 def is_latest_epoch(state: State) -> Truth:
-    now = state.quorum.leader_epoch
+    current_epoch = state.quorum.leader_epoch
     return all_of(
-        state.next_epoch == now + 1,
-        (implies(now == epoch, state.requests[epoch].leader == state.quorum.leader) for epoch in state.requests),
-        (implies(now < epoch, state.requests[epoch].leader == none) for epoch in state.requests),
+        state.next_epoch == current_epoch + 1,
+        (
+            implies(current_epoch == epoch, state.requests[epoch].leader == state.quorum.leader)
+            for epoch in state.requests
+        ),
+        (implies(current_epoch < epoch, state.requests[epoch].leader == none) for epoch in state.requests),
     )
 
 
 @lemma
 def epochs_are_consecutive(state: State) -> Truth:
     """The current epoch is the last one given out, and its request names the current leader."""
-    now, sent = state.quorum.leader_epoch, state.requests
-    return all_of(is_latest_epoch(state), (implies(now < epoch, sent[epoch].isr.is_empty) for epoch in sent))
+    current_epoch, sent = state.quorum.leader_epoch, state.requests
+    return all_of(is_latest_epoch(state), (implies(current_epoch < epoch, sent[epoch].isr.is_empty) for epoch in sent))
 
 
 @lemma
 def no_future_epochs(state: State) -> Truth:
     """No broker's view or registration is ahead of the controller."""
-    now = state.quorum.leader_epoch
+    current_epoch = state.quorum.leader_epoch
     return all_of(
-        (own.leader_epoch <= now) & (own.registration <= now if features.has_broker_epochs else True)
+        (own.leader_epoch <= current_epoch)
+        & (own.registration <= current_epoch if features.has_broker_epochs else True)
         for own in _replicas(state)
     )
 
