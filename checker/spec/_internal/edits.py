@@ -105,7 +105,7 @@ class Edits(Interface):
         """Return the copy with auxiliary lemmas and history variables. Nothing but a proof may use the result."""
 
     def reads_history(self) -> bool:
-        """Return whether the copy's lemmas or definitions read the history. If so, it has none without the history."""
+        """Return whether the copy's lemmas or definitions read history variables, and so are usable only with them."""
 
     def can_use_history(self) -> bool:
         """Return whether the original has history variables, and the copy has new messages or variables to relate

@@ -32,7 +32,7 @@ _PLUMBING: Final = (
     "model/errors.py",
 )
 
-_MARKS: Final = ("@action", *(each.value for each in Role))
+_MARKS: Final = ("@action", *(role.value for role in Role))
 
 Definition: TypeAlias = ast.FunctionDef | ast.Lambda
 #: The functions to which one call expands, in order. Each has the number of arguments that it gets, or None for all.
