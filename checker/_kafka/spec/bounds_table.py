@@ -4,7 +4,7 @@ Small bounds hide bugs, and large bounds make a search too slow to find them. So
 bounds, most of which raise only one thing: the logs, the leader epochs or the crashes. `losses` limits the crashes that
 lose records, and `COUNTS` names the two bounds `crashes` and `losses`.
 
-Throughout, `number` is the largest constant in the user's code, such as the 5 in `offset > 5`. A bound must be two
+`largest_constant` is the largest number in the user's code, such as the 5 in `offset > 5`. A bound must be two
 above it for the code to matter. `edits` are the user's changes to the shipped Kafka state machine.
 """
 
@@ -78,7 +78,7 @@ class KafkaBounds:
     )
     # Ever larger bounds at which to try a complete search.
     LADDER: tuple[Bounds, ...] = tuple(dict(zip(_SMALL, sizes, strict=True)) for sizes in _RUNGS)
-    # stands in for `number` if the code cannot be analysed
+    # used if the code cannot be analysed
     UNKNOWN_NUMBER: int = _MOST_RECORDS
 
     def fewest_replicas(self, own: Bounds) -> Bounds:
