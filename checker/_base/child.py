@@ -11,7 +11,7 @@ from typing import Any
 
 import psutil
 
-from tidegauge.checker._base.processes import signals_held_back
+from tidegauge.checker._base.processes import die_with_parent, signals_held_back
 
 
 class Child:
@@ -49,7 +49,8 @@ class Child:
 
 
 def _run(work: Callable[..., None], *arguments: object) -> None:
-    threading.Thread(target=_end_with_parent, daemon=True).start()
+    die_with_parent()
+    threading.Thread(target=_end_with_parent, daemon=True).start()  # for other systems than Linux
     work(*arguments)
 
 

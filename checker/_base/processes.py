@@ -12,6 +12,7 @@ import gc
 import multiprocessing
 import os
 import signal
+import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
@@ -23,7 +24,7 @@ from tidegauge.checker._base.cgroup import limited_groups, usable_cores
 from tidegauge.checker._base.notes import TO_PARENT, Note
 from tidegauge.checker._base.stopping import Stopping
 from tidegauge.model._internal.seen import READ, files_read, snapshot, warned_lines
-from tidegauge.model._sources import SNAPSHOT
+from tidegauge.model._sources import SNAPSHOT, WATCHER
 
 MOST_PROCESSES: Final = 4
 LOOK_UP_SECONDS: Final = 0.1
@@ -35,6 +36,7 @@ SECONDS_TO_TELL: Final = 1.5
 _MEMORY_OF_A_PROCESS: Final = 512 * 2**20
 
 _HELD_BACK: Final = {signal.SIGINT, signal.SIGTERM}
+_PR_SET_PDEATHSIG: Final = 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +100,8 @@ class _Worker:
     def __init__(self, context: Any, stop: Any, work: Callable[..., Any]) -> None:
         self.number = -1
         self.connection, theirs = context.Pipe()
-        self.process = context.Process(target=_serve, args=(theirs, stop, os.getpid(), work, warned_lines), daemon=True)
+        serve = _serve_watched_check if WATCHER.get() else _serve
+        self.process = context.Process(target=serve, args=(theirs, stop, os.getpid(), work, warned_lines), daemon=True)
         with signals_held_back():
             self.process.start()
         theirs.close()
@@ -183,6 +186,26 @@ def signals_held_back() -> Iterator[None]:
         yield
     finally:
         signal.pthread_sigmask(signal.SIG_SETMASK, before)
+
+
+def die_with_parent() -> None:
+    """On Linux, have the kernel kill this process when its parent ends.
+
+    A thread could not do that during a long built-in call, which holds the interpreter's lock.
+    """
+    parent = multiprocessing.parent_process()
+    if sys.platform == "linux" and parent:
+        import ctypes
+
+        ctypes.CDLL(None).prctl(_PR_SET_PDEATHSIG, ctypes.c_ulong(signal.SIGKILL))
+        if os.getppid() != parent.pid:  # the parent has ended already
+            signal.raise_signal(signal.SIGKILL)
+
+
+def _serve_watched_check(*arguments: Any) -> None:
+    """Work for a check under `--watch`, which may be killed with no chance to end its workers."""
+    die_with_parent()
+    _serve(*arguments)
 
 
 def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any], warned: set[Any]) -> None:

@@ -10,10 +10,12 @@ from __future__ import annotations
 import contextvars
 import gc
 import os
+import re
+import select
 import sys
 import time
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from functools import cache
 from importlib import import_module
 from multiprocessing.connection import Connection
@@ -23,13 +25,15 @@ from zlib import crc32
 
 from tidegauge.checker._base.cache import code_hash, source_hash
 from tidegauge.checker._base.child import Child
+from tidegauge.checker._base.files import is_device
 from tidegauge.checker._commands.report.console import show_cursor
 from tidegauge.checker._commands.report.error_stream import print_note
 from tidegauge.checker.cli import INTERRUPTED, main
+from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec._internal.choice import shipped_model
 from tidegauge.model._sources import WATCHER, source_text
-from tidegauge.model.errors import UsageError
+from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.text_files import DEFAULT_LIMIT
 
 #: When a file was last written, and a checksum, since clocks may be coarse. None if there is no file.
@@ -57,26 +61,36 @@ _ENGINES: Final = (
 )
 
 
-def check_at_every_save(arguments: Sequence[str], spec: str, options: Options) -> int:
-    """Run the command line at every save, until Ctrl-C. Return the exit code of the last check, if that has ended."""
+def check_at_every_save(arguments: Sequence[str], spec: str, options: Options, json_file: str | None) -> int:
+    """Run the command line at every save, until Ctrl-C or until the output is closed.
+
+    Return the exit code of the last check, if that has ended.
+    """
     for name in ("scratch", "checkpoint", "resume", "cluster"):
         if getattr(options, name) is not None:
             raise UsageError(f"--{name} is for a long search, which --watch ends at a save", instead="Leave one out")
     code = INTERRUPTED
-    with suppress(KeyboardInterrupt):
+    try:
+        folder = Path.cwd()
+    except FileNotFoundError:
+        raise UsageError("the working directory has been removed", instead="Enter it again with cd") from None
+    with suppress(KeyboardInterrupt, BrokenPipeError):
         _warm_up(spec)
         while True:
             versions: dict[Path, Version] = {}
-            ended = _checked(arguments, versions)
-            if ended is not None:
+            with _discard_stale_result(json_file):
+                ended = _checked(arguments, versions, folder)
+            if isinstance(ended, int):
                 code = ended
                 if not versions:  # the command line is wrong, and no save can change that
                     break
                 print_note(f"Exit code {code}. Waiting for changes.")
+                saved = _next_save(versions, folder)
             else:  # a terminal may still show its rows
                 print_note("That check was stopped, and has no verdict.")
-            saved = _next_save(versions)
+                saved = ended  # even if that file is back as it was
             code = INTERRUPTED
+            _wait_for_rest(versions, folder)
             print_note(f"{saved.name} has changed. Checking again.")
     return code
 
@@ -91,15 +105,40 @@ def _warm_up(spec: str) -> None:
     gc.freeze()  # or each child's collector would copy all these pages
 
 
-def _checked(arguments: Sequence[str], versions: dict[Path, Version]) -> int | None:
-    """Run one check, and fill in the versions of its files. Return its exit code, or None if a save has ended it."""
+@contextmanager
+def _discard_stale_result(json_file: str | None) -> Iterator[None]:
+    """Remove the file of `--json` unless the check inside writes it, so that no editor shows an earlier verdict."""
+    if json_file is None or json_file == STANDARD_OUTPUT or is_device(Path(json_file)):
+        yield
+        return
+    path = Path(json_file)
+    version = _version(path)
+    try:
+        yield
+    finally:
+        with suppress(OSError):
+            # By a slip on the command line, the option may name a file that is no result.
+            if _version(path) == version and re.match(rb'\{\s*"schema": "tidegauge/', path.read_bytes()):
+                path.resolve().unlink()
+
+
+def _checked(arguments: Sequence[str], versions: dict[Path, Version], folder: Path) -> int | Path:
+    """Run one check, and fill in the versions of its files. Return its exit code, or the file that has stopped it."""
+    try:
+        Path.cwd()
+    except FileNotFoundError:  # no check can run there
+        print_note(f"The folder {folder} has been removed.")
+        versions[folder] = None
+        return ExitCode.MISTAKE.value
     child = Child(_check_in_child, arguments)
     try:
         while True:
             code = child.exit_code(_POLL_SECONDS)
             versions.update(child.received())
-            if code is not None or _changed(versions):
+            if code is not None:
                 return code
+            if saved := _poll_files(versions, folder):
+                return saved
     finally:
         child.kill()
         show_cursor()
@@ -118,22 +157,37 @@ def _check_in_child(parent: Connection, arguments: Sequence[str]) -> None:
     context.run(main)
 
 
-def _next_save(versions: dict[Path, Version]) -> Path:
-    """Wait until a file has changed, and return it once all are at rest. An editor may save in several steps."""
-    while not (saved := _changed(versions)):
+def _next_save(versions: dict[Path, Version], folder: Path) -> Path:
+    """Wait until a file has changed, and return it."""
+    while not (saved := _poll_files(versions, folder)):
         time.sleep(_POLL_SECONDS)
-    while _changed(versions):
-        versions = {path: _version(path) for path in versions}
-        time.sleep(_REST_SECONDS)
     return saved
 
 
-def _changed(versions: dict[Path, Version]) -> Path | None:
+def _wait_for_rest(versions: dict[Path, Version], folder: Path) -> None:
+    """Wait until the files stay the same, since an editor may save in several steps."""
+    while _poll_files(versions, folder):
+        versions = {path: _version(path) for path in versions}
+        time.sleep(_REST_SECONDS)
+
+
+def _poll_files(versions: dict[Path, Version], folder: Path) -> Path | None:
+    """Return a file that has changed, if any. Raises `BrokenPipeError` once nobody reads the output."""
+    outputs = select.poll()
+    for descriptor in (1, 2):
+        outputs.register(descriptor, select.POLLOUT)
+    if any(events & (select.POLLERR | select.POLLHUP) for _, events in outputs.poll(0)):
+        raise BrokenPipeError
+    # A change of branch may replace the working directory. Relative paths would then stay in the removed directory.
+    with suppress(OSError):
+        os.chdir(folder)
     return next((path for path, version in versions.items() if _version(path) != version), None)
 
 
 def _version(path: Path) -> Version:
     with suppress(OSError, ValueError):
+        if path.is_dir():
+            return 0, 0  # only its existence matters
         if path.is_file():
             with path.open("rb") as file:
                 return path.stat().st_mtime_ns, crc32(file.read(DEFAULT_LIMIT))
