@@ -167,7 +167,8 @@ def describe_fetch_compacted(
 ) -> str:
     broker = after.replicas[follower]
     payload = "an empty batch" if broker.compacted[str(offset)] else broker.log[-1].id
-    return f"{follower} fetches from {leader} at offset {start}, which is compacted, and gets {payload} at offset {offset}."
+    request = f"{follower} fetches from {leader} at offset {start}"
+    return f"{request}, which is compacted, and gets {payload} at offset {offset}."
 
 
 def draw_fetch_compacted(
