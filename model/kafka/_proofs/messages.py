@@ -82,12 +82,14 @@ def responses_answer_requests(state: State) -> Truth:
     """A response is for a leader's pending request. If that was accepted, its record is the oldest unread one."""
 
     def is_awaited(leader: Replica) -> Truth:
-        own = state.replicas[leader]
-        has_record = ~own.proposal.stands & (unread(state, leader)[0].isr == own.proposal.isr)
+        broker = state.replicas[leader]
+        has_record = ~broker.proposal.stands & (unread(state, leader)[0].isr == broker.proposal.isr)
         return all_of(
-            implies(own.isr_response != "pending", presumes_leadership(state, leader) & ~own.proposal.isr.is_empty),
-            implies(own.isr_response == "accepted", has_record),
-            implies(own.known_record, presumes_leadership(state, leader))
+            implies(
+                broker.isr_response != "pending", presumes_leadership(state, leader) & ~broker.proposal.isr.is_empty
+            ),
+            implies(broker.isr_response == "accepted", has_record),
+            implies(broker.known_record, presumes_leadership(state, leader))
             if features.known_metadata == "drops-request"
             else True,
         )
@@ -139,12 +141,12 @@ def requests_know_min_insync(state: State) -> Truth:
     quorum, first = state.quorum, state.first_min_insync
 
     def knows(leader: Replica) -> Truth:
-        own = state.replicas[leader]
-        is_asking = own.proposal.stands | is_true_leader(state, leader) & ~quorum.late_copies.is_empty
+        broker = state.replicas[leader]
+        is_asking = broker.proposal.stands | is_true_leader(state, leader) & ~quorum.late_copies.is_empty
         return all_of(
-            implies(is_true_leader(state, leader), own.min_insync <= quorum.min_insync),
-            implies(is_asking, own.min_insync == quorum.min_insync),
-            implies(own.isr_response == "accepted", own.min_insync >= unread(state, leader)[0].min_insync),
+            implies(is_true_leader(state, leader), broker.min_insync <= quorum.min_insync),
+            implies(is_asking, broker.min_insync == quorum.min_insync),
+            implies(broker.isr_response == "accepted", broker.min_insync >= unread(state, leader)[0].min_insync),
         )
 
     return all_of(
@@ -192,10 +194,10 @@ def old_records(state: State, epoch: Epoch) -> None:
 def old_responses(state: State, replica: Replica) -> None:
     """A broker that is behind drops its request before it acts again."""
     require(is_behind(state, replica))
-    own = state.replicas[replica]
-    reset(own, "isr_response")
+    broker = state.replicas[replica]
+    reset(broker, "isr_response")
     if features.known_metadata == "drops-request":
-        reset(own, "known_record")
+        reset(broker, "known_record")
 
 
 @normaliser(late_steps="taken")
@@ -203,8 +205,8 @@ def obsolete_records(state: State, epoch: Epoch) -> None:
     """An old epoch that its leader has left or skipped."""
     require(epoch < state.quorum.leader_epoch)
     for leader in state.replicas:
-        own = state.replicas[leader]
-        may_read = (own.leader_epoch == epoch) | may_adopt(own, epoch)
+        broker = state.replicas[leader]
+        may_read = (broker.leader_epoch == epoch) | may_adopt(broker, epoch)
         require(~((state.requests[epoch].leader == leader) & may_read))
     _forget_records(state, epoch)
 
@@ -217,9 +219,9 @@ def _forget_records(state: State, epoch: Epoch) -> None:
 @normaliser(late_steps="skipped")
 def old_late_fetches(state: State, follower: Replica) -> None:
     """Only a request of the current epoch ever arrives."""
-    own = state.replicas[follower]
-    require(own.late_fetch.epoch < state.quorum.leader_epoch)
-    reset(own, "late_fetch")
+    broker = state.replicas[follower]
+    require(broker.late_fetch.epoch < state.quorum.leader_epoch)
+    reset(broker, "late_fetch")
 
 
 def _late_in_old_epochs(of_follower: str, of_leader: str) -> tuple[Late, Late]:

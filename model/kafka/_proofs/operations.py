@@ -28,10 +28,10 @@ from tidegauge.model.language.reductions import Late, Normaliser
 def _copies(state: State) -> Iterator[tuple[Truth, Any, Any]]:
     """Each place that can hold a record: whether it does, the record's number, and its offset."""
     for replica in state.replicas:
-        own = state.replicas[replica]
-        for log in (own.log, *([own.fetched_log] if features.response_records == "several" else [])):
+        broker = state.replicas[replica]
+        for log in (broker.log, *([broker.fetched_log] if features.response_records == "several" else [])):
             yield from ((log.has(offset), log[offset].id, offset) for offset in log.offsets)
-        for answer in (own.answers[leader] for leader in own.answers if leader != replica):
+        for answer in (broker.answers[leader] for leader in broker.answers if leader != replica):
             yield answer.record.is_some, answer.record, answer.fetched_from
 
 
@@ -58,12 +58,14 @@ def responses_can_be_applied(state: State, *, log_size: int) -> Truth:
     watermark and the fetch offset."""
 
     def claims() -> Iterator[Truth]:
-        for each in (state.replicas[replica].answers[replica] for replica in state.replicas):
-            yield each.fetched_from.is_none & each.record.is_none
-        for each in _responses(state):
-            yield implies(each.record.is_some, each.epoch.is_some & (each.fetched_from < log_size))
+        for response in (state.replicas[replica].answers[replica] for replica in state.replicas):
+            yield response.fetched_from.is_none & response.record.is_none
+        for response in _responses(state):
+            yield implies(response.record.is_some, response.epoch.is_some & (response.fetched_from < log_size))
             if features.retention != "none":
-                yield each.fetched_from.is_none | (each.log_start <= minimum(each.high_watermark, each.fetched_from))
+                yield response.fetched_from.is_none | (
+                    response.log_start <= minimum(response.high_watermark, response.fetched_from)
+                )
 
     return all_of(claims())
 
@@ -71,7 +73,7 @@ def responses_can_be_applied(state: State, *, log_size: int) -> Truth:
 @lemma
 def sent_offsets_were_visible(state: State) -> Truth:
     """Some record has been visible at every offset below the high watermark in a response."""
-    return all_of(_was_visible(state, each.high_watermark) for each in _responses(state))
+    return all_of(_was_visible(state, response.high_watermark) for response in _responses(state))
 
 
 def _was_visible(state: State, high_watermark: Any) -> Truth:
@@ -101,29 +103,30 @@ def checkpoints_were_visible(state: State) -> Truth:
 def only_followers_truncate(state: State) -> Truth:
     """A broker without a leader epoch has no truncation pending."""
     replicas = (state.replicas[replica] for replica in state.replicas)
-    return all_of(implies(own.truncating, own.leader_epoch.is_some) for own in replicas)
+    return all_of(implies(broker.truncating, broker.leader_epoch.is_some) for broker in replicas)
 
 
 def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
     """The broker is in an old epoch, or could adopt one. One that restarted in this epoch could not save earlier."""
-    own, current_epoch = state.replicas[replica], state.quorum.leader_epoch
+    broker, current_epoch = state.replicas[replica], state.quorum.leader_epoch
     could_adopt = (
-        state.requests[each].leader.is_some & (each < current_epoch) & may_adopt(own, each) for each in state.requests
+        state.requests[each].leader.is_some & (each < current_epoch) & may_adopt(broker, each)
+        for each in state.requests
     )
-    return is_behind(state, replica) & any_of(own.leader_epoch.is_some, own.truncating, *could_adopt)
+    return is_behind(state, replica) & any_of(broker.leader_epoch.is_some, broker.truncating, *could_adopt)
 
 
 @normaliser(late_steps="skipped")
 def old_views_and_saves(state: State, replica: Replica) -> None:
     """As `old_views`, but `truncating`, which is dead otherwise, records that it is too late to save."""
-    own = state.replicas[replica]
+    broker = state.replicas[replica]
     has_unsaved = any_of(
-        own.flushed < own.log.length if features.flush != "never" else False,
-        own.checkpointed != own.high_watermark if features.checkpoint == "periodic" else False,
+        broker.flushed < broker.log.length if features.flush != "never" else False,
+        broker.checkpointed != broker.high_watermark if features.checkpoint == "periodic" else False,
     )
     is_too_late = has_unsaved & saves_in_old_epoch(state, replica)
     forget_old_view(state, replica)
-    own.truncating = is_too_late
+    broker.truncating = is_too_late
 
 
 # Reassignment. A removed replica may adopt the epoch of its removal only once that is over, so late steps are taken.
@@ -141,9 +144,9 @@ def unreadable_records(state: State, epoch: Epoch) -> None:
     """An old epoch that nobody leads, or will. Unlike `obsolete_records`, this holds once its request is forgotten."""
     require(epoch < state.quorum.leader_epoch)
     for replica in state.replicas:
-        own = state.replicas[replica]
-        require(~(presumes_leadership(state, replica) & (own.leader_epoch == epoch)))
-        require(~((state.requests[epoch].leader == replica) & may_adopt(own, epoch)))
+        broker = state.replicas[replica]
+        require(~(presumes_leadership(state, replica) & (broker.leader_epoch == epoch)))
+        require(~((state.requests[epoch].leader == replica) & may_adopt(broker, epoch)))
     for each in records_of(state, epoch):
         reset(each, *each._domain.fields)
 

@@ -1,4 +1,7 @@
-"""What a search of the Kafka protocol can leave out: late steps, dead values, and the absolute numbers of epochs.
+"""Declares reductions: what a search of the Kafka protocol can leave out without missing a violation.
+
+A `@late` step could as well have been taken earlier, so the search skips it (partial-order reduction). Other reductions
+reset values that no longer matter (dead-variable reduction), or renumber epochs and records.
 
 Each claim is true of some variants only. The checker proves it for the spec at hand, or drops it.
 """
@@ -80,7 +83,10 @@ def follows_old_epoch(state: State, follower: Replica) -> Truth:
 def record_order(state: State, record: RecordId, *, _records: Numbers = RECORDS) -> None:
     """Records are numbered as they are written, so two writes in the other order exchange numbers."""
     require(record + 1 < state.next_record)
-    _records.renumber(state, lambda each: where(each == record, record + 1, where(each == record + 1, record, each)))
+    _records.renumber(
+        state,
+        lambda record_id: where(record_id == record, record + 1, where(record_id == record + 1, record, record_id)),
+    )
 
 
 @renaming
@@ -129,10 +135,10 @@ def old_views(state: State, replica: Replica) -> None:
 
 
 def forget_old_view(state: State, replica: Replica) -> None:
-    own = state.replicas[replica]
+    broker = state.replicas[replica]
     require(is_behind(state, replica))
-    own.leader = where(presumes_leadership(state, replica) & (own.high_watermark > 0), own.leader, none)
-    reset(own, "leader_epoch")
+    broker.leader = where(presumes_leadership(state, replica) & (broker.high_watermark > 0), broker.leader, none)
+    reset(broker, "leader_epoch")
 
 
 # Dead while late steps are taken
@@ -149,20 +155,20 @@ def obsolete_requests(state: State, epoch: Epoch) -> None:
 @normaliser(late_steps="taken")
 def deposed_leaders(state: State, replica: Replica, *, min_insync: int) -> None:
     """A deposed leader can no longer change its ISR: all that matters is whom it waits for, if it can commit at all."""
-    own = state.replicas[replica]
+    broker = state.replicas[replica]
     require(presumes_leadership(state, replica), is_behind(state, replica))
-    own.isr = where(own.isr.size >= min_insync, own.isr.union(own.proposal.isr), set())
-    _forget(own, "proposal", "epoch_start")
+    broker.isr = where(broker.isr.size >= min_insync, broker.isr.union(broker.proposal.isr), set())
+    _forget(broker, "proposal", "epoch_start")
 
 
 @normaliser(late_steps="taken")
 def deposed_positions(state: State, leader: Replica, follower: Replica) -> None:
     """A deposed leader reads a follower's offset only to advance the high watermark."""
-    own = state.replicas[leader]
+    broker = state.replicas[leader]
     require(leader != follower, is_behind(state, leader))
-    waits = own.isr.has(follower) | (features.isr_change == "in-flight" and own.proposal.isr.has(follower))
-    require(~waits | (own.positions[follower] <= own.high_watermark))
-    own.positions[follower] = none
+    waits = broker.isr.has(follower) | (features.isr_change == "in-flight" and broker.proposal.isr.has(follower))
+    require(~waits | (broker.positions[follower] <= broker.high_watermark))
+    broker.positions[follower] = none
 
 
 @normaliser(late_steps="taken")
@@ -186,7 +192,11 @@ def followers_isr(state: State, replica: Replica) -> None:
 def unread_isr(state: State, epoch: Epoch) -> None:
     """The ISR in a request matters only while its leader can still adopt it."""
     request = state.requests[epoch]
-    require(~any_of((request.leader == each) & may_adopt(state.replicas[each], epoch) for each in state.replicas))
+    require(
+        ~any_of(
+            (request.leader == candidate) & may_adopt(state.replicas[candidate], epoch) for candidate in state.replicas
+        )
+    )
     reset(request, "isr")
 
 
@@ -201,29 +211,29 @@ def may_adopt(own: ReplicaState, epoch: Epoch) -> Truth:
 @normaliser
 def passed_epoch_start(state: State, leader: Replica) -> None:
     """Once the high watermark has reached the epoch start, it is the stricter condition."""
-    own = state.replicas[leader]
-    require(own.epoch_start <= own.high_watermark)
-    reset(own, "epoch_start")
+    broker = state.replicas[leader]
+    require(broker.epoch_start <= broker.high_watermark)
+    reset(broker, "epoch_start")
 
 
 @normaliser
 def passed_positions(state: State, leader: Replica, follower: Replica) -> None:
     """A follower's offset that is too low both to commit a record and to join the ISR."""
-    own = state.replicas[leader]
-    position = own.positions[follower]
-    require(leader != follower, position <= own.high_watermark)
-    require((position < own.high_watermark) | (position < own.epoch_start))
-    own.positions[follower] = none
+    broker = state.replicas[leader]
+    position = broker.positions[follower]
+    require(leader != follower, position <= broker.high_watermark)
+    require((position < broker.high_watermark) | (position < broker.epoch_start))
+    broker.positions[follower] = none
 
 
 @normaliser
 def outdated_proposals(state: State, leader: Replica) -> None:
     """An AlterPartition request that can no longer be applied matters only for the replicas that it adds."""
-    own = state.replicas[leader]
-    require(~own.proposal.stands, ~own.proposal.isr.is_empty)
-    adds_nobody = own.proposal.isr.minus(own.isr).is_empty
-    is_blocked_anyway = is_behind(state, leader) | ~own.isr.minus(state.quorum.isr).is_empty
-    own.proposal.isr = where(adds_nobody & is_blocked_anyway, set(), own.proposal.isr.union(own.isr))
+    broker = state.replicas[leader]
+    require(~broker.proposal.stands, ~broker.proposal.isr.is_empty)
+    adds_nobody = broker.proposal.isr.minus(broker.isr).is_empty
+    is_blocked_anyway = is_behind(state, leader) | ~broker.isr.minus(state.quorum.isr).is_empty
+    broker.proposal.isr = where(adds_nobody & is_blocked_anyway, set(), broker.proposal.isr.union(broker.isr))
 
 
 @normaliser

@@ -29,8 +29,10 @@ def consumer_skips_gap(
     """The consumer fetches where a truncation has left a gap, and gets the next record, at `offset`."""
     position = state.consumer.position
     require(log_start(state.replicas[replica]) <= position.offset, position.offset < offset)
-    skipped = (at for at in state.replicas[replica].log.offsets if at < offset)
-    require(all_of(implies(position.offset <= at, ~is_stored(state, replica, at)) for at in skipped))
+    skipped = (gap_offset for gap_offset in state.replicas[replica].log.offsets if gap_offset < offset)
+    require(
+        all_of(implies(position.offset <= gap_offset, ~is_stored(state, replica, gap_offset)) for gap_offset in skipped)
+    )
     position.offset = offset
     _consume(state, replica, offset)
 

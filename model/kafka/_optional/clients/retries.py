@@ -78,8 +78,8 @@ def _remembered(state: State, own: ReplicaState, end: Offset, state_start: Rule)
     return batches
 
 
-def _is_same(one: Batch, other: Batch) -> Truth:
-    return all_of(one.bumps == other.bumps, one.sequence == other.sequence)
+def _is_same(batch: Batch, other: Batch) -> Truth:
+    return all_of(batch.bumps == other.bumps, batch.sequence == other.sequence)
 
 
 def _is_duplicate(remembered: list[tuple[Truth, Batch]], batch: Batch) -> Truth:
@@ -106,17 +106,17 @@ def _is_next(remembered: list[tuple[Truth, Batch]], batch: Batch, if_unknown: Tr
 def check_replicated(
     state: State, replica: Replica, offset: Offset, *, follower_sequence: Rule, producer_state: Rule
 ) -> None:
-    own = state.replicas[replica]
-    is_known = any_of(known for known, _ in _remembered(state, own, offset, producer_state))
-    batch = _batch_at(state, own, offset)
+    broker = state.replicas[replica]
+    is_known = any_of(known for known, _ in _remembered(state, broker, offset, producer_state))
+    batch = _batch_at(state, broker, offset)
     if features.batches != "one-record":  # a batch is checked once, with its last record
         is_known, offset = is_known | batch.message.is_none, offset - count(is_inside_batch(state, replica, offset))
     require(any_of(presumes_leadership(state, replica), is_known, follower_sequence(batch.sequence, offset)))
 
 
 def remember(state: State, replica: Replica, offset: Offset) -> None:
-    own = state.replicas[replica]
-    own.has_producer_state = own.has_producer_state.mapped(lambda at, known: known | (at == offset))
+    broker = state.replicas[replica]
+    broker.has_producer_state = broker.has_producer_state.mapped(lambda at, known: known | (at == offset))
 
 
 def reload_state(own: ReplicaState) -> None:
@@ -125,8 +125,10 @@ def reload_state(own: ReplicaState) -> None:
 
 
 def truncate_state(own: ReplicaState) -> None:
-    known = own.has_producer_state
-    own.has_producer_state = where(any_of(known[at] & ~own.log.has(at) for at in known), _rebuilt(own), known)
+    has_state = own.has_producer_state
+    own.has_producer_state = where(
+        any_of(has_state[offset] & ~own.log.has(offset) for offset in has_state), _rebuilt(own), has_state
+    )
 
 
 def _rebuilt(own: ReplicaState) -> Any:
@@ -170,11 +172,11 @@ def write(
     _half: int = 0,
 ) -> None:
     """A produce request or its retry arrives, and the leader appends it because its sequence number is the next."""
-    own, batch, written = state.replicas[leader], state.messages[message], state.next_record
-    end = own.log.length
+    broker, batch, written = state.replicas[leader], state.messages[message], state.next_record
+    end = broker.log.length
     if _half != SECOND:
         require(~_has_failed(batch), _open_before(state, message) < max_in_flight)
-        require(_is_next(_remembered(state, own, end, producer_state), batch, first_sequence(batch.sequence, end)))
+        require(_is_next(_remembered(state, broker, end, producer_state), batch, first_sequence(batch.sequence, end)))
         require(_keeps_its_size(state, message, SECOND if _half else 0))
     with Unfinished() as append:
         run_handler(append_record, state, leader)
@@ -196,22 +198,22 @@ def produce_succeeds(
     state: State, leader: Replica, message: MessageId, *, commitment: Commitment, min_insync: int
 ) -> None:
     """A leader that has committed the batch responds: to the first request, or to a retry that it does not append."""
-    own, batch = state.replicas[leader], state.messages[message]
+    broker, batch = state.replicas[leader], state.messages[message]
     require(presumes_leadership(state, leader), batch.status == "pending")
     require(may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync))
-    held = {offset: _batch_at(state, own, offset) for offset in own.log.offsets}
+    held = {offset: _batch_at(state, broker, offset) for offset in broker.log.offsets}
     matches = {
-        at: (at < own.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
+        at: (at < broker.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
         for at, held_batch in held.items()
     }
     require(any_of(*matches.values()))
     for at, is_found in matches.items():  # of duplicates, the response may name either
-        acknowledge(state, own.log[at].id, at, when=is_found)
+        acknowledge(state, broker.log[at].id, at, when=is_found)
         if at > 0 and features.batches != "one-record":
             is_whole = is_half(FIRST, state, leader, at - 1) & is_inside_batch(state, leader, at)
-            acknowledge(state, own.log[at - 1].id, at - 1, when=is_found & is_whole)
+            acknowledge(state, broker.log[at - 1].id, at - 1, when=is_found & is_whole)
     batch.status = "acknowledged"
-    state.producer.leader_epoch = maximum(state.producer.leader_epoch, own.leader_epoch)
+    state.producer.leader_epoch = maximum(state.producer.leader_epoch, broker.leader_epoch)
 
 
 @action(describe=text.describe_response, draws=text.draw_response)
@@ -220,14 +222,14 @@ def produce_is_out_of_order(
 ) -> None:
     """OUT_OF_ORDER_SEQUENCE_NUMBER or UNKNOWN_PRODUCER_ID for the batch after the last acknowledged one; any other is
     simply retried. The producer's metadata is at least as recent as its last acknowledgement."""
-    own, batch, messages = state.replicas[leader], state.messages[message], state.messages
+    broker, batch, messages = state.replicas[leader], state.messages[message], state.messages
     require(presumes_leadership(state, leader), batch.status == "pending", _open_before(state, message) == 0)
     require(all_of(implies(later > message, messages[later].status != "acknowledged") for later in messages))
     known = state.producer.leader_epoch
     require(any_of((epoch >= known) & (state.requests[epoch].leader == leader) for epoch in state.requests))
-    remembered = _remembered(state, own, own.log.length, producer_state)
+    remembered = _remembered(state, broker, broker.log.length, producer_state)
     require(~_is_duplicate(remembered, batch))
-    require(~_is_next(remembered, batch, first_sequence(batch.sequence, own.log.length)))
+    require(~_is_next(remembered, batch, first_sequence(batch.sequence, broker.log.length)))
     batch.status = "out_of_order"
 
 

@@ -86,25 +86,31 @@ def clean(
     last_batch: Function,
 ) -> None:
     """One round of the cleaner over the log below `end`. With `expiring`, delete.retention.ms has passed."""
-    own = state.replicas[replica]
-    require(own.leader_epoch.is_some)
-    require(end > 0, own.cleaned <= end, end <= own.log.length)
+    broker = state.replicas[replica]
+    require(broker.leader_epoch.is_some)
+    require(end > 0, broker.cleaned <= end, end <= broker.log.length)
     require(end <= cleaning_limit(state, replica))
-    stored = {at: is_stored(state, replica, at) for at in own.log.offsets if at < end}
-    content = {at: state.keyed_records[own.log[at].id] for at in stored}
-    expired = {at: all_of(expiring, content[at].tombstone, tombstone_removal(state, replica, at)) for at in stored}
-    for at, is_there in stored.items():
+    stored = {offset: is_stored(state, replica, offset) for offset in broker.log.offsets if offset < end}
+    content = {offset: state.keyed_records[broker.log[offset].id] for offset in stored}
+    expired = {
+        offset: all_of(expiring, content[offset].tombstone, tombstone_removal(state, replica, offset))
+        for offset in stored
+    }
+    for offset, is_there in stored.items():
         # A record goes because of itself, if it is an expired tombstone, or because of a later one.
-        causes = {at: expired[at]} | {
-            later: stored[later] & (content[later].key == content[at].key) for later in stored if later > at
+        causes = {offset: expired[offset]} | {
+            later: stored[later] & (content[later].key == content[offset].key) for later in stored if later > offset
         }
         note_deleted(
-            state, own, at, is_there & any_of(cause & (by < own.high_watermark) for by, cause in causes.items())
+            state,
+            broker,
+            offset,
+            is_there & any_of(cause & (by < broker.high_watermark) for by, cause in causes.items()),
         )
-        is_emptied = (is_there & any_of(*causes.values())) | (own.compacted[at] == EMPTY_BATCH)
-        left = where(all_of(end == at + 1, last_batch(state, replica)), EMPTY_BATCH, GAP)
-        own.compacted[at] = where(is_emptied, left, own.compacted[at])
-    own.cleaned = end
+        is_emptied = (is_there & any_of(*causes.values())) | (broker.compacted[offset] == EMPTY_BATCH)
+        remnant = where(all_of(end == offset + 1, last_batch(state, replica)), EMPTY_BATCH, GAP)
+        broker.compacted[offset] = where(is_emptied, remnant, broker.compacted[offset])
+    broker.cleaned = end
 
 
 @action(describe=text.describe_fetch_compacted, draws=text.draw_fetch_compacted, fair="weak")
@@ -120,15 +126,15 @@ def fetch_compacted(
     _record_fetch: str,
 ) -> None:
     """A follower fetches from `start`, where the leader has no record, and gets the next batch, at `offset`."""
-    own, source = state.replicas[follower], state.replicas[leader]
-    require(start <= offset, offset < own.log.capacity)
-    require(own.log.length == start, source.log.has(offset), source.compacted[start] != INTACT)
+    broker, source = state.replicas[follower], state.replicas[leader]
+    require(start <= offset, offset < broker.log.capacity)
+    require(broker.log.length == start, source.log.has(offset), source.compacted[start] != INTACT)
     with as_step_of(_record_fetch, state, follower, leader):
         run_handler(serve_fetch, state, follower, leader)
-        offsets = [at for at in state.visible if start <= at <= offset]
-        for at in offsets:
-            require((source.compacted[at] == GAP) == (at < offset))
-            own.compacted[at] = source.compacted[at]
+        offsets = [index for index in state.visible if start <= index <= offset]
+        for index in offsets:
+            require((source.compacted[index] == GAP) == (index < offset))
+            broker.compacted[index] = source.compacted[index]
         apply(state, follower, leader, read(source, *offsets))
 
 
@@ -152,14 +158,14 @@ def fetches_intact(state: State, follower: Replica, leader: Replica) -> None:
 
 
 def truncate_gaps(own: ReplicaState) -> None:
-    own.compacted = own.compacted.mapped(lambda at, status: where(at < own.log.length, status, INTACT))
+    own.compacted = own.compacted.mapped(lambda offset, status: where(offset < own.log.length, status, INTACT))
     own.cleaned = minimum(own.cleaned, own.log.length)
 
 
 def keep_cleaned(state: State, replica: Replica, kept: Offset) -> None:
     """A gap is lost together with the batch after it."""
-    own = state.replicas[replica]
-    require(kept >= own.cleaned, (kept == own.log.length) | (own.compacted.get(kept - 1, INTACT) != GAP))
+    broker = state.replicas[replica]
+    require(kept >= broker.cleaned, (kept == broker.log.length) | (broker.compacted.get(kept - 1, INTACT) != GAP))
 
 
 def unless_compacted(usual: IsStored) -> IsStored:
@@ -181,14 +187,17 @@ def _may_lack(state: State, replica: Replica, offset: Number | int, written: Num
     """Compaction excuses a missing record only while the replica has its outcome: a later record of the key, or no
     value after a tombstone that was removed on purpose."""
     log, content = state.replicas[replica].log, state.keyed_records
-    stored = {at: rules.is_stored(state, replica, at) for at in log.offsets}
-    same_key = {at: log.has(at) & (content[log[at].id].key == content[written].key) for at in log.offsets}
-    follows = {at: same_key[at] & (log[offset].id == written) for at in log.offsets if at > offset}
-    is_superseded = any_of(follows[at] & stored[at] for at in follows)
+    stored = {index: rules.is_stored(state, replica, index) for index in log.offsets}
+    same_key = {index: log.has(index) & (content[log[index].id].key == content[written].key) for index in log.offsets}
+    follows = {index: same_key[index] & (log[offset].id == written) for index in log.offsets if index > offset}
+    is_superseded = any_of(follows[index] & stored[index] for index in follows)
     is_erased = content[written].tombstone | any_of(
-        follows[at] & content[log[at].id].tombstone & state.deleted_records.has(log[at].id) for at in follows
+        follows[index] & content[log[index].id].tombstone & state.deleted_records.has(log[index].id)
+        for index in follows
     )
-    last_is_value = ((same_key[at] & stored[at], ~content[log[at].id].tombstone) for at in reversed(log.offsets))
+    last_is_value = (
+        (same_key[index] & stored[index], ~content[log[index].id].tombstone) for index in reversed(log.offsets)
+    )
     has_value = first(last_is_value, otherwise=False)
     is_compacted = state.deleted_records.has(written) & (is_superseded | (is_erased & ~has_value))
     return any_of(_has_expired(state, written), is_compacted)
@@ -219,9 +228,9 @@ def _value(state: State, log: list[Number], key: int) -> Any:
     """The last record of a key, or -1 if there is none or it is a tombstone."""
     content = state.keyed_records
     cases = (
-        ((entry == each) & (content[each].key == key), where(content[each].tombstone, -1, each))
+        ((entry == record_id) & (content[record_id].key == key), where(content[record_id].tombstone, -1, record_id))
         for entry in reversed(log)
-        for each in content
+        for record_id in content
     )
     return first(cases, otherwise=-1)
 
@@ -262,13 +271,13 @@ def after_cleaning(state: State, replica: Replica, offset: int) -> Truth:
 def after_max_lag(state: State, replica: Replica, offset: int) -> Truth:
     """Kafka, assuming that no replica lags for as long as delete.retention.ms."""
     return after_cleaning(state, replica, offset) & all_of(
-        offset < state.replicas[each].high_watermark for each in state.replicas
+        offset < state.replicas[holder].high_watermark for holder in state.replicas
     )
 
 
 def after_all_cleaned(state: State, replica: Replica, offset: int) -> Truth:
     """Not in Kafka: a tombstone goes once every replica has cleaned past it."""
-    return all_of(after_cleaning(state, each, offset) for each in state.replicas)
+    return all_of(after_cleaning(state, holder, offset) for holder in state.replicas)
 
 
 _REMOVALS: Final = {

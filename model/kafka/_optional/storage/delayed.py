@@ -30,13 +30,13 @@ from tidegauge.model.language.scalars import as_truth
 
 def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader reads the batch that has the fetch offset, even if that begins below it."""
-    own, log = state.replicas[follower], state.replicas[leader].log
+    broker, log = state.replicas[follower], state.replicas[leader].log
     cases = (
-        ((own.log.length == asked) & is_inside_batch(state, leader, second), log[other].id)
+        ((broker.log.length == asked) & is_inside_batch(state, leader, second), log[other].id)
         for second in log.offsets[1:]
         for asked, other in ((second - 1, second), (second, second - 1))
     )
-    own.answers[leader].other_record = first(cases, otherwise=none)
+    broker.answers[leader].other_record = first(cases, otherwise=none)
 
 
 def send_no_batch(state: State, follower: Replica, leader: Replica) -> None:
@@ -50,15 +50,15 @@ def receives_one(state: State, follower: Replica, leader: Replica, *, _is_part: 
 def _overlaps(state: State, answer: Answer) -> Truth:
     """The batch in the response begins below the fetch offset."""
     halves = state.batched_records
-    return any_of((answer.record == each) & (halves[each] == SECOND) for each in halves)
+    return any_of((answer.record == record_id) & (halves[record_id] == SECOND) for record_id in halves)
 
 
 @action(describe=text.describe_receive_batch, draws=text.draw_receive_batch, fair="weak")
 def receive_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
     """The follower appends the batch of two records in the response."""
-    own, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
     require(follower != leader, answer.other_record != none, ~_overlaps(state, answer))
-    second = Entry(own.log.length + 1, record(id=answer.other_record, epoch=answer.epoch), answer.epoch)
+    second = Entry(broker.log.length + 1, record(id=answer.other_record, epoch=answer.epoch), answer.epoch)
     rest = Response(answer.high_watermark, [second])
     fetch_both_halves(state, follower, leader, single, lambda: rest)
 
@@ -75,20 +75,20 @@ def restart_at_received_batch(
     advance_start: AdvanceStart,
 ) -> None:
     """KAFKA-6975: the batch in the response spans the follower's log end, and it restarts its log with that batch."""
-    own, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    broker, answer = state.replicas[follower], state.replicas[follower].answers[leader]
     second, records = (
-        own.log.length,
-        [record(id=each, epoch=answer.epoch) for each in (answer.other_record, answer.record)],
+        broker.log.length,
+        [record(id=record_id, epoch=answer.epoch) for record_id in (answer.other_record, answer.record)],
     )
     log_start, high_watermark = answer.log_start, answer.high_watermark
     require(follower != leader, second > 0, answer.other_record != none, _overlaps(state, answer))
     require(batch_restart(state, follower))
 
     def batch() -> Batch:
-        own.log.truncate(second - 1)
-        for each in records:
-            own.log.append(each)
-        return Batch(copy_of(own.log), log_start, high_watermark)
+        broker.log.truncate(second - 1)
+        for entry in records:
+            broker.log.append(entry)
+        return Batch(copy_of(broker.log), log_start, high_watermark)
 
     restart_with(state, follower, leader, single, batch, epoch_cache, advance_start)
 

@@ -67,44 +67,53 @@ def is_wholly_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end
 
 
 def _after(cache: MapValue, epoch: Number | int) -> Number:
-    found: Number = first_of(((cache[each].is_some & (each > epoch), each) for each in cache), otherwise=UNDEFINED)
-    return found
+    next_epoch: Number = first_of(
+        ((cache[candidate].is_some & (candidate > epoch), candidate) for candidate in cache), otherwise=UNDEFINED
+    )
+    return next_epoch
 
 
 def _copied(state: State, own: ReplicaState, limit: Callable[[Epoch], Any]) -> Number:
     """The end of what is remote of the replica's latest epoch that has anything remote."""
-    found: Any = 0
+    copied_end: Any = 0
     for epoch in own.epoch_cache:
         highest = maximum(
-            0, *(where(segment.has(at, epoch), at + 1, 0) for segment in segments(state) for at in own.log.offsets)
+            0,
+            *(
+                where(segment.has(offset, epoch), offset + 1, 0)
+                for segment in segments(state)
+                for offset in own.log.offsets
+            ),
         )
-        found = where(own.epoch_cache[epoch].is_some & (highest > 0), minimum(highest, limit(epoch)), found)
-    return maximum(found, 0)
+        copied_end = where(own.epoch_cache[epoch].is_some & (highest > 0), minimum(highest, limit(epoch)), copied_end)
+    return maximum(copied_end, 0)
 
 
 def within_own_epoch(state: State, replica: Replica) -> Number:
     """RemoteLogManager.findHighestRemoteOffset, plus one: never past the end of the epoch in the replica's own log."""
-    own = state.replicas[replica]
-    return _copied(state, own, lambda epoch: end_offset_for(own.epoch_cache, own.log.length, epoch).end_offset)
+    broker = state.replicas[replica]
+    return _copied(state, broker, lambda epoch: end_offset_for(broker.epoch_cache, broker.log.length, epoch).end_offset)
 
 
 def of_any_lineage(state: State, replica: Replica) -> Number:
-    own = state.replicas[replica]
-    return _copied(state, own, lambda _: own.log.capacity)
+    broker = state.replicas[replica]
+    return _copied(state, broker, lambda _: broker.log.capacity)
 
 
 def first_remote_offset(state: State, replica: Replica) -> Number:
     """RemoteLogManager.findLogStartOffset: the first segment of the oldest cached epoch that has one."""
-    own = state.replicas[replica]
+    broker = state.replicas[replica]
     cases = (
         (
-            own.epoch_cache[epoch].is_some
+            broker.epoch_cache[epoch].is_some
             & any_of(
-                segment_at(state, by, first).has(at, epoch) for by in state.remote_epochs for at in own.log.offsets
+                segment_at(state, by, first).has(offset, epoch)
+                for by in state.remote_epochs
+                for offset in broker.log.offsets
             ),
             first,
         )
-        for epoch in own.epoch_cache
+        for epoch in broker.epoch_cache
         for first in state.visible
     )
-    return maximum(first_of(cases, otherwise=own.local_start), 0)
+    return maximum(first_of(cases, otherwise=broker.local_start), 0)

@@ -80,13 +80,13 @@ def copy_segment(
 ) -> None:
     """A leader copies the next committed segment. Replicas roll segments independently, so its first may overlap an
     earlier leader's."""
-    own, copied = state.replicas[leader], state.remote_epochs[epoch]
+    broker, copied = state.replicas[leader], state.remote_epochs[epoch]
     require(first < end)
-    require(presumes_leadership(state, leader), own.leader_epoch == epoch)
-    resume = maximum(copied_offset(state, leader), own.local_start)
-    require(own.local_start <= first, copied.log.length <= first, first <= resume)
-    require(resume < end, end <= own.high_watermark)
-    copied.log = own.log
+    require(presumes_leadership(state, leader), broker.leader_epoch == epoch)
+    resume = maximum(copied_offset(state, leader), broker.local_start)
+    require(broker.local_start <= first, copied.log.length <= first, first <= resume)
+    require(resume < end, end <= broker.high_watermark)
+    copied.log = broker.log
     copied.log.truncate(end)
     copied.ends[first] = end
 
@@ -94,10 +94,10 @@ def copy_segment(
 @action(describe=text.describe_delete_local)
 def delete_local(state: State, replica: Replica, offset: Offset, *, copied_offset: OffsetRule) -> None:
     """Local retention deletes segments that the replica considers copied. The log start offset stays."""
-    own = state.replicas[replica]
-    require(own.leader_epoch.is_some)
-    require(own.local_start < offset, offset <= own.high_watermark, offset <= copied_offset(state, replica))
-    own.local_start = offset
+    broker = state.replicas[replica]
+    require(broker.leader_epoch.is_some)
+    require(broker.local_start < offset, offset <= broker.high_watermark, offset <= copied_offset(state, replica))
+    broker.local_start = offset
 
 
 @action(describe=text.describe_expire_segment)
@@ -112,13 +112,13 @@ def expire_segment(
     advance_start: AdvanceStart,
 ) -> None:
     """Retention expires the oldest remote segment of the leader's lineage."""
-    own, segment = state.replicas[leader], _existing(state, epoch, first)
+    broker, segment = state.replicas[leader], _existing(state, epoch, first)
     require(is_true_leader(state, leader))
-    require(segment.covers(own.log_start), segment.end <= own.high_watermark)
-    require(lineage_test(segment.epochs(own), segment.end, own.epoch_cache, own.log.length))
+    require(segment.covers(broker.log_start), segment.end <= broker.high_watermark)
+    require(lineage_test(segment.epochs(broker), segment.end, broker.epoch_cache, broker.log.length))
     moves_start = remote_expiry(state, leader)
-    expire(state, own, segment.end)
-    advance_start(own, where(moves_start, maximum(segment.end, 0), own.log_start))
+    expire(state, broker, segment.end)
+    advance_start(broker, where(moves_start, maximum(segment.end, 0), broker.log_start))
     state.remote_epochs[epoch].ends[first] = where(moves_start, segment.end, none)
 
 
@@ -130,7 +130,7 @@ def delete_segment(state: State, leader: Replica, epoch: Epoch, first: Offset) -
     require(segment.end <= state.replicas[leader].log_start)
     require(~any_of(other.end.is_some & (other.end < segment.end) for other in segments(state)))
     copied.ends[first] = none
-    copied.log.truncate(maximum(0, *(copied.ends[at] for at in copied.ends)))
+    copied.log.truncate(maximum(0, *(copied.ends[offset] for offset in copied.ends)))
 
 
 @action(describe=text.describe_rebuild, draws=text.draw_rebuild, fair="weak")
@@ -139,13 +139,13 @@ def rebuild_from_tier(state: State, follower: Replica, leader: Replica, epoch: E
     """OFFSET_MOVED_TO_TIERED_STORAGE: the follower restarts its log after the segment that precedes the leader's local
     log, and takes its epoch cache from that segment."""
     fetches(state, follower, leader)
-    own, source, segment = state.replicas[follower], state.replicas[leader], _existing(state, epoch, first)
-    require(source.log_start <= own.log.length, own.log.length < source.local_start)
+    broker, source, segment = state.replicas[follower], state.replicas[leader], _existing(state, epoch, first)
+    require(source.log_start <= broker.log.length, broker.log.length < source.local_start)
     require(segment.has(source.local_start - 1, epoch_at(source.epoch_cache, source.local_start - 1)))
     end = maximum(segment.end, 0)
-    begin_at(own, segment.log, end)
-    own.epoch_cache = trimmed(of_log(own.epoch_cache, own.log), source.log_start)
-    own.log_start, own.local_start, own.high_watermark = source.log_start, end, end
+    begin_at(broker, segment.log, end)
+    broker.epoch_cache = trimmed(of_log(broker.epoch_cache, broker.log), source.log_start)
+    broker.log_start, broker.local_start, broker.high_watermark = source.log_start, end, end
     announce_restart(state, follower)
 
 
@@ -191,8 +191,8 @@ def load_log_start(
 
 def find_log_start(state: State, leader: Replica, *, leader_log_start: OffsetRule, advance_start: AdvanceStart) -> None:
     """Kafka retries until the high watermark allows the offset; the model goes as far as it can at once."""
-    own = state.replicas[leader]
-    advance_start(own, minimum(leader_log_start(state, leader), own.high_watermark))
+    broker = state.replicas[leader]
+    advance_start(broker, minimum(leader_log_start(state, leader), broker.high_watermark))
 
 
 def with_local_start(usual: AdvanceStart) -> AdvanceStart:
@@ -207,12 +207,13 @@ def in_either_tier(usual: IsStored) -> IsStored:
     """A remote read looks up the offset's epoch in the cache, and then a segment by epoch and offset."""
 
     def is_stored(state: State, replica: Replica, offset: Number | int) -> Truth:
-        own = state.replicas[replica]
-        epoch = epoch_at(own.epoch_cache, offset)
+        broker = state.replicas[replica]
+        epoch = epoch_at(broker.epoch_cache, offset)
         is_remote = any_of(
-            segment.has(offset, epoch) & (segment.log[offset].id == own.log[offset].id) for segment in segments(state)
+            segment.has(offset, epoch) & (segment.log[offset].id == broker.log[offset].id)
+            for segment in segments(state)
         )
-        return usual(state, replica, offset) & any_of(own.local_start <= offset, is_remote)
+        return usual(state, replica, offset) & any_of(broker.local_start <= offset, is_remote)
 
     return is_stored
 

@@ -76,7 +76,7 @@ def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Off
     epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
     # If any epoch will do, some broker's does. SAT is faster with constants, and z3 without the quantifier.
-    epochs: Iterable[Epoch] = [each.floor for _, each in everyone] if is_symbolic(committed) else state.requests
+    epochs: Iterable[Epoch] = [broker.floor for _, broker in everyone] if is_symbolic(committed) else state.requests
     ways = [settled_commits(state, everyone, offset, epoch) for epoch in epochs]
     return [
         any_of(committed.is_none, *(has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
@@ -87,7 +87,7 @@ def settled_commits(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
-    has = {each: has_commit(state, each, offset, epoch) for _, each in everyone}
+    has = {broker: has_commit(state, broker, offset, epoch) for _, broker in everyone}
     _, anyone = everyone[0]
     return has, _leaders_have(has.__getitem__, everyone, epoch) & anyone.past_leaders_had(epoch, offset)
 
@@ -99,11 +99,11 @@ def has_commit(state: State, broker: Broker, offset: Offset | int, epoch: Epoch)
 def leaders_have_commit(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> Truth:
-    return _leaders_have(lambda each: has_commit(state, each, offset, epoch), everyone, epoch)
+    return _leaders_have(lambda broker: has_commit(state, broker, offset, epoch), everyone, epoch)
 
 
 def _leaders_have(has: Callable[[Broker], Truth], everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
-    return all_of(epoch >= 0, (implies(each._may_lead_after(epoch - 1), has(each)) for _, each in everyone))
+    return all_of(epoch >= 0, (implies(broker._may_lead_after(epoch - 1), has(broker)) for _, broker in everyone))
 
 
 @lemma

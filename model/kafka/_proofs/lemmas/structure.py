@@ -46,24 +46,24 @@ def no_future_epochs(state: State) -> Truth:
     """No broker's view or registration is ahead of the controller."""
     current_epoch = state.quorum.leader_epoch
     return all_of(
-        (own.leader_epoch <= current_epoch)
-        & (own.registration <= current_epoch if features.has_broker_epochs else True)
-        for own in _replicas(state)
+        (broker.leader_epoch <= current_epoch)
+        & (broker.registration <= current_epoch if features.has_broker_epochs else True)
+        for broker in _replicas(state)
     )
 
 
 @lemma
 def views_have_epochs(state: State) -> Truth:
     """A broker knows a leader exactly if it has adopted an epoch."""
-    return all_of(own.leader.is_some == own.leader_epoch.is_some for own in _replicas(state))
+    return all_of(broker.leader.is_some == broker.leader_epoch.is_some for broker in _replicas(state))
 
 
 @lemma
 def views_match_requests(state: State) -> Truth:
     """A broker's leader is the one that the controller named for the broker's epoch."""
     return all_of(
-        implies(own.leader_epoch == epoch, own.leader == state.requests[epoch].leader)
-        for own in _replicas(state)
+        implies(broker.leader_epoch == epoch, broker.leader == state.requests[epoch].leader)
+        for broker in _replicas(state)
         for epoch in state.requests
     )
 
@@ -71,13 +71,15 @@ def views_match_requests(state: State) -> Truth:
 @lemma
 def stopped_brokers_have_no_view(state: State) -> Truth:
     """A crash clears the leader and the epoch."""
-    return all_of(own.up | (own.leader.is_none & own.leader_epoch.is_none) for own in _replicas(state))
+    return all_of(broker.up | (broker.leader.is_none & broker.leader_epoch.is_none) for broker in _replicas(state))
 
 
 @lemma
 def views_follow_registration(state: State) -> Truth:
     """A broker adopts no epoch from before its registration."""
-    return all_of(implies(own.leader_epoch.is_some, own.registration <= own.leader_epoch) for own in _replicas(state))
+    return all_of(
+        implies(broker.leader_epoch.is_some, broker.registration <= broker.leader_epoch) for broker in _replicas(state)
+    )
 
 
 @lemma
@@ -90,8 +92,9 @@ def leader_is_unfenced(state: State) -> Truth:
 def offsets_are_in_log(state: State) -> Truth:
     """Neither the high watermark nor the epoch start is beyond the log end."""
     return all_of(
-        (own.high_watermark <= own.log.length) & (own.epoch_start <= own.log.length if features.has_positions else True)
-        for own in _replicas(state)
+        (broker.high_watermark <= broker.log.length)
+        & (broker.epoch_start <= broker.log.length if features.has_positions else True)
+        for broker in _replicas(state)
     )
 
 
@@ -100,11 +103,11 @@ def roles_are_separate(state: State) -> Truth:
     """A leader is not truncating, and any other broker has none of a leader's state."""
 
     def claims(replica: Replica) -> Iterator[Truth]:
-        own, leads = state.replicas[replica], presumes_leadership(state, replica)
-        yield ~(leads & own.truncating)
-        yield leads | all_of(own.epoch_start == 0, (own.positions[each].is_none for each in state.replicas))
+        broker, leads = state.replicas[replica], presumes_leadership(state, replica)
+        yield ~(leads & broker.truncating)
+        yield leads | all_of(broker.epoch_start == 0, (broker.positions[each].is_none for each in state.replicas))
         if features.isr_change == "in-flight":
-            yield leads | own.proposal.isr.is_empty
+            yield leads | broker.proposal.isr.is_empty
 
     return all_of(all_of(claims(replica)) for replica in state.replicas)
 
@@ -128,7 +131,7 @@ def records_have_one_offset(state: State) -> Truth:
 @lemma
 def ledger_has_written_records(state: State) -> Truth:
     """Only a record that has been written is visible, acknowledged or waiting to be."""
-    waiting = [] if features.acknowledges == "with-commit" else [own.waiting for own in _replicas(state)]
+    waiting = [] if features.acknowledges == "with-commit" else [broker.waiting for broker in _replicas(state)]
     maps = [state.acknowledged, *waiting]
     return all_of(
         (state.visible[offset] < state.next_record for offset in state.visible),
@@ -140,8 +143,8 @@ def ledger_has_written_records(state: State) -> Truth:
 def committed_offsets_are_visible(state: State) -> Truth:
     """Some record has been visible at every offset below a high watermark."""
     return all_of(
-        implies(offset < own.high_watermark, state.visible[offset].is_some)
-        for own in _replicas(state)
+        implies(offset < broker.high_watermark, state.visible[offset].is_some)
+        for broker in _replicas(state)
         for offset in state.visible
     )
 
