@@ -107,7 +107,7 @@ def check_replicated(
     state: State, replica: Replica, offset: Offset, *, follower_sequence: Rule, producer_state: Rule
 ) -> None:
     broker = state.replicas[replica]
-    is_known = any_of(known for known, _ in _remembered(state, broker, offset, producer_state))
+    is_known = any_of(is_remembered for is_remembered, _ in _remembered(state, broker, offset, producer_state))
     batch = _batch_at(state, broker, offset)
     if features.batches != "one-record":  # a batch is checked once, with its last record
         is_known, offset = is_known | batch.message.is_none, offset - count(is_inside_batch(state, replica, offset))
@@ -116,7 +116,7 @@ def check_replicated(
 
 def remember(state: State, replica: Replica, offset: Offset) -> None:
     broker = state.replicas[replica]
-    broker.has_producer_state = broker.has_producer_state.mapped(lambda at, known: known | (at == offset))
+    broker.has_producer_state = broker.has_producer_state.mapped(lambda index, has_state: has_state | (index == offset))
 
 
 def reload_state(own: ReplicaState) -> None:
@@ -132,7 +132,9 @@ def truncate_state(own: ReplicaState) -> None:
 
 
 def _rebuilt(own: ReplicaState) -> Any:
-    return own.has_producer_state.mapped(lambda at, known: known & own.log.has(at) & (at >= own.log_start))
+    return own.has_producer_state.mapped(
+        lambda offset, has_state: has_state & own.log.has(offset) & (offset >= own.log_start)
+    )
 
 
 # The producer
@@ -189,7 +191,8 @@ def _keeps_its_size(state: State, message: MessageId, last_half: int) -> Truth |
     """A retry has as many records as every earlier append of the message."""
     produced = state.produced_records
     return features.batches == "one-record" or all_of(
-        implies(produced[each].message == message, state.batched_records[each] == last_half) for each in produced
+        implies(produced[record_id].message == message, state.batched_records[record_id] == last_half)
+        for record_id in produced
     )
 
 
@@ -203,15 +206,15 @@ def produce_succeeds(
     require(may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync))
     held = {offset: _batch_at(state, broker, offset) for offset in broker.log.offsets}
     matches = {
-        at: (at < broker.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
-        for at, held_batch in held.items()
+        offset: (offset < broker.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
+        for offset, held_batch in held.items()
     }
     require(any_of(*matches.values()))
-    for at, is_found in matches.items():  # of duplicates, the response may name either
-        acknowledge(state, broker.log[at].id, at, when=is_found)
-        if at > 0 and features.batches != "one-record":
-            is_whole = is_half(FIRST, state, leader, at - 1) & is_inside_batch(state, leader, at)
-            acknowledge(state, broker.log[at - 1].id, at - 1, when=is_found & is_whole)
+    for offset, is_found in matches.items():  # of duplicates, the response may name either
+        acknowledge(state, broker.log[offset].id, offset, when=is_found)
+        if offset > 0 and features.batches != "one-record":
+            is_whole = is_half(FIRST, state, leader, offset - 1) & is_inside_batch(state, leader, offset)
+            acknowledge(state, broker.log[offset - 1].id, offset - 1, when=is_found & is_whole)
     batch.status = "acknowledged"
     state.producer.leader_epoch = maximum(state.producer.leader_epoch, broker.leader_epoch)
 
@@ -225,8 +228,8 @@ def produce_is_out_of_order(
     broker, batch, messages = state.replicas[leader], state.messages[message], state.messages
     require(presumes_leadership(state, leader), batch.status == "pending", _open_before(state, message) == 0)
     require(all_of(implies(later > message, messages[later].status != "acknowledged") for later in messages))
-    known = state.producer.leader_epoch
-    require(any_of((epoch >= known) & (state.requests[epoch].leader == leader) for epoch in state.requests))
+    known_epoch = state.producer.leader_epoch
+    require(any_of((epoch >= known_epoch) & (state.requests[epoch].leader == leader) for epoch in state.requests))
     remembered = _remembered(state, broker, broker.log.length, producer_state)
     require(~_is_duplicate(remembered, batch))
     require(~_is_next(remembered, batch, first_sequence(batch.sequence, broker.log.length)))
@@ -348,7 +351,9 @@ def at_once(_state: State) -> bool:
 
 def after_earlier_batches(state: State) -> Truth:
     """Proposed for KAFKA-14034: wait until the batches before the failed one are complete."""
-    return any_of(_needs_bump(state.messages[each]) & (_open_before(state, each) == 0) for each in state.messages)
+    return any_of(
+        _needs_bump(state.messages[message]) & (_open_before(state, message) == 0) for message in state.messages
+    )
 
 
 def from_first_record(_own: ReplicaState) -> int:
