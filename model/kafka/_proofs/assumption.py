@@ -2,6 +2,8 @@
 
 It is a guard in `failures.limit_unclean_stops`, and so allows less than Kafka does. Every verdict that depends on it
 names it. `_protocol/assumption.py` extends it to operations. Here are the features and lemmas of both.
+
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """What proofs and searches need to know of AlterPartition responses, late copies, unread records and late fetches.
 
 The safety argument keeps its steps: in `terms`, they speak of the smallest ISR that a leader may yet use.
+
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours.
 """
 
 from __future__ import annotations

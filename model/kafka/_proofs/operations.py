@@ -1,4 +1,8 @@
-"""Reductions for delayed fetch responses, writes to disk and reassignment, and the lemmas that they rest on."""
+"""Reductions for delayed fetch responses, writes to disk and reassignment, and the lemmas that they rest on.
+
+`state.quorum` is the controller's view of the partition. `state.visible[offset]` is the record first committed at an
+offset. `features` has the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

@@ -4,6 +4,10 @@ A `@late` step could as well have been taken earlier, so the search skips it (pa
 reset values that no longer matter (dead-variable reduction), or renumber epochs and records.
 
 Each claim is true of some variants only. The checker proves it for the spec at hand, or drops it.
+
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica.
+`state.visible[offset]` is the record first committed at an offset. `features` has the spec's choice of Kafka's
+behaviours.
 """
 
 from __future__ import annotations

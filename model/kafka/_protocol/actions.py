@@ -1,4 +1,7 @@
-"""The actions of a variant: its next-state relation. Steps are numbered in this order, and checkpoints depend on it."""
+"""The actions of a variant: its next-state relation. Steps are numbered in this order, and checkpoints depend on it.
+
+`features` has the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

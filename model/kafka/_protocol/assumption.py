@@ -3,6 +3,8 @@
 Each clause is a guard, and so allows less than Kafka does. The first three keep one replica in the ISR or the ELR that
 is not recovering, so the last known leader is never needed. The others exclude ways to elect a replica that has lost
 records.
+
+`state.quorum` is the controller's view of the partition. `features` has the spec's choice of Kafka's behaviours.
 """
 
 from __future__ import annotations

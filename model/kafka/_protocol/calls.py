@@ -1,4 +1,7 @@
-"""Parts of steps for users' actions and handlers. They work with separate messages and with merged steps."""
+"""Parts of steps for users' actions and handlers. They work with separate messages and with merged steps.
+
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

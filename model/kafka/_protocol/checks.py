@@ -1,4 +1,8 @@
-"""Invariants and witnesses of single features. They check the model itself, and what a KIP states of its part."""
+"""Invariants and witnesses of single features. They check the model itself, and what a KIP states of its part.
+
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

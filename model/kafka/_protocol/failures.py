@@ -3,6 +3,9 @@
 A broker that is down does nothing. It has forgotten its leader epoch, its leader and the ISR; its log, its epoch cache
 and its high watermark checkpoint are what the crash left.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours. `hook` runs the handlers that extensions have attached to an event.
+
 Source: KAFKA-10432 (recovery), KAFKA-10533 (flushing), KIP-101; UnifiedLog.append, LogLoader.recoverLog,
 ReplicaManager.checkpointHighWatermarks, Partition.createLog (4.3.1, read).
 """

@@ -3,6 +3,9 @@
 Most actions take these four parts in one step. Others keep the response in the state between two steps, and those of
 `late_fetches` the request.
 
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours. Users can replace
+a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
+
 Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
 """

@@ -1,4 +1,8 @@
-"""A follower adopts a leader and truncates its log. `fetch` has its fetches, with truncation on a diverging epoch."""
+"""A follower adopts a leader and truncates its log. `fetch` has its fetches, with truncation on a diverging epoch.
+
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours. Users can replace
+a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The initial states. A variable that is not assigned here starts as false, none, empty or zero."""
+"""The initial states. A variable that is not assigned here starts as false, none, empty or zero.
+
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The invariants, and the witnesses without which they would hold vacuously."""
+"""The invariants, and the witnesses without which they would hold vacuously.
+
+`state.quorum` is the controller's view of the partition. `state.visible[offset]` is the record first committed at an
+offset. `features` has the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

@@ -4,6 +4,9 @@ With separate messages, a request has retries and late copies, and a leader hear
 order: by the response, and by the record in the metadata log. A refusal for a stale leader or partition epoch has no
 step, because the leader then just waits for the metadata.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`.
+
 Source: Partition.submitAlterPartition and makeLeader, NodeToControllerRequestThread,
 ReplicationControlManager.validateAlterPartitionData (4.3.1, read; the losses were run).
 """

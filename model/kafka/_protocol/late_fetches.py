@@ -3,6 +3,9 @@
 Only the offset that the leader records matters: if the follower still waits for the response, that is an ordinary
 fetch. The state has room for one or three delayed requests of each follower, and one stalled thread.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours.
+
 Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
 KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read).
 """

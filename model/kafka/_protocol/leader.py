@@ -3,6 +3,10 @@
 It learns how far a follower has come from the offset of its fetch, and so one fetch late. The published models look
 into the followers' logs instead.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`. `hook` runs the handlers that
+extensions have attached to an event.
+
 Source: Partition.makeLeader, makeFollower, Replica.resetReplicaState (4.3.1, read and run);
 Partition.maybeIncrementLeaderHW (4.3.1, read).
 """

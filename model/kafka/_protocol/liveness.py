@@ -3,6 +3,8 @@
 In a quiescent state no fair action (fetch, election, restart) would change anything. The runs in question eventually
 have no more crashes, writes or preferred elections. An exhausted bound must not look like a protocol bug, so nothing is
 required where no leader can be elected, for lack of candidates or leader epochs.
+
+A variable `own` is the state of one replica.
 """
 
 from __future__ import annotations

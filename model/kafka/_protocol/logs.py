@@ -2,6 +2,8 @@
 
 Where records are deleted on purpose, a log keeps an entry for every offset. The rule `is_stored` says which entries
 still hold a record, and `_may_lack` when a deletion excuses a replica that does not store a committed one.
+
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
 """
 
 from __future__ import annotations

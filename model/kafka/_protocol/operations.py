@@ -2,6 +2,9 @@
 
 The model does not store the target of a reassignment: any replica may be the one to go, at once or later.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours. Users can replace a function marked `@rule`.
+
 Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975
 (4.2.1 and 4.3.1, read); PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.3.1, read
 and run).

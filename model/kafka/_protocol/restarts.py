@@ -1,5 +1,8 @@
 """Brokers shut down cleanly, restart, and register with a new broker epoch.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours. `hook` runs the handlers that extensions have attached to an event.
+
 Source: KAFKA-1120, KIP-380 (broker epochs), KIP-841, KIP-903, KIP-966; ReplicationControlManager, Kafka 3.9 to 4.x;
 BrokerServer.shutdown, LogLoader.load (4.3.1, read).
 """

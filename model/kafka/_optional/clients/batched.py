@@ -4,6 +4,8 @@ A consumer may stop or resume inside a batch, so it still reads one record at a 
 whole batch, which its last record stands for: that one is in a log, below a high watermark or at or after a log start
 exactly if Kafka counts the batch so. Sequence numbers count batches, where Kafka's count records.
 
+`features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): LocalLog.read; UnifiedLog.analyzeAndValidateProducerState; ProducerStateEntry.findDuplicateBatch;
 ProducerAppendInfo.checkSequence.
 """

@@ -3,6 +3,9 @@
 A request and its response are one step: Kafka discards a response if the position has changed since. A request that
 fails with FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or NOT_LEADER_OR_FOLLOWER changes nothing, so it is no step.
 
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica. `features` has
+the spec's choice of Kafka's behaviours.
+
 Source (4.3.1): SubscriptionState (run by `conform`); Metadata, FetchCollector, OffsetFetcherUtils, ConsumerUtils,
 Partition, ReplicaManager.findPreferredReadReplica (read).
 """

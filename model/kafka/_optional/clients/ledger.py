@@ -1,5 +1,8 @@
 """Producers' acknowledgements, and the history variables that the invariants are judged by.
 
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+`features` has the spec's choice of Kafka's behaviours.
+
 Source: KIP-679 (acks), min.insync.replicas; KAFKA-15583 (the high watermark frozen below it). For delayed responses:
 DelayedProduce, Partition.checkEnoughReplicasReachOffset, ReplicaManager.applyLocalFollowersDelta (4.3.1, read).
 """

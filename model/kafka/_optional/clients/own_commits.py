@@ -1,5 +1,7 @@
 """Custom code that moves a leader's high watermark commits records, and Kafka then answers their producers.
 
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+
 Source: Partition.checkEnoughReplicasReachOffset (4.3.1, read), which compares offsets and does not ask what moved them.
 """
 

@@ -1,4 +1,8 @@
-"""What consumers can read, at leaders and followers (KIP-392), and which latest offset a leader reports (KIP-207)."""
+"""What consumers can read, at leaders and followers (KIP-392), and which latest offset a leader reports (KIP-207).
+
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+`features` has the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

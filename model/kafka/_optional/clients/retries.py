@@ -5,6 +5,8 @@ duplicate is two records with one message. A message that has been sent may arri
 leader, at any time and any number of times, with its latest sequence number. That covers lost requests, lost responses
 and retriable errors.
 
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): ProducerAppendInfo, ProducerStateEntry, ProducerStateManager.truncateAndReload,
 UnifiedLog.analyzeAndValidateProducerState; TransactionManager.canRetry and handleFailedBatch.
 """

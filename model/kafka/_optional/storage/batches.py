@@ -2,6 +2,8 @@
 
 A truncation inside a batch removes all of it but sets the log end as requested, so a first half alone is a gap.
 
+`features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): UnifiedLog.append, LocalLog.truncateTo, Partition.appendRecordsToFollowerOrFutureReplica.
 """
 

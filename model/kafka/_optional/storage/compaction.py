@@ -2,6 +2,9 @@
 
 Offsets do not change, and fetches jump over gaps. `write` produces a value for key 0. Cleaned segments are flushed.
 
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+`features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRecord and checkBatchRetention.
 """
 

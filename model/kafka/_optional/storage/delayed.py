@@ -1,6 +1,8 @@
 """Delayed fetch responses with batches. A response keeps the whole batch that the leader read, and the follower judges
 it by its own log when it arrives.
 
+`features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): Partition.readRecords and appendRecordsToFollowerOrFutureReplica;
 ReplicaFetcherThread.processPartitionData; AbstractFetcherThread.processFetchRequest.
 """

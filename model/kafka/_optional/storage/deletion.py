@@ -1,4 +1,7 @@
-"""What retention, compaction and batches share. `_protocol/logs.py` says what deletion means for the invariants."""
+"""What retention, compaction and batches share. `_protocol/logs.py` says what deletion means for the invariants.
+
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+"""
 
 from __future__ import annotations
 

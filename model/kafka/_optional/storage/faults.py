@@ -3,6 +3,8 @@
 Each choice adds one kind of crash, to show what it costs. They do not cover all that Kafka's recovery can do, so an
 invariant that holds with one says nothing about Kafka. Those that replace a log need fixed bounds.
 
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
 Source: LocalLog.roll and truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush, LogLoader.recoverLog,
 LogSegment.recover (4.3.1, read and run).
 """

@@ -14,6 +14,8 @@ follower's epoch cache, so its next fetch names no epoch and is served. In Kafka
 - Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch.
 - AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`.
 
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
 Source: these methods and LeaderEpochFileCache.endOffsetFor (4.3.1, read).
 """
 

@@ -3,6 +3,9 @@
 Time and size are abstracted away: a replica may delete at any moment. The log start offset survives crashes.
 What a fetch, a truncation and a crash do with it is in their own files, under `features.has_retention`.
 
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+`features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): UnifiedLog.deletableSegments, maybeIncrementLogStartOffset, truncateFullyAndStartAt, truncateTo;
 Partition.readRecords; AbstractFetcherThread.fetchOffsetAndTruncate; ReplicaFetcherThread.processPartitionData.
 """

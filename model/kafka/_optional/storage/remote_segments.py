@@ -1,4 +1,7 @@
-"""Remote segments, and the lookups by leader epoch that `tiered_storage` makes in them (RemoteLogManager, 4.3.1)."""
+"""Remote segments, and the lookups by leader epoch that `tiered_storage` makes in them (RemoteLogManager, 4.3.1).
+
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+"""
 
 from __future__ import annotations
 

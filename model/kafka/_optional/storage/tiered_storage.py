@@ -3,6 +3,8 @@
 Segments of different leaders may overlap and, after an unclean election, disagree. Remote metadata is always current,
 and only the current leader deletes remote segments.
 
+A variable `own` is the state of one replica. `state.visible[offset]` is the record first committed at an offset.
+
 Source (4.3.1, read): RemoteLogManager, TierStateMachine.buildRemoteLogAuxState, UnifiedLog.truncateTo,
 ReplicaManager.handleOffsetOutOfRangeError.
 """
