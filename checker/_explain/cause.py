@@ -122,7 +122,8 @@ def cause_of(trace: Trace) -> Cause | None:
         return edit
     found = departures_of(trace, trace._spec) if trace._spec else []
     if not found:
-        return (hint := _by_lemmas(trace)) and _with_line(hint, trace, None)
+        hint = _by_lemmas(trace)
+        return hint and _with_line(hint, trace, None)
     if found[0].rules.rule or not found[0].blocked or (len(found) == 1 and _mistake(trace, found[0])[0]):
         return _with_line(_by_rules(trace, found[0], is_sure=True), trace, found[0])
     # The harm may be done by the step that differs or by the one that it enables, so the lemmas decide if they can.
@@ -133,9 +134,11 @@ def cause_of(trace: Trace) -> Cause | None:
 
 def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
     """Where a user's code extends Kafka, its line replaces that of Kafka's guard. A known bug is not the user's."""
-    spec, number = trace._spec, found.number if found else cause.step
+    spec = trace._spec
+    number = found.number if found else cause.step
     if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (found and found.rules.rule):
-        step, (before, after) = trace.steps[number - 1], trace.states[number - 1 : number + 1]
+        step = trace.steps[number - 1]
+        before, after = trace.states[number - 1 : number + 1]
         theirs = Calls(found.replay.other, found.step, found.before, ()) if found and found.step else None
         who = f"with {found.rules.name}, it" if found and found.rules.source.code else ""
         right = found.replay.as_own(found.after or found.before, after) if found else before
@@ -150,8 +153,10 @@ def _by_edits(trace: Trace) -> Cause | None:
     """The last step that the violation needs comes first, since earlier ones mostly prepare it."""
     if not (parts := parts_of(trace)):
         return None
-    first, named = parts[0], parts[:_MOST_STEPS]
-    steps, numbers = sorted({number for each in parts for number in each.steps}), [each.steps[0] for each in named]
+    first = parts[0]
+    named = parts[:_MOST_STEPS]
+    steps = sorted({number for each in parts for number in each.steps})
+    numbers = [each.steps[0] for each in named]
     texts = [*first.texts, *first.values, *(text for each in named[1:] for text in each.texts)]
     if others := [str(each) for each in steps if each not in numbers]:
         texts.append(f"The trace also needs the edits in step{'s' if len(others) > 1 else ''} {listed(others)}.")
@@ -166,7 +171,10 @@ def _by_edits(trace: Trace) -> Cause | None:
 
 def _by_rules(trace: Trace, found: Departure, *, is_sure: bool) -> Cause:
     """Says what the other rules would have done."""
-    rules, other, number, own = found.rules, found.replay.other, found.number, trace.states[found.number]
+    rules = found.rules
+    other = found.replay.other
+    number = found.number
+    own = trace.states[found.number]
     changes = differences(trace.protocol, own, found.replay.as_own(found.after or found.before, own))
     values = tuple(Involved(each.path, each.before, number, each.after) for each in changes)
     if found.blocked:
@@ -248,7 +256,9 @@ def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
     # Nor can they argue for an invariant that turns on a variable which none of them reads.
     cells = trace.protocol.cells
     read = {cells[node.value].path._variable for node in walk(each.expr for each in lemmas) if node.op is Op.READ}
-    return lemmas if all(cells[at].path._variable in read for at in deciding(predicate.expr, trace.states[-1])) else ()
+    deciding_cells = deciding(predicate.expr, trace.states[-1])
+    is_covered = all(cells[at].path._variable in read for at in deciding_cells)
+    return lemmas if is_covered else ()
 
 
 def _broken(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:

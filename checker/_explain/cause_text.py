@@ -24,7 +24,8 @@ def tell_with_cause(
 
     yield from tell(traces, about, within, telling, aside)
     attempt = [*enumerate(traces[0]._attempted.sentences(), start=1)][len(traces[0].steps) :]
-    yield from (BLANK, line(ATTEMPT, Style.HEADING)) if attempt else ()
+    if attempt:
+        yield from (BLANK, line(ATTEMPT, Style.HEADING))
     for number, text in attempt:
         yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
     if cause:

@@ -62,7 +62,8 @@ def departures_of(trace: Trace, spec: Spec) -> list[Departure]:
 
 def _candidates(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     """The changes nearest to the spec come first, so a bug that it inherits is blamed only if they are not."""
-    traits, actions = traits_of(spec.protocol_source), {step.action for step in trace.steps}
+    traits = traits_of(spec.protocol_source)
+    actions = {step.action for step in trace.steps}
     fixes = list(traits.fixes(actions))
     merged = traits.merged_features()  # the base merges these steps too: that is not the difference to look for
     is_changed = spec.written_source is None or spec.changed_features
@@ -100,7 +101,8 @@ def _is_safe(spec: Spec) -> bool:
 def _decisive(rules: OtherRules, replay: Replay) -> list[Departure]:
     """The steps that the rules refuse or take differently, else those that they lack. Only a fix lacks a shipped action
     on purpose: a base may just leave out crashes."""
-    trace, found = replay.trace, list(_departures(rules, replay))
+    trace = replay.trace
+    found = list(_departures(rules, replay))
     known = [each for each in found if trace.steps[each.number - 1].action in replay.other.action_named]
     if not known:
         return [each for each in found if rules.rule or is_custom(trace.protocol, trace.steps[each.number - 1])]
@@ -114,11 +116,13 @@ def _decisive(rules: OtherRules, replay: Replay) -> list[Departure]:
 def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
     """Each step that the rules lack or refuse, or whose effect under them would alone prevent the violation. The replay
     goes on with the trace's values of the shared variables."""
-    state, trace = replay.start, replay.trace
+    state = replay.start
+    trace = replay.trace
     if state is None:
         return
     for number, (own, after) in enumerate(zip(trace.steps, trace.states[1:], strict=True), start=1):
-        before, step = state, replay.counterpart(own, state, after)
+        before = state
+        step = replay.counterpart(own, state, after)
         if step is not None and enabled(step, state):
             state = apply(replay.other, step, state)
             changed = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
@@ -138,7 +142,8 @@ def continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool
     for later, step in enumerate(trace.steps[number:], start=number + 1):
         if not enabled(step, state):
             return later, False
-        before, state = state, apply(trace.protocol, step, state)
+        before = state
+        state = apply(trace.protocol, step, state)
     if trace._stall:
         return None, bool(replace(trace, states=(state,))._stall)
     return None, not holds_on_arrival(trace.predicate, before, state)

@@ -75,15 +75,15 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
             network = trace.protocol._in_flight or (lambda _: ())
             listed = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
         except ModelError as slip:
-            listed, drawn = (
-                [each for flight, each in flying.items() if flight.ended is None],
-                (*drawn, Note((), telling.remark(slip))),
-            )
+            listed = [pending for flight, pending in flying.items() if flight.ended is None]
+            drawn = (*drawn, Note((), telling.remark(slip)))
         ends = [each for each in flying if each.ended is not None]
-        before, flying = flying, _carried(flying, listed, drawn, number)
+        before = flying
+        flying = _carried(flying, listed, drawn, number)
         for each in before:
             if each not in flying and each.ended is None:
-                each.ended, each.is_lost = number, True
+                each.ended = number
+                each.is_lost = True
                 ends.append(each)
         starts = [each for each in flying if each not in before]
         rows.append(tuple(_events(drawn, ends, starts, number)))
@@ -105,7 +105,8 @@ def _end(trace: Trace, number: int, flying: dict[Flight, InFlight]) -> None:
     asked = (step.action, arguments_of(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
     for flight, each in flying.items():
         if each.arrives(*asked) or each.replaces(*asked):
-            flight.ended, flight.is_lost = number, not each.arrives(*asked)
+            flight.ended = number
+            flight.is_lost = not each.arrives(*asked)
 
 
 def _carried(

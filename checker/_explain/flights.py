@@ -23,7 +23,9 @@ class Flight:
 
     @property
     def fate(self) -> str:
-        return "in flight" if self.ended is None else "lost" if self.is_lost else "received"
+        if self.ended is None:
+            return "in flight"
+        return "lost" if self.is_lost else "received"
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +41,8 @@ _Row = list[Event | Note]
 
 def declared_flights(trace: Trace) -> tuple[list[Flight], list[tuple[_Row, _Row]]]:
     """The flights, and for each step the events before and after what it draws itself."""
-    protocol, post = trace.protocol, _Post(trace)
+    protocol = trace.protocol
+    post = _Post(trace)
     if networks(protocol.variables):
         initial = [each for each, copies in contents(protocol, trace.states[0]).items() for _ in range(copies)]
         post.follow(0, Traffic([], [], initial, [], ""), ())
@@ -59,14 +62,17 @@ class _Post:
         self._flights: list[Flight] = []
 
     def follow(self, number: int, found: Traffic, actors: tuple[str, ...]) -> None:
-        for each in () if found.fault else (*found.received, *found.read):
+        # A fault of the network loses or duplicates a message, and delivers nothing.
+        delivered = () if found.fault else (*found.received, *found.read)
+        for each in delivered:
             receiver = end_of(self._protocol, each, RECEIVER)
             if not receiver or receiver in actors or RECEIVER in each.kind.ends:  # others only look at it
                 self._receive(number, each, receiver or [*actors, each.variable][0])
         for each in found.removed:
             flight = self._held[each].pop(0)
             if flight.ended is None:
-                flight.ended, flight.is_lost = number, True
+                flight.ended = number
+                flight.is_lost = True
                 if flight.message.receiver:
                     self.rows[number][1].append(Event(flight))
         for each in found.sent:
@@ -84,13 +90,15 @@ class _Post:
         if flight.ended is not None:
             flight = Flight(flight.message, flight.sent)
             self._flights.append(flight)
-        flight.message, flight.ended = Message(flight.message.sender, receiver, flight.message.text), number
+        flight.message = Message(flight.message.sender, receiver, flight.message.text)
+        flight.ended = number
         self.rows[number][0].append(Event(flight))
 
     def finished(self) -> list[Flight]:
         """An arrow has its text at its end. Without an end that is at its start, and without a receiver in a note."""
         for each in self._flights:
-            message, row = each.message, self.rows[each.sent][1]
+            message = each.message
+            row = self.rows[each.sent][1]
             if not message.receiver:
                 row.append(Note((message.sender,), f"sends {message.text}"))
             else:

@@ -188,11 +188,14 @@ def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     """The frames of a stuck trace go on with an attempt to recover, and a last one for the step that is disabled."""
     if not trace._stall:
         return timeline
-    whole, disabled, first = trace._attempted, trace._obstacle.disabled, len(timeline.frames)
+    whole = trace._attempted
+    disabled = trace._obstacle.disabled
+    first = len(timeline.frames)
     frames = [*timeline.frames, *(_later(whole, n, e) for n, e in enumerate(whole.sentences(), start=1) if n >= first)]
     diagram = timeline._diagram and diagram_of(whole, [each.lane for each in frames[0].lanes], ())
     if disabled:
-        name, lanes = step_text(trace.protocol, disabled), tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
+        name = step_text(trace.protocol, disabled)
+        lanes = tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
         if diagram:
             over = tuple(each for each in _actors(whole, disabled) if each in diagram.participants)[:1]
@@ -210,7 +213,8 @@ def _actors(trace: Trace, step: Step) -> list[str]:
 
 def timeline_of_stored(stored: StoredTrace) -> Timeline:
     """The frames of a stored trace, with everything that is known about it."""
-    timeline, spec = with_attempt(timeline_of(stored.trace, shown_name(stored.spec)), stored.trace), stored.spec
+    timeline = with_attempt(timeline_of(stored.trace, shown_name(stored.spec)), stored.trace)
+    spec = stored.spec
     timeline = replace(timeline, title=spec.title, source=spec.source, notes=spec.notes, cause=cause_of(stored.trace))
     step, summary = key_step(stored.trace, timeline)
     return replace(timeline, turning_step=step, turning=summary)
@@ -298,7 +302,8 @@ def _first(trace: Trace) -> Frame:
 
 
 def _later(trace: Trace, number: int, said: str) -> Frame:
-    before, after = trace.states[number - 1], trace.states[number]
+    before = trace.states[number - 1]
+    after = trace.states[number]
     old = {lane.name: lane for lane in drawn(trace.protocol, before)}
     lanes = tuple(compared(old.get(lane.name, lane), lane) for lane in drawn(trace.protocol, after))
     step = trace.steps[number - 1]
@@ -325,7 +330,8 @@ def _arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
 
 def compared(before: Lane, after: Lane) -> DrawnLane:
     """A lane with what is new in it."""
-    old, new = before.cells or (), after.cells or ()
+    old = before.cells or ()
+    new = after.cells or ()
     marks = {mark.name: mark for mark in before.marks}
     return DrawnLane(
         after,

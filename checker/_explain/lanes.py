@@ -70,9 +70,12 @@ class Lanes:
         if not drawn:
             return
         signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
-        signs += ["+ new"] if any(each.fresh_cells for each in drawn) else []
-        signs += ["- removed"] if self._timeline.has_dropped else []
-        signs += ["· empty"] if any(each.width < self._timeline.width for each in drawn) else []
+        if any(each.fresh_cells for each in drawn):
+            signs.append("+ new")
+        if self._timeline.has_dropped:
+            signs.append("- removed")
+        if any(each.width < self._timeline.width for each in drawn):
+            signs.append("· empty")
         signs += [f"{sign} {meaning}" for sign, meaning in self._timeline.signs]
         names = sorted(self._followed)
         about = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
@@ -153,14 +156,19 @@ class _Row:
         yield plain(" " * (self.sizes.signs - len(marks)))
 
     def _slot(self, position: int) -> Iterator[Piece]:
-        track, width = self.drawn.track, self.sizes.block + 1
+        track = self.drawn.track  # the log, followed by the records that the step removed
+        width = self.sizes.block + 1
         if position >= len(track):
             yield faint(f" {'·':^{width}} ")
             return
         cell = track[position]
         is_gone = position >= len(self.drawn.lane.cells or ())
-        sign = "-" if is_gone else "+" if self._is_new(position, cell) else " "
-        style = Style.BAD if is_gone else BLOCKS[cell.colour % len(BLOCKS)] if cell.note else Style.PLAIN
+        if is_gone:
+            sign = "-"
+            style = Style.BAD
+        else:
+            sign = "+" if self._is_new(position, cell) else " "
+            style = BLOCKS[cell.colour % len(BLOCKS)] if cell.note else Style.PLAIN
         left, right = ("[", "]") if identity(cell) in self.followed else ("", "")
         frame = Style.FOLLOWED if left else Style.PLAIN
         yield left or " ", frame
@@ -176,7 +184,8 @@ class _Row:
         badges = list(self._badges())
         length = sum(len(text) for text, _ in (*track, *badges)) + 2
         if not badges or length <= self.sizes.width:
-            yield _line([*track, *([plain("  ")] if badges else []), *badges])
+            gap = [plain("  ")] if badges else []
+            yield _line([*track, *gap, *badges])
             return
         yield _line(track)
         whole = "".join(text for text, _ in badges)

@@ -64,7 +64,8 @@ def is_custom(protocol: Protocol, step: Step) -> bool:
 
 def beside(trace: Trace, other: Spec) -> Replay:
     """Stages only the trace's steps, unless any step may stand in for a custom one."""
-    own, part = trace.protocol, None
+    own = trace.protocol
+    part = None
     if not (other.code or other.queries or other.unbounded or any(is_custom(own, step) for step in trace.steps)):
         part = traits_of(other.protocol_source).excerpt(trace.predicate.name, {step_text(own, s) for s in trace.steps})
     return Replay(trace, part if part and part.invariants else other.full_protocol())
@@ -84,7 +85,8 @@ def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
 
 def at_bounds_of(trace: Trace, spec: Spec, file: Path) -> Spec | None:
     """The spec in a file, at the bounds of a trace of `spec`. None if the two specs differ only in their bounds."""
-    written, own = load_spec(file), spec._resized(dict(trace.bounds))
+    written = load_spec(file)
+    own = spec._resized(dict(trace.bounds))
     bounds = own.used_bounds()
     other = written._resized({name: bounds[name] for name in written.used_bounds() if name in bounds})
     if own.protocol_source == other.protocol_source != written.protocol_source:

@@ -187,7 +187,8 @@ class _Story:
 
     def _row(self, row: Change, margin: str) -> Iterator[Line]:
         """A change that is too wide for one line continues below, with less indentation if necessary."""
-        path, arrow = (margin, Style.FAINT), ("-> ", Style.FAINT)
+        path = (margin, Style.FAINT)
+        arrow = ("-> ", Style.FAINT)
         if row.before == row.after:
             yield from self._value((path,), row.after, Style.PLAIN)
         elif len(f"{margin}{row.before} -> {row.after}") <= self._width:
@@ -221,7 +222,9 @@ class _Story:
 
     def _reasons(self) -> Iterator[Line]:
         printed: list[Reason] = []
-        for trace in self._traces if self.trace.is_counterexample else ():
+        if not self.trace.is_counterexample:
+            return
+        for trace in self._traces:
             reason = trace.reason()
             yield BLANK
             if reason in printed:
@@ -256,7 +259,8 @@ def heading(traces: Sequence[Trace], about: str) -> str:
 def _heading(traces: Sequence[Trace], about: str) -> str:
     count = len(traces[0].steps)
     if traces[0].is_walk:
-        what = f"The scenario {name}" if (name := traces[0]._scenario) else "A trace"
+        name = traces[0]._scenario
+        what = f"The scenario {name}" if name else "A trace"
         return f"{what} of {about}, {steps_text(count)}."
     names = listed([trace.predicate.name for trace in traces])
     if traces[0].is_about_runs:
@@ -271,8 +275,10 @@ def _heading(traces: Sequence[Trace], about: str) -> str:
 
 def _course(trace: Trace) -> str:
     """`after 4 steps, a cycle of 2 steps can repeat forever`."""
-    loop, last = trace.loop, len(trace.steps)
-    stem = f"after {steps_text(last if loop is None else loop)}" if last and loop != 0 else "from the initial state"
+    loop = trace.loop
+    last = len(trace.steps)
+    stem_length = last if loop is None else loop
+    stem = f"after {steps_text(stem_length)}" if last and loop != 0 else "from the initial state"
     if loop is None:
         return f"{stem} {'it cannot recover' if isinstance(trace.predicate, Recovery) else 'the goal is unreachable'}"
     return (
@@ -287,7 +293,8 @@ def _glob(pattern: str, paths: Sequence[str]) -> re.Pattern[str]:
 
     Raises `UsageError` for one that fits no variable: it would hide or show nothing, silently.
     """
-    parts = (".*" if char == "*" else "." if char == "?" else re.escape(char) for char in pattern)
+    wildcards = {"*": ".*", "?": "."}
+    parts = (wildcards.get(char) or re.escape(char) for char in pattern)
     compiled = re.compile(f"{''.join(parts)}(?:$|[.\\[])")
     if not any(compiled.match(path) for path in paths):
         names = {re.split(r"[.\[]", path)[0] for path in paths} | set(paths)
