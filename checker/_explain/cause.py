@@ -1,8 +1,10 @@
-"""The cause of a counterexample: the step at which it departs from rules that prevent it.
+"""Finds the step to blame for a counterexample. Reports and pictures call `cause_of`, which changes no verdict.
 
-Without such rules, it is the step at which the protocol's lemmas stop holding. A lemma may be false for a while without
-harm, as while a response is in flight, so that is the earliest step that breaks one for the rest of the trace. No lemma
-is trusted here, and none changes a verdict.
+Three explanations are tried in order. If the user has edited a copy of a shipped protocol, the cause is an edit that
+the trace needs. Otherwise it is the step at which the trace departs from other rules that prevent it, such as a known
+fix. Failing that, it is the step at which the lemmas (the auxiliary invariants of the safety proof) stop holding. A
+lemma may be false for a while without harm, as while a response is in flight, so the cause is the earliest step that
+breaks a lemma for the rest of the trace.
 """
 
 from __future__ import annotations
@@ -102,114 +104,177 @@ class Cause:
     @property
     def texts(self) -> tuple[str, ...]:
         """What follows the heading, where there is no room for a table."""
-        return (*self.sentences, *filter(None, ["; ".join(each.text for each in self.values)]))
+        return (*self.sentences, *filter(None, ["; ".join(value.text for value in self.values)]))
 
 
 def cause_of(trace: Trace) -> Cause | None:
-    """A violated invariant and a stuck state have a cause. Other liveness, deadlocks and a user's query have none."""
+    """Return the cause of a violated invariant, or of a stall (a state from which the protocol cannot recover).
+
+    Other liveness violations, deadlocks and a user's queries have no cause.
+    """
     predicate = trace.predicate
     if stall := trace._stall:
         step, is_exact = point_of_no_return(stall, trace.states)
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
-        stuck = tuple(f"Stuck at {each}" for each in trace.reason().missing)
-        if edit := _by_edits(trace):  # it may have led to a guard of Kafka's
-            is_said = trace._obstacle.place or trace._obstacle.changed
-            return edit if is_said else replace(edit, sentences=(*edit.sentences, *stuck))
-        return Cause(step, fault, stuck, (), is_in_words=True) if step else None
+        stuck_sentences = tuple(f"Stuck at {requirement}" for requirement in trace.reason().missing)
+        # the edit may have led to a state in which a guard of Kafka's blocks recovery
+        if edit_cause := _by_edits(trace):
+            names_obstacle = trace._obstacle.place or trace._obstacle.changed
+            return (
+                edit_cause
+                if names_obstacle
+                else replace(edit_cause, sentences=(*edit_cause.sentences, *stuck_sentences))
+            )
+        return Cause(step, fault, stuck_sentences, (), is_in_words=True) if step else None
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
-    if edit := _by_edits(trace):
-        return edit
-    found = departures_of(trace, trace._spec) if trace._spec else []
-    if not found:
-        hint = _by_lemmas(trace)
-        return hint and _with_line(hint, trace, None)
-    if found[0].rules.rule or not found[0].blocked or (len(found) == 1 and _mistake(trace, found[0])[0]):
-        return _with_line(_by_rules(trace, found[0], is_sure=True), trace, found[0])
+    if edit_cause := _by_edits(trace):
+        return edit_cause
+    departures = departures_of(trace, trace._spec) if trace._spec else []
+    if not departures:
+        lemma_cause = _by_lemmas(trace)
+        return lemma_cause and _with_line(lemma_cause, trace, None)
+    # No second opinion is needed for a known fix, an effect that blocks no later step, or a lone known mistake.
+    if (
+        departures[0].rules.rule
+        or not departures[0].blocked
+        or (len(departures) == 1 and _mistake(trace, departures[0])[0])
+    ):
+        return _with_line(_by_rules(trace, departures[0], is_sure=True), trace, departures[0])
     # The harm may be done by the step that differs or by the one that it enables, so the lemmas decide if they can.
-    hint = _by_lemmas(trace)
-    agreed = next((each for each in found if hint and each.number == hint.step), None)
-    return _with_line(_by_rules(trace, agreed or found[0], is_sure=agreed is not None), trace, agreed or found[0])
+    lemma_cause = _by_lemmas(trace)
+    confirmed_departure = next(
+        (departure for departure in departures if lemma_cause and departure.number == lemma_cause.step), None
+    )
+    return _with_line(
+        _by_rules(trace, confirmed_departure or departures[0], is_sure=confirmed_departure is not None),
+        trace,
+        confirmed_departure or departures[0],
+    )
 
 
-def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
-    """Where a user's code extends Kafka, its line replaces that of Kafka's guard. A known bug is not the user's."""
+def _with_line(cause: Cause, trace: Trace, departure: Departure | None) -> Cause:
+    """Where a user's code extends Kafka, cite the user's line in place of Kafka's guard, unless the bug is a known
+    one.
+    """
     spec = trace._spec
-    number = found.number if found else cause.step
-    if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (found and found.rules.rule):
+    number = departure.number if departure else cause.step
+    if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (departure and departure.rules.rule):
         step = trace.steps[number - 1]
         before, after = trace.states[number - 1 : number + 1]
-        theirs = Calls(found.replay.other, found.step, found.before, ()) if found and found.step else None
-        who = f"with {found.rules.name}, it" if found and found.rules.source.code else ""
-        right = found.replay.as_own(found.after or found.before, after) if found else before
-        for line, text in Calls(trace.protocol, step, before, spec.code).lines(after, right, theirs, who):
-            rest = (each for each in cause.sentences if not (" returns " in text and "The failing guard" in each))
-            first = text if number == cause.step else f"In step {number}: {text}"
-            return replace(cause, line=line, sentences=(first, *rest))
+        other_calls = (
+            Calls(departure.replay.other, departure.step, departure.before, ())
+            if departure and departure.step
+            else None
+        )
+        other_subject = f"with {departure.rules.name}, it" if departure and departure.rules.source.code else ""
+        correct_state = departure.replay.as_own(departure.after or departure.before, after) if departure else before
+        for line, text in Calls(trace.protocol, step, before, spec.code).lines(
+            after, correct_state, other_calls, other_subject
+        ):
+            other_sentences = (
+                old_sentence
+                for old_sentence in cause.sentences
+                if not (" returns " in text and "The failing guard" in old_sentence)
+            )
+            opening = text if number == cause.step else f"In step {number}: {text}"
+            return replace(cause, line=line, sentences=(opening, *other_sentences))
     return cause
 
 
 def _by_edits(trace: Trace) -> Cause | None:
-    """The last step that the violation needs comes first, since earlier ones mostly prepare it."""
-    if not (parts := parts_of(trace)):
+    """Blame the user's edits. The last step that the violation needs comes first, since earlier steps mostly
+    prepare it.
+    """
+    if not (edits := parts_of(trace)):
         return None
-    first = parts[0]
-    named = parts[:_MOST_STEPS]
-    steps = sorted({number for each in parts for number in each.steps})
-    numbers = [each.steps[0] for each in named]
-    texts = [*first.texts, *first.values, *(text for each in named[1:] for text in each.texts)]
-    if others := [str(each) for each in steps if each not in numbers]:
-        texts.append(f"The trace also needs the edits in step{'s' if len(others) > 1 else ''} {listed(others)}.")
-    fault = f"depends on the edit at {listed(first.lines)}"
-    effect = f"disables {first.disables}" if first.disables else f"{first.verb} step {numbers[0]}"
-    title = f"the edit at {listed(first.lines)} {effect}"
-    if len(named) > 1:
-        before = listed([f"step {each.steps[0]} ({', '.join(each.lines)})" for each in named[1:]])
-        title += f", after {before}"
+    main_edit = edits[0]
+    described_edits = edits[:_MOST_STEPS]
+    steps = sorted({number for edit in edits for number in edit.steps})
+    numbers = [edit.steps[0] for edit in described_edits]
+    texts = [*main_edit.texts, *main_edit.values, *(text for edit in described_edits[1:] for text in edit.texts)]
+    if other_steps := [str(number) for number in steps if number not in numbers]:
+        texts.append(
+            f"The trace also needs the edits in step{'s' if len(other_steps) > 1 else ''} {listed(other_steps)}."
+        )
+    fault = f"depends on the edit at {listed(main_edit.lines)}"
+    effect = f"disables {main_edit.disables}" if main_edit.disables else f"{main_edit.verb} step {numbers[0]}"
+    title = f"the edit at {listed(main_edit.lines)} {effect}"
+    if len(described_edits) > 1:
+        earlier_steps = listed([f"step {edit.steps[0]} ({', '.join(edit.lines)})" for edit in described_edits[1:]])
+        title += f", after {earlier_steps}"
     return Cause(numbers[0], fault, tuple(texts), (), is_in_words=True, title=title, steps=tuple(steps))
 
 
-def _by_rules(trace: Trace, found: Departure, *, is_sure: bool) -> Cause:
-    """Says what the other rules would have done."""
-    rules = found.rules
-    other = found.replay.other
-    number = found.number
-    own = trace.states[found.number]
-    changes = differences(trace.protocol, own, found.replay.as_own(found.after or found.before, own))
-    values = tuple(Involved(each.path, each.before, number, each.after) for each in changes)
-    if found.blocked:
-        read = [str(trace.protocol.cells[cell].path) for cell in cells_read(trace.steps[found.blocked - 1].enabled)]
-        shown = dict(show_state(trace.protocol, own))
-        units = {unit_of(path, shown) for path in read}
-        values = tuple(each for each in values if each.path in units) or values
-    fault, instead = _mistake(trace, found)
-    if found.step is None:
+def _by_rules(trace: Trace, departure: Departure, *, is_sure: bool) -> Cause:
+    """Say what the other rules would have done at the departure.
+
+    Unless `is_sure`, the blame may go to the later step that those rules would have blocked.
+    """
+    rules = departure.rules
+    other_protocol = departure.replay.other
+    number = departure.number
+    trace_state = trace.states[departure.number]
+    changes = differences(
+        trace.protocol, trace_state, departure.replay.as_own(departure.after or departure.before, trace_state)
+    )
+    values = tuple(Involved(change.path, change.before, number, change.after) for change in changes)
+    # prefer the values that the blocked step's guard reads
+    if departure.blocked:
+        guard_paths = [
+            str(trace.protocol.cells[cell].path) for cell in cells_read(trace.steps[departure.blocked - 1].enabled)
+        ]
+        shown_state = dict(show_state(trace.protocol, trace_state))
+        guard_variables = {unit_of(path, shown_state) for path in guard_paths}
+        values = tuple(value for value in values if value.path in guard_variables) or values
+    fault, instead = _mistake(trace, departure)
+    if departure.step is None:
         # A fix replaces an action of its bug: an operator can still stop a broker, but with another effect.
-        why = rules.rule or "Those rules have no step with this effect."
-        return Cause(number, fault or f"cannot happen with {rules.name}", (why,), values, is_in_words=bool(fault))
-    if found.after is None:
-        why = f"With {rules.name}: {instead}" if instead else f"{unmet_requirement(other, found.step, found.before)}."
-        return Cause(number, fault or f"skips a check that {rules.name} makes", (rules.rule or why,), ())
-    instead = instead or _news(sentence(other, found.step, found.before, found.after), trace.sentences()[number - 1])
-    if found.blocked and not (is_sure or instead):
+        explanation = rules.rule or "Those rules have no step with this effect."
+        return Cause(
+            number, fault or f"cannot happen with {rules.name}", (explanation,), values, is_in_words=bool(fault)
+        )
+    # the other rules refuse the step
+    if departure.after is None:
+        explanation = (
+            f"With {rules.name}: {instead}"
+            if instead
+            else f"{unmet_requirement(other_protocol, departure.step, departure.before)}."
+        )
+        return Cause(number, fault or f"skips a check that {rules.name} makes", (rules.rule or explanation,), ())
+    instead = instead or _news(
+        sentence(other_protocol, departure.step, departure.before, departure.after), trace.sentences()[number - 1]
+    )
+    if departure.blocked and not (is_sure or instead):
         # A model refuses a stale message by dropping it when it becomes stale. The reader looks for its arrival.
-        why = f"With {rules.name}, step {number} would have left other values, which rule it out."
-        return Cause(found.blocked, f"relies on what step {number} should have changed", (why,), values)
-    then = f"Step {found.blocked} could then not happen." if found.blocked else "The same steps would then do no harm."
-    safe = rules.rule or (f"With {rules.name}: {instead}" if instead else f"That does not happen with {rules.name}.")
-    return Cause(number, fault or _wrong_value(values[0]), (f"{safe} {then}",), values, is_in_words=bool(fault))
+        explanation = f"With {rules.name}, step {number} would have left other values, which rule it out."
+        return Cause(departure.blocked, f"relies on what step {number} should have changed", (explanation,), values)
+    consequence = (
+        f"Step {departure.blocked} could then not happen."
+        if departure.blocked
+        else "The same steps would then do no harm."
+    )
+    safe_behaviour = rules.rule or (
+        f"With {rules.name}: {instead}" if instead else f"That does not happen with {rules.name}."
+    )
+    return Cause(
+        number, fault or _wrong_value(values[0]), (f"{safe_behaviour} {consequence}",), values, is_in_words=bool(fault)
+    )
 
 
-def _mistake(trace: Trace, found: Departure) -> tuple[str, str]:
-    if found.rules.fault or found.step is None:
-        return found.rules.fault, ""
-    own = snapshot(trace.protocol, trace.states[found.number])
-    return traits_of(found.rules.source).mistake(found.replay.other, found.step, found.before, found.after, own)
+def _mistake(trace: Trace, departure: Departure) -> tuple[str, str]:
+    """Return what the step does wrong and what the other rules do instead. Either text is empty if it is unknown."""
+    if departure.rules.fault or departure.step is None:
+        return departure.rules.fault, ""
+    trace_state = snapshot(trace.protocol, trace.states[departure.number])
+    return traits_of(departure.rules.source).mistake(
+        departure.replay.other, departure.step, departure.before, departure.after, trace_state
+    )
 
 
-def _news(theirs: str, own: str) -> str:
-    """Their description of a step, from the first sentence that its own lacks."""
-    return ". ".join(dropwhile(lambda each: each.rstrip(".") in own.rstrip(".").split(". "), theirs.split(". ")))
+def _news(other_text: str, own: str) -> str:
+    """Return the other rules' description of a step, from the first sentence that the trace's description lacks."""
+    return ". ".join(dropwhile(lambda part: part.rstrip(".") in own.rstrip(".").split(". "), other_text.split(". ")))
 
 
 def _wrong_value(value: Involved) -> str:
@@ -218,34 +283,48 @@ def _wrong_value(value: Involved) -> str:
 
 
 def _by_lemmas(trace: Trace) -> Cause | None:
-    """None if no lemma applies, or if the argument holds until the last step, which then speaks for itself."""
+    """Blame the first step that breaks a lemma for good. Return None if no step before the last does so."""
     lemmas = _lemmas_about(trace)
     memos = [Memo() for _ in trace.states]
-    truths = [[evaluate(lemma.expr, *each) for each in zip(trace.states, memos, strict=True)] for lemma in lemmas]
-    lasting = {number: len(row) - row[::-1].index(1) for number, row in enumerate(truths) if any(row) and not row[-1]}
-    step = min(lasting.values(), default=len(trace.steps))
+    truths = [
+        [evaluate(lemma.expr, *state_and_memo) for state_and_memo in zip(trace.states, memos, strict=True)]
+        for lemma in lemmas
+    ]
+    false_since = {
+        number: len(row) - row[::-1].index(1) for number, row in enumerate(truths) if any(row) and not row[-1]
+    }
+    step = min(false_since.values(), default=len(trace.steps))
     if step == len(trace.steps):
         return None
     if any(_starts_broken(trace, lemma) for lemma, row in zip(lemmas, truths, strict=True) if not any(row)):
         return None
     # Lemmas are declared from the most basic on, so the first that this step breaks is the nearest to the bug.
-    basic = next(number for number, row in enumerate(truths) if row[step - 1] and not row[step])
-    chosen = sorted({basic, next(number for number, since in lasting.items() if since == step)})
-    broken, cells = zip(*(_broken(lemmas[number], trace.states[step]) for number in chosen), strict=True)
-    fault = f"breaks {' and '.join(each.name for each in broken)}"
-    return Cause(step, fault, tuple(each.text for each in broken), tuple(_involved(trace, step, cells[0])), broken)
+    most_basic = next(number for number, row in enumerate(truths) if row[step - 1] and not row[step])
+    lemma_numbers = sorted({most_basic, next(number for number, since in false_since.items() if since == step)})
+    broken_lemmas, cells = zip(*(_broken(lemmas[number], trace.states[step]) for number in lemma_numbers), strict=True)
+    fault = f"breaks {' and '.join(lemma.name for lemma in broken_lemmas)}"
+    return Cause(
+        step,
+        fault,
+        tuple(lemma.text for lemma in broken_lemmas),
+        tuple(_involved(trace, step, cells[0])),
+        broken_lemmas,
+    )
 
 
 def _starts_broken(trace: Trace, lemma: Predicate) -> bool:
-    """Whether a lemma that is never true turns on values that no step changes, and the violation on one of them. The
-    cause is then in the initial state. Other such lemmas just do not describe this protocol."""
+    """Whether a lemma that is never true depends only on values that no step changes, and the violation on one of them.
+
+    Any other lemma that is never true just does not describe this protocol.
+    """
+    # a cell is one integer of the state
     cells = deciding(lemma.expr, trace.states[0])
-    is_untouched = all(state[at] == trace.states[0][at] for state in trace.states for at in cells)
+    is_untouched = all(state[cell] == trace.states[0][cell] for state in trace.states for cell in cells)
     return is_untouched and not cells.isdisjoint(deciding(trace.predicate.expr, trace.states[-1]))
 
 
 def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
-    """Lemmas argue for invariants of states, not of steps."""
+    """Return the lemmas if they can support the violated invariant. They never support an invariant of a step."""
     predicate = trace.predicate
     if isinstance(predicate, StepInvariant):
         return ()
@@ -255,26 +334,30 @@ def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
         return ()
     # Nor can they argue for an invariant that turns on a variable which none of them reads.
     cells = trace.protocol.cells
-    read = {cells[node.value].path._variable for node in walk(each.expr for each in lemmas) if node.op is Op.READ}
+    lemma_variables = {
+        cells[node.value].path._variable for node in walk(lemma.expr for lemma in lemmas) if node.op is Op.READ
+    }
     deciding_cells = deciding(predicate.expr, trace.states[-1])
-    is_covered = all(cells[at].path._variable in read for at in deciding_cells)
+    is_covered = all(cells[cell].path._variable in lemma_variables for cell in deciding_cells)
     return lemmas if is_covered else ()
 
 
 def _broken(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:
     bindings, premises, scope, _ = descend(lemma.formula, state)
-    case = ", ".join(dict.fromkeys(f"{each.name} = {each.shown}" for each in bindings))
-    cells = frozenset().union(*(deciding(each.expr, state) for each in (*premises, scope)))
+    case = ", ".join(dict.fromkeys(f"{binding.name} = {binding.shown}" for binding in bindings))
+    cells = frozenset().union(*(deciding(formula.expr, state) for formula in (*premises, scope)))
     return BrokenLemma(lemma.name, " ".join(lemma.summary.split()), case), cells
 
 
 def _involved(trace: Trace, step: int, cells: frozenset[int]) -> Iterator[Involved]:
-    """The latest changes first."""
+    """Return the values of the cells after the step, the most recently changed first."""
     history = [dict(show_state(trace.protocol, state)) for state in trace.states[: step + 1]]
     paths = dict.fromkeys(unit_of(str(trace.protocol.cells[cell].path), history[0]) for cell in sorted(cells))
 
     def last_change(path: str) -> int:
-        return next((at for at in range(step, 0, -1) if history[at][path] != history[at - 1][path]), 0)
+        return next((number for number in range(step, 0, -1) if history[number][path] != history[number - 1][path]), 0)
 
-    values = sorted((Involved(path, history[step][path], last_change(path)) for path in paths), key=lambda v: -v.step)
-    return (each for each in values if each.step or len(values) <= _SHORT)
+    values = sorted(
+        (Involved(path, history[step][path], last_change(path)) for path in paths), key=lambda value: -value.step
+    )
+    return (value for value in values if value.step or len(values) <= _SHORT)

@@ -1,4 +1,8 @@
-"""A trace as text, with its cause marked and explained."""
+"""Prints a trace with its cause: a mark at the step that is to blame, and an explanation below the last step.
+
+`lanes.py` calls `tell_with_cause` for the full report in the terminal. Shorter reports share the helpers for
+paragraphs.
+"""
 
 from __future__ import annotations
 
@@ -17,18 +21,25 @@ ATTEMPT: Final = "Faults stop. An attempt to recover:"
 def tell_with_cause(
     traces: Sequence[Trace], about: str, within: str, telling: Telling, cause: Cause | None, drawn: Aside = nothing_else
 ) -> Iterator[Line]:
+    """Yield the steps, the failed attempt to recover if the trace is stuck, and the cause.
+
+    `about` names the spec and `within` its bounds. `telling` has the print options, and `drawn` gives extra lines for a
+    step.
+    """
+
     def aside(number: int, margin: str) -> Iterator[Line]:
         if cause and number == cause.step:
             yield from wrapped(f"◆ {cause.mark}", telling.width, Style.WARNING, margin)
         yield from drawn(number, margin)
 
     yield from tell(traces, about, within, telling, aside)
-    attempt = [*enumerate(traces[0]._attempted.sentences(), start=1)][len(traces[0].steps) :]
-    if attempt:
+    recovery_steps = [*enumerate(traces[0]._attempted.sentences(), start=1)][len(traces[0].steps) :]
+    if recovery_steps:
         yield from (BLANK, line(ATTEMPT, Style.HEADING))
-    for number, text in attempt:
+    for number, text in recovery_steps:
         yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
     if cause:
+        # A cause beyond the trace's last step has not been marked above, so its heading gets the mark.
         yield from (BLANK, *_cause_lines(cause, telling.width, "◆ " if cause.step > len(traces[0].steps) else ""))
 
 
@@ -37,6 +48,7 @@ def is_of_diff(text: str) -> bool:
 
 
 def paragraph(text: str, width: int) -> list[Line]:
+    """Wrap a sentence of a cause. A line of a diff keeps its indentation, and is coloured by its sign."""
     if is_of_diff(text):
         return _hanging(
             f"    {text.removesuffix(text[2:].lstrip())}",
@@ -49,13 +61,13 @@ def paragraph(text: str, width: int) -> list[Line]:
 
 def _hanging(head: str, text: str, width: int, style: Style) -> list[Line]:
     lines = textwrap.wrap(text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False)
-    return [line(each, style) for each in lines]
+    return [line(line_text, style) for line_text in lines]
 
 
 def _cause_lines(cause: Cause, width: int, mark: str) -> Iterator[Line]:
     yield from wrapped(mark + cause.heading, width, Style.HEADING)
     for text in cause.sentences:
         yield from paragraph(text, width)
-    rows = [[plain(each.path), plain(each.value), faint(each.since)] for each in cause.values]
-    for each, row in zip(cause.values, grid(rows, "    "), strict=True):
-        yield from [row] if len(row.text) <= width else wrapped(each.text, width, margin="    ")
+    rows = [[plain(value.path), plain(value.value), faint(value.since)] for value in cause.values]
+    for value, row in zip(cause.values, grid(rows, "    "), strict=True):
+        yield from [row] if len(row.text) <= width else wrapped(value.text, width, margin="    ")

@@ -1,4 +1,9 @@
-"""A trace as a space-time diagram: each message from the step that sends it to the one that receives or loses it."""
+"""Lays out a trace as a space-time diagram, which the exporters of pictures and graphs draw.
+
+A `Flight` is one message, from the step that sends it to the step that receives or loses it. Kafka's model has no
+queues, and only lists the messages in flight in each state. This module matches the lists of consecutive states: a
+message that appears was sent, and a message that disappears without arriving was lost.
+"""
 
 from __future__ import annotations
 
@@ -31,139 +36,152 @@ class Diagram:
     networks: tuple[str, ...] = ()
 
     def in_flight(self, number: int, only_new: bool = False) -> list[str]:
-        """After a step, in words. Equal messages to several receivers share an entry."""
+        """Describe the messages in flight after a step. Equal messages to several receivers share an entry."""
         receivers: dict[tuple[int, str, str], list[str]] = {}
-        for each in self.flights:
-            is_sent = each.sent == number if only_new else each.sent <= number
-            if is_sent and (each.ended is None or number < each.ended):
-                key = (each.sent, each.message.sender, each.message.text)
-                receivers.setdefault(key, []).append(each.message.receiver)
+        for flight in self.flights:
+            is_sent = flight.sent == number if only_new else flight.sent <= number
+            if is_sent and (flight.ended is None or number < flight.ended):
+                key = (flight.sent, flight.message.sender, flight.message.text)
+                receivers.setdefault(key, []).append(flight.message.receiver)
         return [f"{sender} → {', '.join(names)}: {text}" for (_, sender, text), names in receivers.items()]
 
 
 def diagram_of(
     trace: Trace, lanes: Sequence[Lane], losses: Iterable[tuple[str, str]], needs_messages: bool = True
 ) -> Diagram | None:
-    """None if it needs messages and has none. Participants stand in the order of their lanes."""
+    """Build the diagram, or return None if it needs messages and has none.
+
+    Participants stand in the order of their lanes (their rows in the picture of a state).
+    """
     flights, rows = follow(trace)
     if needs_messages and not flights and trace.protocol._in_flight is None:
         return None
-    named = [name for each in flights for name in _channel(each.message)]
-    named += [name for row in rows for each in row if isinstance(each, Note) for name in each.over]
-    spelled = {name.casefold(): name for name in named}
-    shown = [each.name for each in lanes if each.cells is not None or each.name.casefold() in spelled]
-    participants = tuple(dict.fromkeys((*(spelled.get(name.casefold(), name) for name in shown), *named)))
+    mentioned_names = [name for flight in flights for name in _channel(flight.message)]
+    mentioned_names += [name for row in rows for event in row if isinstance(event, Note) for name in event.over]
+    spellings = {name.casefold(): name for name in mentioned_names}
+    lane_names = [lane.name for lane in lanes if lane.cells is not None or lane.name.casefold() in spellings]
+    participants = tuple(
+        dict.fromkeys((*(spellings.get(name.casefold(), name) for name in lane_names), *mentioned_names))
+    )
     return Diagram(participants, tuple(flights), tuple(rows), dict(losses), tuple(networks(trace.protocol.variables)))
 
 
 def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
-    """All messages in the order of sending, and the events of each step."""
+    """Return all messages in the order of sending, and the events of each step."""
     flights: dict[Flight, None] = {}
     rows: list[tuple[Event | Note, ...]] = []
-    flying: dict[Flight, InFlight] = {}
+    in_flight: dict[Flight, InFlight] = {}
     for number, state in enumerate(trace.states):
         step = trace.steps[number - 1] if number else None
-        drawn = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
+        step_drawing = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
+        # `telling.answer` calls the model's display code. An error there becomes a note in the diagram.
         try:
             telling.answer(
                 "following the messages",
                 _end,
                 telling.anything,
                 (),
-                {"trace": trace, "number": number, "flying": flying},
+                {"trace": trace, "number": number, "flying": in_flight},
             )
             network = trace.protocol._in_flight or (lambda _: ())
-            listed = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
-        except ModelError as slip:
-            listed = [pending for flight, pending in flying.items() if flight.ended is None]
-            drawn = (*drawn, Note((), telling.remark(slip)))
-        ends = [each for each in flying if each.ended is not None]
-        before = flying
-        flying = _carried(flying, listed, drawn, number)
-        for each in before:
-            if each not in flying and each.ended is None:
-                each.ended = number
-                each.is_lost = True
-                ends.append(each)
-        starts = [each for each in flying if each not in before]
-        rows.append(tuple(_events(drawn, ends, starts, number)))
-        flights |= dict.fromkeys((*(each.flight for each in rows[-1] if isinstance(each, Event)), *starts))
-        for each in (each for each in ends if not (each.is_lost and before[each].may_be_skipped)):
-            each.is_late = any(_overtakes(other, each) for other in flights)
+            pending_messages = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
+        except ModelError as error:
+            pending_messages = [pending for flight, pending in in_flight.items() if flight.ended is None]
+            step_drawing = (*step_drawing, Note((), telling.remark(error)))
+        ends = [flight for flight in in_flight if flight.ended is not None]
+        before = in_flight
+        in_flight = _carried(in_flight, pending_messages, step_drawing, number)
+        for flight in before:
+            if flight not in in_flight and flight.ended is None:
+                flight.ended = number
+                flight.is_lost = True
+                ends.append(flight)
+        starts = [flight for flight in in_flight if flight not in before]
+        rows.append(tuple(_events(step_drawing, ends, starts, number)))
+        flights |= dict.fromkeys((*(event.flight for event in rows[-1] if isinstance(event, Event)), *starts))
+        for flight in (flight for flight in ends if not (flight.is_lost and before[flight].may_be_skipped)):
+            flight.is_late = any(_overtakes(other, flight) for other in flights)
     declared, events = declared_flights(trace)
-    for each in declared:
-        each.is_late = any(_overtakes(other, each) for other in (*flights, *declared))
-    rows = [(*first, *row, *last) for row, (first, last) in zip(rows, events, strict=True)]
-    return sorted((*flights, *declared), key=lambda each: each.sent), rows
+    for flight in declared:
+        flight.is_late = any(_overtakes(other, flight) for other in (*flights, *declared))
+    rows = [(*receipts, *row, *later_events) for row, (receipts, later_events) in zip(rows, events, strict=True)]
+    return sorted((*flights, *declared), key=lambda flight: flight.sent), rows
 
 
-def _end(trace: Trace, number: int, flying: dict[Flight, InFlight]) -> None:
+def _end(trace: Trace, number: int, in_flight: dict[Flight, InFlight]) -> None:
     """End the flights that a step receives or replaces."""
-    if not flying:
+    if not in_flight:
         return
     step = trace.steps[number - 1]
-    asked = (step.action, arguments_of(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
-    for flight, each in flying.items():
-        if each.arrives(*asked) or each.replaces(*asked):
+    step_details = (step.action, arguments_of(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
+    for flight, pending in in_flight.items():
+        if pending.arrives(*step_details) or pending.replaces(*step_details):
             flight.ended = number
-            flight.is_lost = not each.arrives(*asked)
+            flight.is_lost = not pending.arrives(*step_details)
 
 
 def _carried(
-    before: dict[Flight, InFlight], listed: list[InFlight], drawn: Sequence[Message | Note], number: int
+    before: dict[Flight, InFlight],
+    pending_messages: list[InFlight],
+    step_drawing: Sequence[Message | Note],
+    number: int,
 ) -> dict[Flight, InFlight]:
-    """The flight of each listed message: the oldest equal one that has not ended, or else a new one."""
-    channels = [_channel(each) for each in drawn if isinstance(each, Message)]
-    flying: dict[Flight, InFlight] = {}
-    for each in listed:
-        equal = [old for old in before if old.message == each.message and old not in flying]
-        if each.has_parts:
-            equal += [
+    """Give each pending message a flight: the oldest equal flight that has not ended, or else a new flight."""
+    channels = [_channel(element) for element in step_drawing if isinstance(element, Message)]
+    in_flight: dict[Flight, InFlight] = {}
+    for pending in pending_messages:
+        matches = [old for old in before if old.message == pending.message and old not in in_flight]
+        if pending.has_parts:
+            matches += [
                 old
                 for old in before
-                if old.ended and before[old].has_parts and _channel(old.message) == _channel(each.message)
+                if old.ended and before[old].has_parts and _channel(old.message) == _channel(pending.message)
             ]
-        if waiting := [old for old in equal if old.ended is None]:
-            flying[waiting[0]] = each
-        elif not each.is_uncertain or _channel(each.message) in channels:
+        if waiting := [old for old in matches if old.ended is None]:
+            in_flight[waiting[0]] = pending
+        elif not pending.is_uncertain or _channel(pending.message) in channels:
             # A message that stays listed after its receipt may arrive again, and was not sent again.
-            flying[Flight(each.message, next((old.sent for old in equal if not old.is_lost), number))] = each
-    return flying
+            in_flight[Flight(pending.message, next((old.sent for old in matches if not old.is_lost), number))] = pending
+    return in_flight
 
 
 def _events(
-    drawn: Sequence[Message | Note], ends: list[Flight], starts: list[Flight], number: int
+    step_drawing: Sequence[Message | Note], ends: list[Flight], starts: list[Flight], number: int
 ) -> Iterator[Event | Note]:
-    """A message that the step draws is one that it receives or sends, or else one that takes no time."""
-    arrived = [each for each in ends if not each.is_lost]
-    unnamed = [*reversed(arrived), *(each for each in starts if each.sent == number)]
-    named: list[Event | Note] = []
-    for one in drawn:
-        if isinstance(one, Dropped):
-            named.append(Event(Flight(one.message, number, number, is_lost=True), one.text))
-        elif isinstance(one, Message):
-            flight = next((each for each in unnamed if _channel(each.message) == _channel(one)), None)
-            unnamed = [each for each in unnamed if each is not flight]
-            named.append(Event(flight or Flight(one, number, number), one.text))
+    """Yield a step's events. A message that the step draws is matched to a flight, or else is taken to arrive at
+    once.
+    """
+    arrived = [flight for flight in ends if not flight.is_lost]
+    undrawn_flights = [*reversed(arrived), *(flight for flight in starts if flight.sent == number)]
+    drawn_events: list[Event | Note] = []
+    for element in step_drawing:
+        if isinstance(element, Dropped):
+            drawn_events.append(Event(Flight(element.message, number, number, is_lost=True), element.text))
+        elif isinstance(element, Message):
+            flight = next(
+                (candidate for candidate in undrawn_flights if _channel(candidate.message) == _channel(element)), None
+            )
+            undrawn_flights = [candidate for candidate in undrawn_flights if candidate is not flight]
+            drawn_events.append(Event(flight or Flight(element, number, number), element.text))
         else:
-            named.append(one)
-    yield from (Event(each) for each in ends if each in unnamed)
-    yield from named
-    yield from (Event(each) for each in ends if each.is_lost)
-    yield from (Event(each) for each in starts if each in unnamed)
+            drawn_events.append(element)
+    yield from (Event(flight) for flight in ends if flight in undrawn_flights)
+    yield from drawn_events
+    yield from (Event(flight) for flight in ends if flight.is_lost)
+    yield from (Event(flight) for flight in starts if flight in undrawn_flights)
 
 
 def _channel(message: Message) -> tuple[str, str]:
     return message.sender, message.receiver
 
 
-def _overtakes(other: Flight, one: Flight) -> bool:
-    """`other` is sent no sooner and arrives first, or it is sent later and arrives before `one` is dropped."""
-    if other.fate != "received" or one.ended is None or _channel(other.message) != _channel(one.message):
+def _overtakes(other: Flight, flight: Flight) -> bool:
+    """Whether `other` is sent no sooner and arrives first, or is sent later and arrives before `flight` is dropped."""
+    if other.fate != "received" or flight.ended is None or _channel(other.message) != _channel(flight.message):
         return False
     assert other.ended is not None
-    if one.sent == other.sent and one.message.is_answer and other.message.is_answer:  # parts of one response
+    if flight.sent == other.sent and flight.message.is_answer and other.message.is_answer:  # parts of one response
         return False
-    if one.is_lost:
-        return one.sent < other.sent and other.ended <= one.ended
-    return one.sent <= other.sent and other.ended < one.ended
+    if flight.is_lost:
+        return flight.sent < other.sent and other.ended <= flight.ended
+    return flight.sent <= other.sent and other.ended < flight.ended

@@ -1,4 +1,9 @@
-"""The edits that take part in a counterexample, each with what it did there. Nothing here changes a verdict."""
+"""Finds which of a user's edits a counterexample needs, for `cause.py` to report. Nothing here changes a verdict.
+
+The user has edited a copy of a shipped protocol, the original. A deviation is a difference between a step of the trace
+and what the original would do. It is blamed if the original would refuse the step, or if the original's effect would
+make the rest of the trace harmless. In a trace that ends stuck, a line that disables recovery is blamed as well.
+"""
 
 from __future__ import annotations
 
@@ -38,58 +43,71 @@ class Part(NamedTuple):
 
 
 def parts_of(trace: Trace) -> list[Part]:
-    """The last step first. Of code that is no edited copy, only a line that is in the way of recovery."""
-    found: dict[tuple[str, ...], Part] = {}
+    """Return the edits to blame, the last step first. In code that is no edited copy, blame only what blocks
+    recovery.
+    """
+    edits_by_lines: dict[tuple[str, ...], Part] = {}
     with suppress(TidegaugeError):  # the file may have changed since
         edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
-        for each in _parts(trace._attempted, trace._obstacle if trace._stall else Obstacle(""), edits):
-            first = found.setdefault(each.lines, each)
-            found[each.lines] = first._replace(steps=tuple(dict.fromkeys((*first.steps, *each.steps))))
-    return [*found.values()]
+        # `_attempted` is the trace, followed by an attempt to recover if it ends stuck (`_stall`).
+        for edit in _parts(trace._attempted, trace._obstacle if trace._stall else Obstacle(""), edits):
+            latest_edit = edits_by_lines.setdefault(edit.lines, edit)
+            edits_by_lines[edit.lines] = latest_edit._replace(
+                steps=tuple(dict.fromkeys((*latest_edit.steps, *edit.steps)))
+            )
+    return [*edits_by_lines.values()]
 
 
-def _parts(trace: Trace, stuck: Obstacle, edits: Edits | None) -> Iterator[Part]:
-    if stuck.place and stuck.disabled:
-        texts = [f"Stuck at {stuck.text}"]
+def _parts(trace: Trace, obstacle: Obstacle, edits: Edits | None) -> Iterator[Part]:
+    """Yield the line that disables recovery, if there is one, and then the edits of each blamed step."""
+    if obstacle.place and obstacle.disabled:
+        texts = [f"Stuck at {obstacle.text}"]
         values: tuple[str, ...] = ()
         if edits:
-            step = stuck.disabled
-            unmet = [each.expr for each in step.guard if not evaluate(each.expr, trace.states[-1])]
+            step = obstacle.disabled
+            unmet = [condition.expr for condition in step.guard if not evaluate(condition.expr, trace.states[-1])]
             # The step names its action, so the header of a new one would only lengthen the report.
-            lines = (each for each in edits.diff(stuck.place) if not each.startswith(f"+ def {step.action}("))
-            texts = [f"Stuck at {step_text(trace.protocol, step)}.{stuck.remarks}", *lines]
+            lines = (line for line in edits.diff(obstacle.place) if not line.startswith(f"+ def {step.action}("))
+            texts = [f"Stuck at {step_text(trace.protocol, step)}.{obstacle.remarks}", *lines]
             values = (*_values(trace, step, trace.states[-1], unmet),)
-        yield Part((stuck.place.portable,), (len(trace.states),), (*texts,), values, disables=stuck.disabled.action)
+        yield Part(
+            (obstacle.place.portable,), (len(trace.states),), (*texts,), values, disables=obstacle.disabled.action
+        )
     if edits is None:
         return
-    found = [*edits.causes(trace.steps, trace.states)]
-    needed = [each for each in found if trace.steps[each.number - 1] == stuck.changed or _is_needed(trace, each)]
-    if not (needed or stuck.place) and trace._stall and (lacking := listed(edits.lacking(trace.states[-1]))):
+    deviations = [*edits.causes(trace.steps, trace.states)]
+    needed = [
+        deviation
+        for deviation in deviations
+        if trace.steps[deviation.number - 1] == obstacle.changed or _is_needed(trace, deviation)
+    ]
+    if not (needed or obstacle.place) and trace._stall and (lacking := listed(edits.lacking(trace.states[-1]))):
         text = f"The design lacks {lacking}, with which the original could go on."
         yield Part((edits.line("actions", None).portable,), (len(trace.steps),), (text,), disables=lacking)
         return
-    blamed = needed if needed or stuck.place else found
-    for number in sorted({each.number for each in blamed}, reverse=True):
-        yield _part(trace, [each for each in blamed if each.number == number], edits)
+    # If no single deviation or line explains the harm, report all deviations.
+    blamed = needed if needed or obstacle.place else deviations
+    for number in sorted({deviation.number for deviation in blamed}, reverse=True):
+        yield _part(trace, [deviation for deviation in blamed if deviation.number == number], edits)
 
 
-def _part(trace: Trace, found: list[Deviation], edits: Edits) -> Part:
+def _part(trace: Trace, deviations: list[Deviation], edits: Edits) -> Part:
     """Describe the deviations of one step. What the step changes is left to its row in the trace."""
-    number = found[0].number
+    number = deviations[0].number
     step = trace.steps[number - 1]
-    said = (f"Step {number} is {step_text(trace.protocol, step)}.", *(each.text for each in found))
-    details = [one for each in found for one in each.details if _is_needed(trace, one)]
-    lines, diff = edit_behind(edits, found, details)
-    guards = [guard for each in found for guard in each.guards]
+    sentences = (f"Step {number} is {step_text(trace.protocol, step)}.", *(deviation.text for deviation in deviations))
+    details = [detail for deviation in deviations for detail in deviation.details if _is_needed(trace, detail)]
+    lines, diff = edit_behind(edits, deviations, details)
+    guards = [guard for deviation in deviations for guard in deviation.guards]
     values = _values(trace, step, trace.states[number - 1], guards)
-    texts = (" ".join(filter(None, dict.fromkeys(said))), *diff)
+    texts = (" ".join(filter(None, dict.fromkeys(sentences))), *diff)
     return Part((*lines,), (number,), texts, (*values,), "allows" if guards else "changes")
 
 
-def _is_needed(trace: Trace, found: Deviation) -> bool:
+def _is_needed(trace: Trace, deviation: Deviation) -> bool:
     """Whether the other steps would do no harm if the original had taken this one, or refused it."""
     with suppress(ModelFault, UndecidedTraceError):
-        return found.usual is None or not continued(trace, found.number, found.usual)[1]
+        return deviation.usual is None or not continued(trace, deviation.number, deviation.usual)[1]
     return True
 
 

@@ -1,4 +1,9 @@
-"""The way of one message, and the ways of those that a protocol declares with `Messages`."""
+"""Follows each message of a protocol's `Messages` variables through a trace, so that `diagram.py` can draw it as an
+arrow.
+
+A `Letter` is the content of a message in such a variable. A `Flight` is the journey of one copy, from the step that
+sends it to the step that receives or loses it.
+"""
 
 from __future__ import annotations
 
@@ -40,20 +45,22 @@ _Row = list[Event | Note]
 
 
 def declared_flights(trace: Trace) -> tuple[list[Flight], list[tuple[_Row, _Row]]]:
-    """The flights, and for each step the events before and after what it draws itself."""
+    """Return the flights, and for each step the events before and after those that the step draws itself."""
     protocol = trace.protocol
-    post = _Post(trace)
+    tracker = _Post(trace)
     if networks(protocol.variables):
-        initial = [each for each, copies in contents(protocol, trace.states[0]).items() for _ in range(copies)]
-        post.follow(0, Traffic([], [], initial, [], ""), ())
+        initial = [letter for letter, copies in contents(protocol, trace.states[0]).items() for _ in range(copies)]
+        tracker.follow(0, Traffic([], [], initial, [], ""), ())
         for number, step in enumerate(trace.steps, start=1):
-            taken = protocol, step, trace.states[number - 1], trace.states[number]
-            post.follow(number, traffic(*taken), actors(*taken))
-    return post.finished(), post.rows
+            transition = protocol, step, trace.states[number - 1], trace.states[number]
+            tracker.follow(number, traffic(*transition), actors(*transition))
+    return tracker.finished(), tracker.rows
 
 
 class _Post:
-    """A message without a sender or a receiver has the step's first actor in that role, or else its variable."""
+    """Collects flights step by step. A missing sender or receiver is the step's first actor, or else the variable's
+    name.
+    """
 
     def __init__(self, trace: Trace) -> None:
         self._protocol = trace.protocol
@@ -61,27 +68,28 @@ class _Post:
         self._held: dict[Letter, list[Flight]] = {}  # one for each copy, the oldest first
         self._flights: list[Flight] = []
 
-    def follow(self, number: int, found: Traffic, actors: tuple[str, ...]) -> None:
+    def follow(self, number: int, step_traffic: Traffic, actors: tuple[str, ...]) -> None:
         # A fault of the network loses or duplicates a message, and delivers nothing.
-        delivered = () if found.fault else (*found.received, *found.read)
-        for each in delivered:
-            receiver = end_of(self._protocol, each, RECEIVER)
-            if not receiver or receiver in actors or RECEIVER in each.kind.ends:  # others only look at it
-                self._receive(number, each, receiver or [*actors, each.variable][0])
-        for each in found.removed:
-            flight = self._held[each].pop(0)
+        delivered = () if step_traffic.fault else (*step_traffic.received, *step_traffic.read)
+        for letter in delivered:
+            receiver = end_of(self._protocol, letter, RECEIVER)
+            if not receiver or receiver in actors or RECEIVER in letter.kind.ends:  # others only look at it
+                self._receive(number, letter, receiver or [*actors, letter.variable][0])
+        for letter in step_traffic.removed:
+            flight = self._held[letter].pop(0)
             if flight.ended is None:
                 flight.ended = number
                 flight.is_lost = True
                 if flight.message.receiver:
                     self.rows[number][1].append(Event(flight))
-        for each in found.sent:
-            text = message_text(each.kind, shown_message(each.kind, each.codes), without=(SENDER, RECEIVER))
-            sender = end_of(self._protocol, each, SENDER) or [*actors, each.variable][0]
-            flight = Flight(Message(sender, end_of(self._protocol, each, RECEIVER), text), number)
-            if found.fault:
-                flight = Flight(self._held[each][0].message, self._held[each][0].sent)
-            self._held.setdefault(each, []).append(flight)
+        for letter in step_traffic.sent:
+            text = message_text(letter.kind, shown_message(letter.kind, letter.codes), without=(SENDER, RECEIVER))
+            sender = end_of(self._protocol, letter, SENDER) or [*actors, letter.variable][0]
+            flight = Flight(Message(sender, end_of(self._protocol, letter, RECEIVER), text), number)
+            # a duplicate starts where the oldest copy did
+            if step_traffic.fault:
+                flight = Flight(self._held[letter][0].message, self._held[letter][0].sent)
+            self._held.setdefault(letter, []).append(flight)
             self._flights.append(flight)
 
     def _receive(self, number: int, letter: Letter, receiver: str) -> None:
@@ -95,12 +103,15 @@ class _Post:
         self.rows[number][0].append(Event(flight))
 
     def finished(self) -> list[Flight]:
-        """An arrow has its text at its end. Without an end that is at its start, and without a receiver in a note."""
-        for each in self._flights:
-            message = each.message
-            row = self.rows[each.sent][1]
+        """Add the event that starts each flight, and return the flights that have a receiver.
+
+        An arrow is labelled at its end, or at its start if it never ends. A message without a receiver becomes a note.
+        """
+        for flight in self._flights:
+            message = flight.message
+            row = self.rows[flight.sent][1]
             if not message.receiver:
                 row.append(Note((message.sender,), f"sends {message.text}"))
             else:
-                row.append(Event(each, f"{message.text} to {message.receiver}" if each.ended is None else ""))
-        return [each for each in self._flights if each.message.receiver]
+                row.append(Event(flight, f"{message.text} to {message.receiver}" if flight.ended is None else ""))
+        return [flight for flight in self._flights if flight.message.receiver]

@@ -1,4 +1,10 @@
-"""A trace as frames: the lanes of each state, and what is new in them. Pictures differ only in how they draw frames."""
+"""Turns a trace into a `Timeline` with one frame for each state. The terminal, SVG, HTML and the explorer all draw
+these frames.
+
+A frame has a lane (a row) for each participant. A replica's lane shows its log as cells, drawn as blocks, with marks at
+offsets such as the high watermark. Badges give roles such as "leader", and facts are other named values. Each frame
+also records what its step has changed, so that a picture can highlight it.
+"""
 
 from __future__ import annotations
 
@@ -51,8 +57,8 @@ class DrawnLane:
     @property
     def is_changed(self) -> bool:
         """Whether the step before did anything to this lane."""
-        news = (self.fresh_cells, self.dropped, self.moved_marks, self.fresh_badges, self.fresh_facts)
-        return any(news)
+        changes = (self.fresh_cells, self.dropped, self.moved_marks, self.fresh_badges, self.fresh_facts)
+        return any(changes)
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,23 +86,30 @@ class Frame:
 
 @dataclass(frozen=True, slots=True)
 class Timeline:
-    """All frames of a trace. `heading` says what happens in it, `reason` why it ends (none for a witness), `title` and
-    `source` what its spec is about and where that comes from. `turning` says where it turns, after `turning_step`, if
-    that is known. Blocks that stand for more than one record say in `offsets` where each begins, the one past the last
-    included. What comes after frame `loop` may be repeated forever; `ending` says so, or why else nothing follows."""
+    """All frames of a trace, with the texts around them."""
 
+    # what happens in the trace
     heading: str
+    # the spec's name
     about: str
     frames: tuple[Frame, ...]
     predicate: str
     summary: str
+    # why the property fails; None unless the trace is a counterexample
     reason: Reason | None
+    # if blocks stand for several records: where each begins, and where the last ends
     offsets: tuple[int, ...] = ()
+    # what the spec is about
     title: str = ""
+    # where the spec comes from
     source: str = ""
+    # the step to highlight, from `key_step`
     turning_step: int | None = None
+    # the summary from `key_step`
     turning: str = ""
+    # the steps after this frame may repeat forever
     loop: int | None = None
+    # says that steps repeat, or why else nothing follows
     ending: str = ""
     cause: Cause | None = None
     notes: str = ""
@@ -111,9 +124,12 @@ class Timeline:
     @property
     def _opening(self) -> str:
         """A sentence on who leads at first, from the first lane that has badges and no log. Empty without one."""
-        for lane in (each.lane for each in self.frames[0].lanes):
+        for lane in (drawn_lane.lane for drawn_lane in self.frames[0].lanes):
             if lane.cells is None and lane.badges:
-                parts = [*(each.text for each in lane.badges), *(f"{each.name} {each.text}" for each in lane.facts[:1])]
+                parts = [
+                    *(badge.text for badge in lane.badges),
+                    *(f"{fact.name} {fact.text}" for fact in lane.facts[:1]),
+                ]
                 return f"Initially: {', '.join(parts)}."
         return ""
 
@@ -168,13 +184,13 @@ def timeline_of(trace: Trace, about: str) -> Timeline:
 
 
 def without_diagram(trace: Trace, about: str) -> Timeline:
-    """For the terminal, so that a check runs none of the code that follows messages."""
+    """Build the timeline for the terminal, so that a check runs none of the code that follows messages."""
     return Timeline(
         heading=heading([trace], about),
         about=about,
         frames=(
             _first(trace),
-            *(_later(trace, number, said) for number, said in enumerate(trace.sentences(), start=1)),
+            *(_later(trace, number, sentence) for number, sentence in enumerate(trace.sentences(), start=1)),
         ),
         predicate=trace.predicate.name,
         summary=trace.predicate.summary,
@@ -185,30 +201,43 @@ def without_diagram(trace: Trace, about: str) -> Timeline:
 
 
 def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
-    """The frames of a stuck trace go on with an attempt to recover, and a last one for the step that is disabled."""
+    """Extend the frames of a stuck trace by an attempt to recover, and by a last frame for the step that is
+    disabled.
+    """
     if not trace._stall:
         return timeline
-    whole = trace._attempted
+    extended_trace = trace._attempted
     disabled = trace._obstacle.disabled
-    first = len(timeline.frames)
-    frames = [*timeline.frames, *(_later(whole, n, e) for n, e in enumerate(whole.sentences(), start=1) if n >= first)]
-    diagram = timeline._diagram and diagram_of(whole, [each.lane for each in frames[0].lanes], ())
+    attempt_start = len(timeline.frames)
+    frames = [
+        *timeline.frames,
+        *(
+            _later(extended_trace, number, sentence)
+            for number, sentence in enumerate(extended_trace.sentences(), start=1)
+            if number >= attempt_start
+        ),
+    ]
+    diagram = timeline._diagram and diagram_of(extended_trace, [drawn_lane.lane for drawn_lane in frames[0].lanes], ())
     if disabled:
         name = step_text(trace.protocol, disabled)
-        lanes = tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
+        lanes = tuple(DrawnLane(drawn_lane.lane) for drawn_lane in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
         if diagram:
-            over = tuple(each for each in _actors(whole, disabled) if each in diagram.participants)[:1]
+            over = tuple(actor for actor in _actors(extended_trace, disabled) if actor in diagram.participants)[:1]
             diagram = replace(diagram, rows=(*diagram.rows, (Note(over, frames[-1].sentence),)))
-    ending = f"{timeline.ending} An attempt to recover begins with step {first}." if frames[first:] else timeline.ending
-    return replace(timeline, frames=tuple(frames), ending=ending, attempt=first, _diagram=diagram)
+    ending = (
+        f"{timeline.ending} An attempt to recover begins with step {attempt_start}."
+        if frames[attempt_start:]
+        else timeline.ending
+    )
+    return replace(timeline, frames=tuple(frames), ending=ending, attempt=attempt_start, _diagram=diagram)
 
 
 def _actors(trace: Trace, step: Step) -> list[str]:
-    """Who would take a further step, the likeliest first: it is drawn as if it changed nothing."""
+    """Return who would take a further step, the likeliest first, by drawing the step as if it changed nothing."""
     parts = drawn_step(trace.protocol, step, trace.states[-1], trace.states[-1])
-    noted = [name for each in parts if isinstance(each, Note) for name in each.over]
-    return noted + [each.sender for each in parts if isinstance(each, Message)]
+    names_in_notes = [name for part in parts if isinstance(part, Note) for name in part.over]
+    return names_in_notes + [part.sender for part in parts if isinstance(part, Message)]
 
 
 def timeline_of_stored(stored: StoredTrace) -> Timeline:
@@ -242,15 +271,22 @@ def lost_records(timeline: Timeline, trace: Trace | None = None) -> list[RecordH
 
 
 def losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
-    """The logs that the violation names differ at an offset, or lack a record. If it names none, all must lack it."""
+    """Yield the name of each log that the violation names, with how it diverges or which record it lacks.
+
+    If the violation names no log, a record is reported only if all logs lack it.
+    """
     if timeline.reason is None:
         return
     names = {binding.shown for binding in timeline.reason.bindings}
-    logs = {each.lane.name: each.lane.cells or () for each in timeline.frames[-1].lanes if each.lane.name in names}
+    logs = {
+        drawn_lane.lane.name: drawn_lane.lane.cells or ()
+        for drawn_lane in timeline.frames[-1].lanes
+        if drawn_lane.lane.name in names
+    }
     if (offset := _offset(timeline.reason)) is not None:
-        held = {name: cells[offset] for name, cells in logs.items() if offset < len(cells)}
-        if len(set(map(identity, held.values()))) > 1:
-            for name, cell in held.items():
+        cell_by_log = {name: cells[offset] for name, cells in logs.items() if offset < len(cells)}
+        if len(set(map(identity, cell_by_log.values()))) > 1:
+            for name, cell in cell_by_log.items():
                 if cell.meaning and not cell.mark:  # a block such as `del` names no record
                     yield name, f"diverges at offset {offset} ({cell.meaning})"
                 else:
@@ -258,37 +294,48 @@ def losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
             return
     for history in lost_records(timeline, trace):
         when = f"in step {history.step}" if history.step else "before the start"
-        lacking = [name for name, copies in history.copies.items() if all(each.lost for each in copies)]
+        lacking = [name for name, copies in history.copies.items() if all(copy.lost for copy in copies)]
         for name in lacking:
             if name in logs or (not logs and len(lacking) == len(history.copies)):
                 yield name, f"lacks {history.record.split()[0]}, which was {history.status} {when}"
 
 
 def followed(timeline: Timeline) -> frozenset[str]:
-    """The records that the failing part is about: those it names or reads, else those at the offset it names, in the
-    lanes it names, when they were last there."""
+    """Return the records to highlight: those that the failing condition names or reads, or else those at its offset."""
     if timeline.reason is None:
         return frozenset()
-    named = {binding.shown for binding in timeline.reason.bindings}
-    named |= {reading.value for reading in timeline.reason.readings if not reading.value.isdecimal()}
-    found = {identity(cell) for frame in timeline.frames for cell in _cells(frame.lanes) if cell.text in named}
-    return frozenset(found) or _at_offset(timeline, timeline.reason)
+    mentioned_values = {binding.shown for binding in timeline.reason.bindings}
+    mentioned_values |= {reading.value for reading in timeline.reason.readings if not reading.value.isdecimal()}
+    records = {
+        identity(cell) for frame in timeline.frames for cell in _cells(frame.lanes) if cell.text in mentioned_values
+    }
+    return frozenset(records) or _at_offset(timeline, timeline.reason)
 
 
 def _offset(reason: Reason) -> int | None:
-    return next((int(b.shown) for b in reason.bindings if b.name in ("offset", "at") and b.shown.isdecimal()), None)
+    return next(
+        (
+            int(binding.shown)
+            for binding in reason.bindings
+            if binding.name in ("offset", "at") and binding.shown.isdecimal()
+        ),
+        None,
+    )
 
 
 def _at_offset(timeline: Timeline, reason: Reason) -> frozenset[str]:
+    """Return the records that were last at the failing offset, in the lanes that the reason names or else in any
+    lane.
+    """
     offset = _offset(reason)
     if offset is None:
         return frozenset()
     names = {binding.shown for binding in reason.bindings}
     for frame in reversed(timeline.frames):
         lanes = [drawn for drawn in frame.lanes if drawn.lane.name in names] or frame.lanes
-        found = {identity(cell) for drawn in lanes for cell in drawn.track[offset:][:1]}
-        if found:
-            return frozenset(found)
+        records = {identity(cell) for drawn in lanes for cell in drawn.track[offset:][:1]}
+        if records:
+            return frozenset(records)
     return frozenset()
 
 
@@ -301,25 +348,27 @@ def _first(trace: Trace) -> Frame:
     return Frame(0, "", START, lanes, (), tuple(show_state(trace.protocol, trace.states[0], _declared=True)))
 
 
-def _later(trace: Trace, number: int, said: str) -> Frame:
+def _later(trace: Trace, number: int, sentence: str) -> Frame:
     before = trace.states[number - 1]
     after = trace.states[number]
-    old = {lane.name: lane for lane in drawn(trace.protocol, before)}
-    lanes = tuple(compared(old.get(lane.name, lane), lane) for lane in drawn(trace.protocol, after))
+    old_lanes = {lane.name: lane for lane in drawn(trace.protocol, before)}
+    lanes = tuple(compared(old_lanes.get(lane.name, lane), lane) for lane in drawn(trace.protocol, after))
     step = trace.steps[number - 1]
     return Frame(
         number,
         step=step_text(trace.protocol, step),
-        sentence=said,
+        sentence=sentence,
         lanes=lanes,
         changes=differences(trace.protocol, before, after),
         values=tuple(show_state(trace.protocol, after, _declared=True)),
-        arrows=tuple(_arrows(drawn_step(trace.protocol, step, before, after), [each.lane.name for each in lanes])),
+        arrows=tuple(
+            _arrows(drawn_step(trace.protocol, step, before, after), [drawn_lane.lane.name for drawn_lane in lanes])
+        ),
     )
 
 
 def _arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
-    """The messages of a step between participants that have lanes; those that a participant sends itself are none."""
+    """Yield an arrow for each message between two different participants that have lanes."""
     positions = {name.casefold(): position for position, name in enumerate(names)}
     for message in step:
         if isinstance(message, Message):
@@ -329,14 +378,16 @@ def _arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
 
 
 def compared(before: Lane, after: Lane) -> DrawnLane:
-    """A lane with what is new in it."""
-    old = before.cells or ()
-    new = after.cells or ()
+    """Return the lane `after`, with what has changed since `before`."""
+    old_cells = before.cells or ()
+    new_cells = after.cells or ()
     marks = {mark.name: mark for mark in before.marks}
     return DrawnLane(
         after,
-        fresh_cells=tuple(position for position, cell in enumerate(new) if old[position : position + 1] != (cell,)),
-        dropped=old[len(new) :],
+        fresh_cells=tuple(
+            position for position, cell in enumerate(new_cells) if old_cells[position : position + 1] != (cell,)
+        ),
+        dropped=old_cells[len(new_cells) :],
         moved_marks=tuple(position for position, mark in enumerate(after.marks) if marks.get(mark.name) != mark),
         fresh_badges=tuple(badge for badge in after.badges if badge not in before.badges),
         fresh_facts=tuple(fact for fact in after.facts if fact not in before.facts),

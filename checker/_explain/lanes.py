@@ -1,9 +1,12 @@
-"""Lanes for a trace in the terminal: a line for each replica that a step concerns, its log as blocks.
+"""Draws the replicas' logs below the steps of a trace in the terminal, for `check`, `explain` and other reports.
+
+Each replica has a line, its lane:
 
     A  [+m0 e0 ]|   ·     leader, epoch 0, ISR
 
-Whatever a colour shows, a character shows as well. The record that the violation is about is in brackets from its write
-to its loss.
+Here A has just appended record m0 of epoch 0. Each record is a block, `|` marks an offset such as the high watermark,
+`·` is an empty slot, and the words on the right are badges. The record that the violation is about is in brackets from
+its write to its loss. Whatever a colour shows, a character shows as well.
 """
 
 from __future__ import annotations
@@ -32,7 +35,7 @@ BADGES: Final = {
     Role.DOWN: Style.BAD,
     Role.NOTE: Style.FAINT,
 }
-NAMED: Final = 4  # of more records than that, the legend gives the number
+NAMED: Final = 4  # the legend lists the affected records only if there are at most this many
 
 
 class Lanes:
@@ -59,10 +62,10 @@ class Lanes:
             yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._followed).lines(margin)
 
     def _chosen(self, frame: Frame, before: dict[str, Lane]) -> list[DrawnLane]:
-        tracks = [drawn for drawn in frame.lanes if drawn.lane.cells is not None]
+        log_lanes = [drawn for drawn in frame.lanes if drawn.lane.cells is not None]
         if self._full or frame is self._timeline.frames[-1]:
-            return tracks
-        return [drawn for drawn in tracks if _leads(drawn) or _look(drawn.lane) != _look(before[drawn.lane.name])]
+            return log_lanes
+        return [drawn for drawn in log_lanes if _leads(drawn) or _look(drawn.lane) != _look(before[drawn.lane.name])]
 
     def legend(self) -> Iterator[Line]:
         """What the signs mean, as far as they occur."""
@@ -70,22 +73,22 @@ class Lanes:
         if not drawn:
             return
         signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
-        if any(each.fresh_cells for each in drawn):
+        if any(lane.fresh_cells for lane in drawn):
             signs.append("+ new")
         if self._timeline.has_dropped:
             signs.append("- removed")
-        if any(each.width < self._timeline.width for each in drawn):
+        if any(lane.width < self._timeline.width for lane in drawn):
             signs.append("· empty")
         signs += [f"{sign} {meaning}" for sign, meaning in self._timeline.signs]
         names = sorted(self._followed)
-        about = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
-        text = ", ".join((*signs, *about))
+        affected_entry = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
+        text = ", ".join((*signs, *affected_entry))
         yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
         yield BLANK
 
 
 def _look(lane: Lane) -> tuple[object, ...]:
-    """What of a lane is drawn here: not its facts, which stand among the changes below it."""
+    """Return the parts of a lane that are drawn here. Its other values are listed among the step's changes."""
     return lane.cells, lane.marks, lane.badges, lane.dimmed
 
 
@@ -131,7 +134,7 @@ class _Row:
     followed: frozenset[str]
 
     def lines(self, margin: str) -> Iterator[Line]:
-        """The track, on several lines if it is too long for one, and what the badges say beside or below it."""
+        """Yield the log, on several lines if it is too long for one, with the badges beside or below it."""
         indent = len(margin) + self.sizes.name + 2
         per_line = max(1, (self.sizes.width - indent) // (self.sizes.signs + self.sizes.block + 3))
         heads = [plain(margin), self._styled(f"{self.drawn.lane.name:{self.sizes.name}}  ", Style.PLAIN)]
@@ -170,17 +173,17 @@ class _Row:
             sign = "+" if self._is_new(position, cell) else " "
             style = BLOCKS[cell.colour % len(BLOCKS)] if cell.note else Style.PLAIN
         left, right = ("[", "]") if identity(cell) in self.followed else ("", "")
-        frame = Style.FOLLOWED if left else Style.PLAIN
-        yield left or " ", frame
+        bracket_style = Style.FOLLOWED if left else Style.PLAIN
+        yield left or " ", bracket_style
         yield self._styled(f"{sign}{_text(cell):{width - 1}}", style)
-        yield right or " ", frame
+        yield right or " ", bracket_style
 
     def _is_new(self, position: int, cell: CellText) -> bool:
-        """Whether the record was not there a step ago; one that has only got a mark was."""
+        """Whether the step put the record there. A record that has only gained a mark is not new."""
         old = (self.before.cells or ())[position : position + 1]
-        return position in self.drawn.fresh_cells and [identity(each) for each in old] != [identity(cell)]
+        return position in self.drawn.fresh_cells and [identity(old_cell) for old_cell in old] != [identity(cell)]
 
-    def _with_badges(self, track: list[Piece], below: str) -> Iterator[Line]:
+    def _with_badges(self, track: list[Piece], indent: str) -> Iterator[Line]:
         badges = list(self._badges())
         length = sum(len(text) for text, _ in (*track, *badges)) + 2
         if not badges or length <= self.sizes.width:
@@ -188,11 +191,11 @@ class _Row:
             yield _line([*track, *gap, *badges])
             return
         yield _line(track)
-        whole = "".join(text for text, _ in badges)
-        if len(below + whole) <= self.sizes.width:
-            yield Line((plain(below), *badges))
+        badge_text = "".join(text for text, _ in badges)
+        if len(indent + badge_text) <= self.sizes.width:
+            yield Line((plain(indent), *badges))
         else:
-            yield from wrapped(whole, self.sizes.width, Style.FAINT, below)
+            yield from wrapped(badge_text, self.sizes.width, Style.FAINT, indent)
 
     def _badges(self) -> Iterator[Piece]:
         for number, badge in enumerate(self.drawn.lane.badges):
@@ -210,12 +213,12 @@ class _Row:
 
 def _line(pieces: list[Piece]) -> Line:
     """The pieces without blanks at the end."""
-    kept = [piece for piece in pieces if piece[0]]
-    while kept and not kept[-1][0].strip():
-        kept.pop()
-    if kept:
-        kept[-1] = (kept[-1][0].rstrip(), kept[-1][1])
-    return Line(tuple(kept))
+    visible_pieces = [piece for piece in pieces if piece[0]]
+    while visible_pieces and not visible_pieces[-1][0].strip():
+        visible_pieces.pop()
+    if visible_pieces:
+        visible_pieces[-1] = (visible_pieces[-1][0].rstrip(), visible_pieces[-1][1])
+    return Line(tuple(visible_pieces))
 
 
 def tell_in_full(

@@ -1,7 +1,8 @@
-"""Replays a counterexample under other rules, such as those of its spec's base.
+"""Replays a counterexample under other rules, such as those of its spec's base (the spec that it extends).
 
-Two protocols are compared by the variables that they share, and their steps by name and parameters. Nothing here
-changes a verdict, so rules that cannot be loaded or staged are skipped.
+Reports call `also_in_base` to say that a bug is inherited, and `departure.py` looks for the step at which the rules
+differ. Two protocols are compared by the variables that they share, and their steps by name and parameters. Nothing
+here changes a verdict, so rules that cannot be loaded or built are skipped.
 """
 
 from __future__ import annotations
@@ -20,22 +21,24 @@ from tidegauge.model.language.protocol import Protocol, State, Step
 
 
 class Replay(Beside):
-    """A trace beside another protocol."""
+    """A trace paired with another protocol. `shared` maps positions in the trace's states to those in the other's
+    states.
+    """
 
     def __init__(self, trace: Trace, other: Protocol) -> None:
         super().__init__(trace.protocol, other)
         self.trace = trace
-        self.start = next((each for each in other.initial if self.agree(trace.states[0], each)), None)
+        self.start = next((state for state in other.initial if self.agree(trace.states[0], state)), None)
 
-    def agree(self, own: State, theirs: State) -> bool:
-        return all(own[cell] == theirs[other] for cell, other in self.shared.items())
+    def agree(self, own: State, other_state: State) -> bool:
+        return all(own[cell] == other_state[other_cell] for cell, other_cell in self.shared.items())
 
     def counterpart(self, own: Step, state: State, after: State) -> Step | None:
         """The other's step of that name or, for a custom action, one that leads from `state` to the trace's `after`."""
         if own.action in self.other.action_named:
             return self.twin(own)
         steps = successors(self.other, state) if is_custom(self.trace.protocol, own) else ()
-        return next((step for step, theirs in steps if self.agree(after, theirs)), None)
+        return next((step for step, other_state in steps if self.agree(after, other_state)), None)
 
     def is_unseen(self, own: Step, state: State, after: State) -> bool:
         """Whether the other rules lack both the action and the variables that it changes."""
@@ -43,13 +46,13 @@ class Replay(Beside):
 
     def violates_too(self) -> bool:
         """Whether the same steps violate the other protocol's invariant of that name."""
-        predicate = next((each for each in self.other.properties if each.name == self.trace.predicate.name), None)
+        predicate = next((prop for prop in self.other.properties if prop.name == self.trace.predicate.name), None)
         if predicate is None or self.start is None:
             return False
         state, steps = self.start, []
-        for own, after in zip(self.trace.steps, self.trace.states[1:], strict=True):
-            if not self.is_unseen(own, state, after):
-                step = self.counterpart(own, state, after)
+        for trace_step, after in zip(self.trace.steps, self.trace.states[1:], strict=True):
+            if not self.is_unseen(trace_step, state, after):
+                step = self.counterpart(trace_step, state, after)
                 if step is None or not enabled(step, state):
                     return False
                 state = apply(self.other, step, state)
@@ -63,12 +66,16 @@ def is_custom(protocol: Protocol, step: Step) -> bool:
 
 
 def beside(trace: Trace, other: Spec) -> Replay:
-    """Stages only the trace's steps, unless any step may stand in for a custom one."""
-    own = trace.protocol
-    part = None
-    if not (other.code or other.queries or other.unbounded or any(is_custom(own, step) for step in trace.steps)):
-        part = traits_of(other.protocol_source).excerpt(trace.predicate.name, {step_text(own, s) for s in trace.steps})
-    return Replay(trace, part if part and part.invariants else other.full_protocol())
+    """Prepare a replay. To save time, build only the trace's steps where possible: any step may stand in for a
+    user's step.
+    """
+    protocol = trace.protocol
+    excerpt = None
+    if not (other.code or other.queries or other.unbounded or any(is_custom(protocol, step) for step in trace.steps)):
+        excerpt = traits_of(other.protocol_source).excerpt(
+            trace.predicate.name, {step_text(protocol, step) for step in trace.steps}
+        )
+    return Replay(trace, excerpt if excerpt and excerpt.invariants else other.full_protocol())
 
 
 def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
@@ -76,19 +83,20 @@ def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
     written must have it too: otherwise the option has undone a fix."""
     if trace and spec.document.base and not trace.is_about_runs:
         with suppress(TidegaugeError):
+            # File 0 is the spec as written, and file 1 is its base.
             files = spec.document.files[0 if spec.changed_features else 1 : 2]
             others = (at_bounds_of(trace, spec, file) for file in files)
-            if all(each and beside(trace, each).violates_too() for each in others):
+            if all(other_spec and beside(trace, other_spec).violates_too() for other_spec in others):
                 return spec.document.base
     return None
 
 
 def at_bounds_of(trace: Trace, spec: Spec, file: Path) -> Spec | None:
     """The spec in a file, at the bounds of a trace of `spec`. None if the two specs differ only in their bounds."""
-    written = load_spec(file)
-    own = spec._resized(dict(trace.bounds))
-    bounds = own.used_bounds()
-    other = written._resized({name: bounds[name] for name in written.used_bounds() if name in bounds})
-    if own.protocol_source == other.protocol_source != written.protocol_source:
+    loaded_spec = load_spec(file)
+    trace_spec = spec._resized(dict(trace.bounds))
+    bounds = trace_spec.used_bounds()
+    resized_spec = loaded_spec._resized({name: bounds[name] for name in loaded_spec.used_bounds() if name in bounds})
+    if trace_spec.protocol_source == resized_spec.protocol_source != loaded_spec.protocol_source:
         return None
-    return replace(other, invariants=(trace.predicate.name,))
+    return replace(resized_spec, invariants=(trace.predicate.name,))

@@ -1,4 +1,9 @@
-"""The history of a lost record: when it was acknowledged, and what became of each copy."""
+"""Tells the history of a lost record: when it was acknowledged, and what became of each copy.
+
+`frames.py` uses it to sum up a counterexample: "m0 e0 is acknowledged in step 4. A appends it in step 1 and drops it in
+step 9. B never has it." The facts come from the states if the protocol says where its records are. Otherwise they come
+from the lanes, the rows that draw each participant's log, in which a replica that is down is dimmed.
+"""
 
 from __future__ import annotations
 
@@ -53,33 +58,40 @@ def record_history(record: str, states: Sequence[Sequence[Lane]]) -> RecordHisto
     logs = [lanes for lanes in zip(*states, strict=False) if lanes[0].cells is not None]
     logs = [lanes for lanes in logs if lanes[0].marks] or logs  # unlike a log, a consumer has no high watermark
     statuses = [{status for lane in state for status in _statuses(lane, record)} for state in states]
-    held = {
-        lanes[0].name: [(record in map(identity, each.cells or ()), each.dimmed) for each in lanes] for lanes in logs
+    holdings = {
+        lanes[0].name: [(record in map(identity, lane.cells or ()), lane.dimmed) for lane in lanes] for lanes in logs
     }
-    return _history(record, statuses, held)
+    return _history(record, statuses, holdings)
 
 
 def history_in(trace: Trace, record: str) -> RecordHistory | None:
     """The history of `record`, named as in the lanes, from the states of a protocol that says where its records are."""
-    found = trace.protocol._records().get(record.split()[0]) if trace.protocol._records else None
-    if found is None:
+    record_conditions = trace.protocol._records().get(record.split()[0]) if trace.protocol._records else None
+    if record_conditions is None:
         return None
-    conditions = {"acknowledged": found.acknowledged, "committed": found.committed}
-    statuses = [{name for name, each in conditions.items() if evaluate(each, state)} for state in trace.states]
-    held = {
-        name: [(bool(evaluate(stored, state)), bool(evaluate(found.down[name], state))) for state in trace.states]
-        for name, stored in found.stored.items()
+    conditions = {"acknowledged": record_conditions.acknowledged, "committed": record_conditions.committed}
+    statuses = [
+        {name for name, condition in conditions.items() if evaluate(condition, state)} for state in trace.states
+    ]
+    holdings = {
+        name: [
+            (bool(evaluate(stored, state)), bool(evaluate(record_conditions.down[name], state)))
+            for state in trace.states
+        ]
+        for name, stored in record_conditions.stored.items()
     }
-    return _history(record, statuses, held)
+    return _history(record, statuses, holdings)
 
 
 def _history(record: str, statuses: Sequence[set[str]], held: Mapping[str, _Holding]) -> RecordHistory | None:
     """None if the record was never acknowledged or committed, or if it ends up in every log."""
-    if all(each[-1][0] for each in held.values()):
+    if all(holding[-1][0] for holding in held.values()):
         return None
     for status in ("acknowledged", "committed"):
-        for step in (step for step, found in enumerate(statuses) if status in found):
-            return RecordHistory(record, status, step, {name: tuple(_copies(each)) for name, each in held.items()})
+        for step in (step for step, step_statuses in enumerate(statuses) if status in step_statuses):
+            return RecordHistory(
+                record, status, step, {name: tuple(_copies(holding)) for name, holding in held.items()}
+            )
     return None
 
 
@@ -92,12 +104,15 @@ def _statuses(lane: Lane, record: str) -> Iterator[str]:
 
 
 def _copies(holding: _Holding) -> Iterator[Copy]:
+    """Yield each unbroken stay of the record in one log. It ends in a crash if the replica goes down in the same
+    step.
+    """
     start = 0
-    for held, run in groupby(is_held for is_held, _ in holding):
+    for has_record, run in groupby(is_held for is_held, _ in holding):
         end = start + len(list(run))
-        if held and end == len(holding):
+        if has_record and end == len(holding):
             yield Copy(start, None)
-        elif held:
+        elif has_record:
             yield Copy(start, end, crashed=holding[end][1] and not holding[end - 1][1])
         start = end
 

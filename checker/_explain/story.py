@@ -1,7 +1,7 @@
-"""A trace as text: one sentence per step, what changed, and why the invariant fails at the end.
+"""Prints a trace as text: one sentence per step, what changed, and why the invariant fails at the end.
 
-The result is lines of text. Each part of a line has a style, so that the console can colour it and anything else can
-print it as it is.
+Reports, the explorer and the pytest plugin use it, and `tell` is the main entry. The result is lines of text. Each part
+of a line has a style, so that the console can colour it and anything else can print it as it is.
 """
 
 from __future__ import annotations
@@ -175,15 +175,15 @@ class _Story:
     # Variables
 
     def _rows(self, rows: list[Change]) -> Iterator[Line]:
-        """One row a variable; says so if there are changes that are not shown."""
-        wanted = [row for row in rows if self._is_wanted(row.path)]
-        width = max((len(row.path) for row in wanted), default=0)
-        for row in wanted:
+        """Yield a row for each variable that passes the filters, and say how many changes are hidden."""
+        visible_rows = [row for row in rows if self._is_wanted(row.path)]
+        width = max((len(row.path) for row in visible_rows), default=0)
+        for row in visible_rows:
             yield from self._row(row, f"{self._margin}{row.path:{width}}  ")
         if not rows:
             yield line("(nothing changes)", Style.FAINT, self._margin)
-        elif len(wanted) < len(rows) and not self._telling.full:
-            yield line(f"({len(rows) - len(wanted)} more not shown)", Style.FAINT, self._margin)
+        elif len(visible_rows) < len(rows) and not self._telling.full:
+            yield line(f"({len(rows) - len(visible_rows)} more not shown)", Style.FAINT, self._margin)
 
     def _row(self, row: Change, margin: str) -> Iterator[Line]:
         """A change that is too wide for one line continues below, with less indentation if necessary."""
@@ -203,15 +203,15 @@ class _Story:
             yield from self._value(((below, Style.PLAIN), arrow), row.after, Style.CHANGED)
 
     def _value(self, head: tuple[tuple[str, Style], ...], text: str, style: Style) -> Iterator[Line]:
-        """Only a set of messages is wrapped: it has no useful limit."""
-        indent = " " * sum(len(each) for each, _ in head)
-        first, *rest = wrap(text, self._width, indent) if text.startswith(("{(", "{…")) else [text]
-        yield Line((*head, (first.lstrip(), style)))
-        yield from (line(each, style) for each in rest)
+        """Yield a value after its head. Only a set of messages is wrapped, since it can be of any length."""
+        indent = " " * sum(len(head_text) for head_text, _ in head)
+        first_line, *rest = wrap(text, self._width, indent) if text.startswith(("{(", "{…")) else [text]
+        yield Line((*head, (first_line.lstrip(), style)))
+        yield from (line(continuation, style) for continuation in rest)
 
     def _is_wanted(self, path: str) -> bool:
         shown, hidden = self._globs
-        return (not shown or any(g.match(path) for g in shown)) and not any(g.match(path) for g in hidden)
+        return (not shown or any(glob.match(path) for glob in shown)) and not any(glob.match(path) for glob in hidden)
 
     @cached_property
     def _globs(self) -> tuple[list[re.Pattern[str]], list[re.Pattern[str]]]:
@@ -241,10 +241,10 @@ class _Story:
         yield from self._labelled("false", [reason.comparison])
         yield from self._labelled("missing", reason.missing)
         width = max((len(reading.path) for reading in reason.readings), default=0)
-        yield from self._labelled("values", [f"{each.path:{width}}  {each.value}" for each in reason.readings])
+        yield from self._labelled("values", [f"{reading.path:{width}}  {reading.value}" for reading in reason.readings])
 
     def _labelled(self, label: str, texts: Iterable[str]) -> Iterator[Line]:
-        lines = [each for text in texts for each in wrap(text, self._width, " " * 12)]
+        lines = [line_text for text in texts for line_text in wrap(text, self._width, " " * 12)]
         for position, text in enumerate(lines):
             head = "" if position else label
             yield Line(((f"  {head:10}", Style.FAINT), (text[12:], Style.PLAIN)))
@@ -258,11 +258,13 @@ def heading(traces: Sequence[Trace], about: str) -> str:
 
 def _heading(traces: Sequence[Trace], about: str) -> str:
     count = len(traces[0].steps)
+    # steps with no property to violate or reach
     if traces[0].is_walk:
         name = traces[0]._scenario
-        what = f"The scenario {name}" if name else "A trace"
-        return f"{what} of {about}, {steps_text(count)}."
+        subject = f"The scenario {name}" if name else "A trace"
+        return f"{subject} of {about}, {steps_text(count)}."
     names = listed([trace.predicate.name for trace in traces])
+    # a liveness property
     if traces[0].is_about_runs:
         return f"{names} {agreeing(len(traces), 'are')} violated in {about}: {_course(traces[0])}."
     if not traces[0].is_counterexample:

@@ -1,8 +1,8 @@
-"""The turning point of a counterexample: the step after which the violation is unavoidable.
+"""Finds the turning point of a counterexample: the step after which the violation is unavoidable.
 
-It is computed where that is cheap. The violation is avoidable from a state if some continuation ends, or loops, without
-ever violating the invariant. If that cannot be computed, it is not claimed, and the turning point is the last step that
-changed a value that the failing part reads.
+`frames.py` highlights that step if it knows no better explanation. The violation is avoidable from a state if some
+continuation ends, or loops, without ever violating the invariant. If the search for such a continuation is too large,
+the result is only the last step that changed a value in the failing condition, and is labelled as that.
 """
 
 from __future__ import annotations
@@ -39,11 +39,11 @@ def turning_point(trace: Trace, most_states: int = MOST_STATES) -> TurningPoint 
     if isinstance(trace.predicate, StepInvariant):  # the last step is the violation itself
         return None
     try:
-        computed = _computed(trace, most_states)
+        turning_step = _computed(trace, most_states)
     except (_TooMany, ModelFault):  # a model error off the trace is irrelevant here
-        changed = _last_change(trace)
-        return TurningPoint(changed, False) if changed else None
-    return TurningPoint(computed, True) if computed else None
+        changing_step = _last_change(trace)
+        return TurningPoint(changing_step, False) if changing_step else None
+    return TurningPoint(turning_step, True) if turning_step else None
 
 
 def turning_text(turning: TurningPoint, trace: Trace) -> str:
@@ -79,14 +79,14 @@ class _Search:
         self._left = most_states
 
     def has_way_out(self, start: State) -> bool:
-        """Whether some continuation of `start` never violates. Raises `_TooMany`."""
+        """Whether some continuation of `start` never violates the invariant. Raises `_StateLimitReached`."""
         if self._is_lost(start):
             return False
         path: list[tuple[State, Iterator[State]]] = [self._opened(start)]
         on_path = {start}
         while path:
-            state, later = path[-1]
-            after = next((each for each in later if not self._is_lost(each)), None)
+            state, untried_successors = path[-1]
+            after = next((successor for successor in untried_successors if not self._is_lost(successor)), None)
             if after is None:
                 self._lost.add(state)
                 on_path.discard(state)
@@ -118,5 +118,10 @@ class _Search:
 def _last_change(trace: Trace) -> int:
     """The last step that changed a value the failing part looks at; 0 if none did."""
     paths = {reading.path for reading in trace.reason().readings}
-    looks = [[value for path, value in show_state(trace.protocol, state) if path in paths] for state in trace.states]
-    return max((number for number in range(1, len(looks)) if looks[number] != looks[number - 1]), default=0)
+    values_by_state = [
+        [value for path, value in show_state(trace.protocol, state) if path in paths] for state in trace.states
+    ]
+    return max(
+        (number for number in range(1, len(values_by_state)) if values_by_state[number] != values_by_state[number - 1]),
+        default=0,
+    )
