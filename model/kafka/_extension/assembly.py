@@ -176,20 +176,18 @@ class Model:
         if not isinstance(action, ActionFunction):
             raise ModelError(f"{name_of(action)} is not an action", instead="Use model.replace to change it")
         parameters = _positional(action.function)
-        argument_count = _taken_by(handler, parameters)
+        taken = _taken_by(handler, parameters)  # `show` reads it from the closure, by name
         if is_custom(handler):
             self._wiring.check_order(handler, name_of(action), parameters)
-            self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(parameters)), []).append(
-                (handler, argument_count)
-            )
+            self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(parameters)), []).append((handler, taken))
 
         @functools.wraps(action.function)
         def extended(*arguments: Any, **rules: Any) -> Any:
             if side == BEFORE:
-                handle(side, handler, *arguments[:argument_count])
+                handle(side, handler, *arguments[:taken])
             result = action.function(*arguments, **rules)
             if side == AFTER:
-                handle(side, handler, *arguments[:argument_count])
+                handle(side, handler, *arguments[:taken])
             return result
 
         self.replace(action, dataclasses.replace(action, function=extended))

@@ -1,4 +1,4 @@
-"""The controller: it stores the ISR and the ELR, fences brokers whose heartbeats stop, and elects leaders.
+"""The controller (`state.quorum`) stores the ISR and ELR, fences brokers whose heartbeats stop, and elects leaders.
 
 Under KRaft, one partition change both removes a broker from the ISR and elects its successor. A change that keeps the
 leader has only a new partition epoch. Kafka only compares those, so the model keeps the results of comparing.
@@ -10,9 +10,6 @@ With separate ISR messages:
 Within a leader epoch only a request of a leader without unread records adds to the ISR. Each further unread record
 therefore has a smaller ISR, or the same. Repetitions are merged, which lets a leader be up to date sooner than Kafka's,
 and so one slot for each replica is enough for any number of partition epochs.
-
-`state.quorum` is the controller's view of the partition. `features` has the spec's choice of Kafka's behaviours. Users
-can replace a function marked `@rule`. `hook` runs the handlers that extensions have attached to an event.
 
 Source: ReplicationControlManager and PartitionChangeBuilder, Kafka 3.9 to 4.x; TopicDelta.localChanges (4.3.1, read);
 KIP-631, KIP-841, KIP-966. For ZooKeeper, `ControllerShrinkIsr` and `ControllerElectLeader` in KafkaReplication.tla.
