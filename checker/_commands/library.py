@@ -77,7 +77,8 @@ class Trace:
 
     def __str__(self) -> str:
         """The trace, as `tidegauge explain` prints it."""
-        trace, spec = self.stored.trace, self.stored.spec
+        trace = self.stored.trace
+        spec = self.stored.spec
         return text_of(tell_in_full([trace], spec.name, " ".join(spec_warnings(spec)), telling=Telling(WIDTH)))
 
     def to(self, form: str) -> str:

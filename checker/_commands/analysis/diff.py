@@ -152,16 +152,19 @@ def _side_by_side(difference: Difference, product: Product, options: Options, ob
 def _way(product: Product, prepared: Prepared, which: int, options: Options, observer: Observer) -> OneWay:
     """The shortest trace that the first (0) or the second (1) protocol allows and the other forbids."""
     observer.phase("searching")
-    effect, allows = product.protocol.invariants[0], product.protocol.invariants[1 + which]
-    mask = sum(1 << product.protocol.invariants.index(predicate) for predicate in (effect, allows))
+    same_effect = product.protocol.invariants[0]
+    other_allows = product.protocol.invariants[1 + which]
+    goals = (same_effect, other_allows)
+    mask = sum(1 << product.protocol.invariants.index(predicate) for predicate in goals)
     search = prepared.search(replace(options, symmetry="off", fail_fast=False), observer, stop_mask=mask)
     fault = search.fault()
     if fault is not None:
         raise fault
-    unmatched, explored = product.unmatched(which), search.exploration
+    unmatched = product.unmatched(which)
+    explored = search.exploration
     if explored.stopped is Stopped.INTERRUPTED:
         raise KeyboardInterrupt
-    for predicate in (effect, allows):  # a differing effect is seen after its step, a missing step before it
+    for predicate in goals:  # a differing effect is seen after its step, a missing step before it
         trace = search.trace_to(predicate)
         if trace is not None:
             return OneWay(_forbidden(product, which, trace), unmatched, explored.distinct)
@@ -187,7 +190,8 @@ def _forbidden(product: Product, which: int, pair: Trace) -> Forbidden:
 
 
 def _replayed(product: Product, which: int, start: State, labels: Sequence[Label]) -> Trace:
-    protocol, halves = (product.first, product.second)[which], product.halves(start)
+    protocol = (product.first, product.second)[which]
+    halves = product.halves(start)
     steps = [product.steps[which][label] for label in labels]
     anything = Predicate("", protocol.invariants[0].formula, None, "")
     return replay(protocol, anything, halves.second if which else halves.first, steps)

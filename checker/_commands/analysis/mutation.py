@@ -59,7 +59,8 @@ def run_mutants(
         interrupted = True
         results = {mutant: result if result.is_killed else _undecided(result) for mutant, result in results.items()}
     names = tuple(spec.name for spec in specs)
-    assumes = {spec.name: assumed for spec in specs if (assumed := assumption_of(spec))}
+    assumptions = ((spec.name, assumption_of(spec)) for spec in specs)
+    assumes = {name: assumption for name, assumption in assumptions if assumption}
     report = MutationReport(names, (*results.values(),), was_interrupted=interrupted, broken=broken, _assumes=assumes)
     return _explained(report, known, everything)
 
@@ -69,13 +70,14 @@ def _undecided(result: MutantResult) -> MutantResult:
 
 
 def _explained(report: MutationReport, known: Sequence[Equivalent], everything: bool) -> MutationReport:
-    results, matched = [], set()
+    results = []
+    matched = set()
     for result in report.results:
         entries = [entry for entry in known if entry.matches(result.mutant)]
         matched |= {*entries[:1], *(entry for entry in entries if entry._covers_a_part_of(result.mutant))}
         claims = (entry for entry in entries if not (result.is_killed and entry._covers_a_part_of(result.mutant)))
         results.append(replace(result, equivalent=next(claims, None)))
-    stale = tuple(entry for entry in known if entry not in matched) if everything else ()
+    stale = tuple(entry for entry in known if everything and entry not in matched)
     return replace(report, results=tuple(results), stale=stale)
 
 
@@ -128,7 +130,8 @@ def _searched(prepared: Prepared, number: int, stop_mask: int, options: Options,
 
 
 def _standard(spec: Spec, search: Search) -> _Standard:
-    exploration, protocol = search.exploration, search.protocol
+    exploration = search.exploration
+    protocol = search.protocol
     if not exploration.complete:
         why = exploration.stopped.text if exploration.stopped else ""
         raise UsageError(f"the search of {spec.name} is not complete: {why}", instead="Choose smaller bounds")

@@ -127,7 +127,8 @@ class Product:
         """The first step that one of the two can take in a state of the pair, and the other cannot."""
         halves = self.halves(state)
         mine, theirs = ((halves.first, halves.second), (halves.second, halves.first))[which]
-        able, unable = self.steps[which], self.steps[1 - which]
+        able = self.steps[which]
+        unable = self.steps[1 - which]
         for label, step in able.items():
             if enabled(step, mine) and not (label in unable and enabled(unable[label], theirs)):
                 return label
@@ -166,7 +167,9 @@ class Product:
         moved = [Condition(self._moved[condition.expr], condition.place) for condition in theirs.guard]
         updates = [Update(u.cell + size, self._moved[u.value], u.place, u.proved) for u in theirs.updates]
         differs = self._differs(mine, theirs)
-        apart = [] if differs is ex.FALSE else [Update(self._apart.value, differs, None, proved=True)]
+        apart = []
+        if differs is not ex.FALSE:
+            apart.append(Update(self._apart.value, differs, None, proved=True))
         together = Condition(ex.negate(self._apart), None)
         guard = (together, *mine.guard, *moved)
         return Step(number, str(number), (), guard, (*mine.updates, *updates, *apart))
@@ -190,7 +193,8 @@ class Product:
 
     def _allows(self, name: str, which: int) -> Predicate:
         """Every step that one of the two (0, 1) can take can be taken by the other, as long as they are together."""
-        able, unable = self.steps[which], self.steps[1 - which]
+        able = self.steps[which]
+        unable = self.steps[1 - which]
         parts = []
         for label, step in able.items():
             can = self._guard(step, which)

@@ -133,6 +133,7 @@ class _Drawn:
         self.edges = [replace(edge, number=numbers.get((edge.source, edge.step.number))) for edge in self.edges]
 
     def graph(self, title: str) -> StateGraph:
-        known, initial = self.protocol.invariants, self.protocol.initial
+        known = self.protocol.invariants
+        initial = self.protocol.initial
         nodes = (node_of(self.protocol, state, known, None, state in initial) for state in self.numbers)
         return StateGraph(self.protocol, title, tuple(nodes), tuple(self.edges))

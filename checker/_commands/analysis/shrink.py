@@ -96,7 +96,8 @@ class _Shrinking:
             if not conclusive:
                 self.undecided[change] = None
             return False
-        self.spec, self.violated = candidate, violated
+        self.spec = candidate
+        self.violated = violated
         if isinstance(change.after, str):
             self.restored.append(change)
         return True
@@ -118,7 +119,8 @@ def shrink(
     start = start.changed(invariants=tuple(violated))
     shrinking = _Shrinking(start, violated, options, observer)
     shrinking.run()
-    before, after = start.used_bounds(), shrinking.spec.used_bounds()
+    before = start.used_bounds()
+    after = shrinking.spec.used_bounds()
     lowered = tuple(Change(n, before[n], after[n]) for n in after if n in before and before[n] != after[n])
     undecided = tuple(change for change in shrinking.undecided if change.before in _now(shrinking.spec, change.name))
     return Shrunk(

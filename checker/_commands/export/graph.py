@@ -89,11 +89,17 @@ def _written(picture: networkx.MultiDiGraph) -> str:
 
 def _drawn_node(graph: StateGraph, place: int, node: Node) -> dict[str, str]:
     look = {**(_ASIDE if node.is_aside else {}), **(_INITIAL if node.is_initial else {})}
-    look.update(_BROKEN if node.broken else _CAUSE if node.is_cause else {})
+    if node.broken:  # the invariants that are false here
+        look.update(_BROKEN)
+    elif node.is_cause:
+        look.update(_CAUSE)
     lines = node_label(graph, place)
     if node.state and not node.is_aside and (logs := list(_logs(drawn(graph.protocol, node.state)))):
-        rest = ["", *lines[1:]] if len(lines) > 1 else []
-        lines, look["fontname"] = [lines[0], "", *logs, *rest], "Courier"
+        title, *rest = lines
+        lines = [title, "", *logs]
+        if rest:
+            lines += ["", *rest]
+        look["fontname"] = "Courier"
     return {"label": _lines(lines, "\\l"), "tooltip": _escaped(_state_text(graph, node)), **look}
 
 
@@ -106,12 +112,19 @@ def _logs(lanes: tuple[Lane, ...]) -> Iterator[str]:
         tracks[lane] = "".join(f"{'|' if at == bar else ' '}{cell}" for at, cell in enumerate(cells))
     for lane, track in tracks.items():
         words = ", ".join((*(f"{each.label} {each.offset}" for each in lane.marks), *(b.text for b in lane.badges)))
-        yield f"{lane.name:{max(len(each.name) for each in tracks)}} {track:{max(map(len, tracks.values()))}} {words}"
+        name_width = max(len(other_lane.name) for other_lane in tracks)
+        track_width = max(map(len, tracks.values()))
+        yield f"{lane.name:{name_width}} {track:{track_width}} {words}"
 
 
 def _drawn_edge(graph: StateGraph, edge: Edge) -> dict[str, str]:
     beside = [f" {line}" for line in edge_label(graph, edge)]  # the space keeps it off the line
-    return {"label": _lines(beside, "\\l"), **(_ASIDE_EDGE if edge.is_aside else _TRACE_EDGE if edge.number else {})}
+    attributes = {"label": _lines(beside, "\\l")}
+    if edge.is_aside:
+        attributes.update(_ASIDE_EDGE)
+    elif edge.number:
+        attributes.update(_TRACE_EDGE)
+    return attributes
 
 
 def _lines(lines: list[str], end: str) -> str:

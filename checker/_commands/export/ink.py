@@ -12,9 +12,19 @@ from tidegauge.checker._base.text import printable, wrap
 from tidegauge.checker.spec.sources import pieces
 
 LETTER = 0.56  # the width of a letter of average text, of its size
-INK, FAINT, RULE, NEW, BAD, GOOD, ACCENT = "#1c2126", "#5a646e", "#d5d9dd", "#b34700", "#b3261e", "#17693c", "#0b5cad"
+INK = "#1c2126"  # ordinary text
+FAINT = "#5a646e"
+RULE = "#d5d9dd"  # grid lines
+NEW = "#b34700"  # what the step has just changed
+BAD = "#b3261e"
+GOOD = "#17693c"
+ACCENT = "#0b5cad"
+#: The fills of the records in a log.
 COLOURS = ("#cfe3f7", "#fbdcb4", "#cdebcb", "#f3cfe3", "#efe9a9", "#d9d2f3", "#bfe9e4", "#e2dbd3")
-UNCOLOURED, OUTLINE, PAPER, WARNING = "#f0f1f2", "#7c8791", "#ffffff", "#8a5a00"
+UNCOLOURED = "#f0f1f2"
+OUTLINE = "#7c8791"
+PAPER = "#ffffff"  # the background
+WARNING = "#8a5a00"
 #: What each colour is in the dark.
 DARK = {
     **dict(zip((PAPER, INK, FAINT, RULE), ("#14181c", "#e8eaec", "#a2acb6", "#39424b"), strict=True)),
@@ -29,7 +39,8 @@ FONT = "system-ui, 'Liberation Sans', 'DejaVu Sans', Helvetica, Arial, sans-seri
 
 
 def document(size: tuple[int, int], title: str, description: str, elements: Iterable[str]) -> str:
-    (width, height), body = size, "\n".join(elements)
+    width, height = size
+    body = "\n".join(elements)
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="{width}" '
         f'height="{height}" viewBox="0 0 {width} {height}" role="img" font-family="{FONT}">\n'

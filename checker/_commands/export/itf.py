@@ -195,7 +195,8 @@ def _some(value: Any) -> dict[str, Any]:
 
 def _none_beside(domain: Scalar) -> str:
     """A name for none that no member has."""
-    name, members = "none", [domain.to_json(code) for code in domain.codes()]
+    name = "none"
+    members = [domain.to_json(code) for code in domain.codes()]
     while name in members:
         name = f"({name})"
     return name

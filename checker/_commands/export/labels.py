@@ -16,8 +16,12 @@ MOST_CHANGES = 12
 def node_label(graph: StateGraph, place: int) -> list[str]:
     """The number of the state, what is violated, and what has changed."""
     node = graph.nodes[place]
-    head = [] if node.is_aside else ["initial state" if node.is_initial else f"state {place}"]
-    changed = _changes(graph, node.since, node.state) if node.since and node.state else []
+    head = []
+    if not node.is_aside:  # states off the trace have no number
+        head.append("initial state" if node.is_initial else f"state {place}")
+    changed = []
+    if node.since and node.state:
+        changed = _changes(graph, node.since, node.state)
     return [*head, *(line for remark in node.remarks for line in wrap(remark, LINE)), *changed]
 
 
@@ -39,7 +43,8 @@ def edge_label(graph: StateGraph, edge: Edge) -> list[str]:
 
 def edge_sentence(graph: StateGraph, edge: Edge) -> str:
     """The sentence of an edge's step, or its name if it leads to a model error."""
-    before, after = graph.nodes[edge.source].state, graph.nodes[edge.target].state
+    before = graph.nodes[edge.source].state
+    after = graph.nodes[edge.target].state
     if before is None or after is None:
         return step_text(graph.protocol, edge.step)
     return sentence(graph.protocol, edge.step, before, after)

@@ -84,8 +84,9 @@ class _Diagram:
 
     def _violation(self) -> Iterator[str]:
         reason = self._trace.reason()
-        bound = [f"fails for {reason.bindings_text}"] if reason.bindings else []
-        notes = [f"{self._trace.predicate.name} is violated", *filter(None, (self._trace.ending,)), *bound]
+        notes = [f"{self._trace.predicate.name} is violated", *filter(None, (self._trace.ending,))]
+        if reason.bindings:
+            notes.append(f"fails for {reason.bindings_text}")
         yield from self._highlighted(notes, "200, 40, 30")
 
     def _highlighted(self, texts: Sequence[str], colour: str) -> Iterator[str]:

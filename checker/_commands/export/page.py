@@ -47,11 +47,15 @@ def page_of(timeline: Timeline, paragraphs: Iterable[str] = (), home: str = "") 
 def _data(timeline: Timeline) -> dict[str, Any]:
     """Of the variables only the first values: every later state follows from what changes."""
     diagram = timeline._space_time
+
+    def list_in_flight(frame: Frame) -> Iterable[str]:
+        return diagram.in_flight(frame.number) if diagram else []
+
     return {
         "width": timeline.width,
         "arrows": timeline.most_arrows,
         "diagram": diagram_document(timeline),
-        "in_flight": [diagram.in_flight(frame.number) if diagram else [] for frame in timeline.frames],
+        "in_flight": [list_in_flight(frame) for frame in timeline.frames],
         "turning": timeline.turning_step,
         **({} if timeline.loop is None else {"loop": timeline.loop}),
         "values": timeline.frames[0].values,

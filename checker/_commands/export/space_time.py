@@ -66,7 +66,9 @@ class SpaceTime:
         spacing: Spacing | None = None,
         below: Mapping[int, int] | None = None,
     ) -> None:
-        self._diagram, self._timeline, self._is_beside_panels = diagram, timeline, bool(heights)
+        self._diagram = diagram
+        self._timeline = timeline
+        self._is_beside_panels = bool(heights)
         self._spacing = spacing = spacing or Spacing()
         self._line = spacing.size + 2
         self._x = {name: spacing.x(place) for place, name in enumerate(diagram.participants)}
@@ -87,7 +89,9 @@ class SpaceTime:
                 y = self._note(each, number, y) if isinstance(each, Note) else self._event(each, number, y)
             if number == len(diagram.rows) - 1 and not spacing.is_compact:
                 y = max((self._loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
-            usual = (20 if number else 0) if spacing.is_compact else 28
+            usual = 28
+            if spacing.is_compact:
+                usual = 20 if number else 0
             least = heights[number] if heights else usual
             self.tops.append(max(y + spacing.padding, self.tops[-1] + least) + (below or {}).get(number, 0))
             if heights and self.tops[-1] - y > 40 and number % 3 == 2:  # repeat the names far below the heading
@@ -137,8 +141,10 @@ class SpaceTime:
         return y + self._line if is_repeated else self._beside(x, y, note.text, INK, is_left)
 
     def _event(self, event: Event, number: int, y: int) -> int:
-        flight, message = event.flight, event.flight.message
-        start, end = self._x[message.sender], self._x[message.receiver]
+        flight = event.flight
+        message = flight.message
+        start = self._x[message.sender]
+        end = self._x[message.receiver]
         if flight in self._skipped and flight.ended == number:
             return y
         if flight.sent == flight.ended and start != end:
@@ -158,7 +164,8 @@ class SpaceTime:
         return self._beside(end, y, text, _colour(flight), end < start)
 
     def _loss(self, name: str, text: str, y: int) -> int:
-        x, lines = self._x.get(name, NUMBERS + GAP // 2), fitted(f"{name} {text}", GAP - 30, 12)
+        x = self._x.get(name, NUMBERS + GAP // 2)
+        lines = fitted(f"{name} {text}", GAP - 30, 12)
         height = 15 * len(lines) + 10
         self._texts.append(f'<rect x="{x - 66}" y="{y}" width="132" height="{height}" rx="5" fill="{BAD}"/>')
         self._texts += [label(x, y + 17 + 15 * n, each, 12, PAPER, "bold", "middle") for n, each in enumerate(lines)]
@@ -170,14 +177,17 @@ class SpaceTime:
         return y + self._line * len(lines) + min(6, self._spacing.padding)
 
     def _lines(self, x: int, text: str, is_left: bool) -> list[str]:
-        room = (x - NUMBERS if is_left else self.width - x) if self._spacing.is_compact else GAP - 16
+        room = GAP - 16
+        if self._spacing.is_compact:
+            room = x - NUMBERS if is_left else self.width - x
         return fitted(text, room, self._spacing.size)
 
     def _write(self, x: int, y: int, lines: list[str], colour: str, anchor: str) -> None:
         """On a patch of paper, since arrows pass behind."""
         for row, text in enumerate(lines):
             width = round(len(text) * self._spacing.size * 0.5)
-            left, top = x - {"start": 0, "middle": width // 2, "end": width}[anchor], y + self._line * row
+            left = x - {"start": 0, "middle": width // 2, "end": width}[anchor]
+            top = y + self._line * row
             patch = (
                 f'<rect x="{left}" y="{top + 1}" width="{width}" height="{self._line}" fill="{PAPER}" opacity="0.8"/>'
             )
@@ -186,23 +196,30 @@ class SpaceTime:
             )
 
     def _arrow(self, flight: Flight) -> str:
-        message, colour = flight.message, _colour(flight)
-        x, y = self._x[message.sender], self._starts.get(flight, self.tops[flight.sent] + self._spacing.padding)
+        message = flight.message
+        colour = _colour(flight)
+        x = self._x[message.sender]
+        y = self._starts.get(flight, self.tops[flight.sent] + self._spacing.padding)
         across = self._x[message.receiver] - x
         # A stub, or the page would be full of broadcasts that no step needed.
-        to_x, to_y = x + (40 if across > 0 else -40), y + 24 * self._spacing.gap // max(GAP, abs(across))
+        to_x = x + (40 if across > 0 else -40)
+        to_y = y + 24 * self._spacing.gap // max(GAP, abs(across))
         if flight in self._skipped:
-            colour, tip = FAINT, f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'
+            colour = FAINT
+            tip = f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'
         elif flight.ended is None:
             tip = f'<circle cx="{to_x}" cy="{to_y}" r="3" fill="{PAPER}" stroke="{colour}"/>'
         elif flight.is_lost:
-            to_x, to_y = x + across - (36 if across > 0 else -36), self._ends[flight]
+            to_x = x + across - (36 if across > 0 else -36)
+            to_y = self._ends[flight]
             tip = f'<path d="M{to_x - 5} {to_y - 5}l10 10m0 -10l-10 10" stroke="{colour}" stroke-width="2"/>'
         else:
-            to_x, to_y = x + across, self._ends[flight]
+            to_x = x + across
+            to_y = self._ends[flight]
             turn = round(math.degrees(math.atan2(to_y - y, across)))
             tip = f'<path d="M0 0l-11 -4.5v9Z" transform="translate({to_x} {to_y}) rotate({turn})" fill="{colour}"/>'
-        look = f'stroke="{colour}" stroke-width="{3 if colour == WARNING else 1 if colour == FAINT else 1.5}"'
+        thickness = {WARNING: 3, FAINT: 1}.get(colour, 1.5)
+        look = f'stroke="{colour}" stroke-width="{thickness}"'
         look += ' stroke-dasharray="5 3"' if message.is_answer else ""
         return f'<g><title>{xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {look}/>{tip}</g>'
 
@@ -214,7 +231,9 @@ def _skipped(diagram: Diagram, timeline: Timeline) -> set[Flight]:
 
 
 def _colour(flight: Flight) -> str:
-    return WARNING if flight.is_late else ACCENT if flight.fate == "received" else FAINT
+    if flight.is_late:
+        return WARNING
+    return ACCENT if flight.fate == "received" else FAINT
 
 
 def diagram_document(timeline: Timeline) -> dict[str, Any] | None:

@@ -84,7 +84,9 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
     """The states of a trace, one node each, even if a state occurs twice. With `choices` also the steps that could have
     been taken instead, but not those after the last state: the trace ends there. With `messages`, DOT and
     GraphML also get an edge for each message; `edges` has only steps."""
-    predicates = (trace.predicate,) if trace.is_counterexample and not trace.is_about_runs else ()
+    predicates: tuple[Predicate, ...] = ()
+    if trace.is_counterexample and not trace.is_about_runs:  # no single state violates a liveness property
+        predicates = (trace.predicate,)
     before = (None, *trace.states)
     nodes = [
         node_of(trace.protocol, state, predicates, before[place], is_initial=not place)
@@ -92,7 +94,8 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
     ]
     edges = [Edge(place, place + 1, step, place + 1) for place, step in enumerate(trace.steps)]
     if cause := cause_of(trace):
-        node = nodes[at := min(cause.step, len(trace.steps))]  # an attempt to recover is no part of the graph
+        at = min(cause.step, len(trace.steps))  # an attempt to recover is no part of the graph
+        node = nodes[at]
         nodes[at] = replace(node, remarks=(cause.heading, *cause.texts, *node.remarks), is_cause=True)
     if trace.is_about_runs:
         _end_as_run(trace, nodes, edges)
@@ -100,7 +103,8 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
         aside = _Aside(trace, predicates, nodes, edges)
         aside.add()
     places = [0, *(edge.target for edge in edges[: len(trace.steps)])]
-    joined = tuple((*_joined(each, places), each) for each in follow(trace)[0]) if messages else ()
+    flights = follow(trace)[0] if messages else ()
+    joined = tuple((*_joined(each, places), each) for each in flights)
     return StateGraph(trace.protocol, title, tuple(nodes), tuple(edges), _messages=joined)
 
 
@@ -136,7 +140,8 @@ class _Aside:
             self._add_choices(place, taken)
 
     def _add_choices(self, place: int, taken: Step) -> None:
-        protocol, state = self.trace.protocol, self.trace.states[place]
+        protocol = self.trace.protocol
+        state = self.trace.states[place]
         memo: Memo = {}
         for step in protocol.steps:
             if step.number != taken.number and enabled(step, state, memo):

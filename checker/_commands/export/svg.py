@@ -43,7 +43,9 @@ from tidegauge.model.language.drawing import Badge, Role
 
 # Lengths are in pixels, sizes of text too.
 EDGE = 20
-CELL, CELL_HEIGHT, BOLD_DIGIT = blocks.CELL, blocks.CELL_HEIGHT, blocks.BOLD_DIGIT
+CELL = blocks.CELL
+CELL_HEIGHT = blocks.CELL_HEIGHT
+BOLD_DIGIT = blocks.BOLD_DIGIT
 LANE_HEIGHT = 24  # without facts
 LABEL_HEIGHT = 14  # of a line of facts or offsets
 LINE = 17
@@ -71,7 +73,9 @@ def svg_of(timeline: Timeline) -> str:
 
 def columns_for(frames: int) -> int:
     """How many frames stand side by side: pictures should be about as wide as high."""
-    return 1 if frames <= 2 else 2 if frames <= 8 else 3
+    if frames <= 2:
+        return 1
+    return 2 if frames <= 8 else 3
 
 
 @dataclass(frozen=True)
@@ -156,7 +160,8 @@ class _Drawing:
             yield from (f'<g transform="translate({EDGE} {self._top})">', *self.space_time.elements(), "</g>")
         for position, frame in enumerate(self.timeline.frames):
             row, column = divmod(position, self.columns)
-            left, height = self.left + column * (self.frame_width + EDGE), self.tops[row + 1] - self.tops[row]
+            left = self.left + column * (self.frame_width + EDGE)
+            height = self.tops[row + 1] - self.tops[row]
             yield from self._frame(frame, left, self._top + self.tops[row], height - 8)
         top = self._top + self.tops[-1] + 10
         for position, (text, colour) in enumerate(self._last_lines()):
@@ -177,7 +182,11 @@ class _Drawing:
             return list(frame.lanes)
         lanes = [each for each in frame.lanes if each.lane.name not in self.diagram.networks]
         before = {each.lane.name: each.lane.badges for each in self.timeline.frames[frame.number - 1].lanes}
-        whole = before if not frame.number else self.diagram.losses if frame is self.timeline.frames[-1] else {}
+        whole: set[str] = set()
+        if not frame.number:
+            whole.update(before)
+        elif frame is self.timeline.frames[-1]:
+            whole.update(self.diagram.losses)
         return [d for d in lanes if d.is_changed or d.lane.name in whole or d.lane.badges != before.get(d.lane.name)]
 
     def _height(self, frame: Frame) -> int:
@@ -190,11 +199,15 @@ class _Drawing:
 
     def _sentence(self, frame: Frame) -> list[str]:
         cause = self.timeline.cause
-        marks = [f"◆ {cause.mark}"] if cause and cause.step == frame.number else []
+        marks = []
+        if cause and cause.step == frame.number:
+            marks.append(f"◆ {cause.mark}")
         return [line for text in (frame.sentence, *marks) for line in fitted(text, self.frame_width - 52, 13)] or [""]
 
     def _in_flight(self, frame: Frame) -> list[str]:
-        texts = self.diagram.in_flight(frame.number, only_new=bool(self.diagram.networks)) if self.diagram else []
+        if not self.diagram:
+            return []
+        texts = self.diagram.in_flight(frame.number, only_new=bool(self.diagram.networks))
         return [line for text in texts for line in fitted(text, self.frame_width - 64, 10)]
 
     def _badges_left(self, drawn: DrawnLane) -> int:
@@ -205,13 +218,15 @@ class _Drawing:
 
     def _facts(self, drawn: DrawnLane) -> Iterator[tuple[int, int, str, bool]]:
         """After the badges and on further lines: each piece's place, line and text, and whether it is new."""
-        x, line = self._badges_left(drawn) + _badges_width(drawn), 0
+        x = self._badges_left(drawn) + _badges_width(drawn)
+        line = 0
         for fact in drawn.lane.facts:
             whole = fact.text if fact.name == drawn.lane.name else f"{fact.name}: {fact.text}"
             for text in fitted(whole, self.frame_width - self.names - 8, 11):
                 width = round(len(text) * 11 * LETTER)
                 if x + width > self.frame_width - 4:
-                    x, line = self.names, line + 1
+                    x = self.names
+                    line += 1
                 yield x, line, text, fact in drawn.fresh_facts
                 x += width + 10
 
@@ -231,7 +246,8 @@ class _Drawing:
             yield from self._lane(drawn, left, below)
             below += self._lane_height(drawn)
         for position, text in enumerate(self._in_flight(frame)):
-            yield from () if position else [label(left + 10, below + 10, "in flight", 10, ACCENT, "bold")]
+            if not position:
+                yield label(left + 10, below + 10, "in flight", 10, ACCENT, "bold")
             yield label(left + 60, below + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
 
     def _border(self, frame: Frame) -> str:
@@ -246,7 +262,8 @@ class _Drawing:
     def _lane(self, drawn: DrawnLane, left: int, top: int) -> Iterator[str]:
         yield '<g opacity="0.5">' if drawn.lane.dimmed else "<g>"
         yield label(left + 10, top + 14, drawn.lane.name, 12, weight="bold")
-        yield from () if drawn.lane.cells is None else self._track(drawn, left, top)
+        if drawn.lane.cells is not None:
+            yield from self._track(drawn, left, top)
         yield "</g>"
         yield from _badges(drawn, left + self._badges_left(drawn), top + 1)
         for x, line, text, is_fresh in self._facts(drawn):
@@ -254,7 +271,8 @@ class _Drawing:
             yield label(left + x, y, text, 11, NEW if is_fresh else FAINT)
 
     def _track(self, drawn: DrawnLane, edge: int, top: int) -> Iterator[str]:
-        width, left = self.cell, edge + self.names
+        width = self.cell
+        left = edge + self.names
         yield f'<path d="M{left} {top + CELL_HEIGHT}H{edge + self.track}" stroke="{RULE}"/>'
         yield from blocks.track(drawn, left, top, width)
         for position in range(self.timeline.width if self.timeline.offsets else 0):
@@ -274,7 +292,8 @@ class _Drawing:
             lines += [(line, INK) for text in cause.texts for line in fitted(text, self.width - 2 * EDGE, 13)]
         lines += [(line, WARNING) for line in fitted(self.timeline.turning, self.width - 2 * EDGE, 13)]
         lines += [(line, BAD) for line in fitted(self.timeline.ending, self.width - 2 * EDGE, 13)]
-        lines += [(f"Why {self.timeline.predicate} fails here", BAD)] if self.timeline.reason else []
+        if self.timeline.reason:
+            lines.append((f"Why {self.timeline.predicate} fails here", BAD))
         for text in _reasons(self.timeline):
             lines += [(line, INK) for line in fitted(text, self.width - 2 * EDGE, 13)]
         legend = _legend(self.timeline, self.diagram)
@@ -286,9 +305,12 @@ def _legend(timeline: Timeline, diagram: Diagram | None) -> str:
     entries += [f"{sign}: {meaning}" for sign, meaning in timeline.signs]
     lanes = [drawn for frame in timeline.frames for drawn in frame.lanes]
     has_news = any(drawn.fresh_cells or drawn.moved_marks or drawn.fresh_badges for drawn in lanes)
-    entries += ["orange: new in this step"] if has_news else []
-    entries += ["dashed and struck out: removed in this step"] if timeline.has_dropped else []
-    entries += [LEGEND] if diagram else []
+    if has_news:
+        entries.append("orange: new in this step")
+    if timeline.has_dropped:
+        entries.append("dashed and struck out: removed in this step")
+    if diagram:
+        entries.append(LEGEND)
     return f"{'; '.join(entries)}." if entries else ""
 
 

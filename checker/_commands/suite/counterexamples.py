@@ -31,7 +31,8 @@ def expected_files(spec: Spec, folder: Path) -> dict[str, Path]:
 def is_current(path: Path, spec: Spec, name: str) -> bool:
     """Whether the file, read by itself, is a counterexample of the expected length in the spec's model."""
     try:
-        alone, within = load(path).trace, load_within(path, spec, spec.full_protocol()).trace
+        alone = load(path).trace
+        within = load_within(path, spec, spec.full_protocol()).trace
     except TidegaugeError:
         return False
     return (alone.predicate.name, len(alone.steps), alone.states) == (name, spec.expect[name].steps, within.states)
@@ -44,7 +45,9 @@ def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
         files = expected_files(spec, folder)
         unexpected -= set(files.values())
         outdated = {name: path for name, path in files.items() if not is_current(path, spec, name)}
-        for found in check(spec).invariants if outdated else ():
+        if not outdated:
+            continue
+        for found in check(spec).invariants:
             if found.name in outdated and found.trace is not None:
                 outdated[found.name].write_text(compact.render(found.trace, to_document(found.trace, spec)), "utf-8")
                 yield outdated[found.name]

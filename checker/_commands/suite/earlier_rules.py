@@ -19,10 +19,12 @@ _CHANGED: Final = ("releases/", "kraft/controlled-shutdown", "exercised/controll
 def on_earlier_rules(judged: SpecResult) -> Spec | None:
     """The spec with its expectations on the earlier rules, if it inherits the later ones from a shipped spec and
     differs from its expectations in counts and idle actions alone."""
-    spec, differences = judged.spec, _differences(judged)
+    spec = judged.spec
+    differences = _differences(judged)
     if spec is None or judged.outcome is None or not differences or not set(judged.surprises) <= set(differences):
         return None
-    document, earlier = spec.document, spec._before_messages()
+    document = spec.document
+    earlier = spec._before_messages()
     later = traits_of(spec.protocol_source).later_features
     keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later)]
     base = next(filter(None, map(shipped_name, document.files)), "")

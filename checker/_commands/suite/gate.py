@@ -154,10 +154,16 @@ def run_gate(
     """Judge every spec. Once `stopped` says so, whatever is not finished is inconclusive."""
     checked = _checked(specs, options, observer, stopped)
     judged = [_judged(loaded, found) for loaded, found in zip(specs, checked, strict=True)]
-    earlier = {at: replace(specs[at], spec=spec) for at, each in enumerate(judged) if (spec := on_earlier_rules(each))}
-    again = _checked([*earlier.values()], options, observer, stopped) if earlier else []
-    for (at, loaded), found in zip(earlier.items(), again, strict=True):
-        judged[at] = excused(judged[at], _judged(loaded, found)) if found.result else judged[at]
+    # Expected counts from an earlier release are excused if they match that release's rules.
+    earlier = {}
+    for at, each in enumerate(judged):
+        if spec := on_earlier_rules(each):
+            earlier[at] = replace(specs[at], spec=spec)
+    if earlier:
+        again = _checked([*earlier.values()], options, observer, stopped)
+        for (at, loaded), found in zip(earlier.items(), again, strict=True):
+            if found.result:
+                judged[at] = excused(judged[at], _judged(loaded, found))
     results = without_used(judged, (each.spec for each in judged if each.outcome))
     return Gate(tuple(map(unless_saved, _with_proofs(results, options, observer, stopped))))
 
@@ -210,7 +216,8 @@ def _checked(
 
     observer.spec(f"{len(results)} of {len(specs)} specs")
     observer.phase("checking")
-    pieces = _with_workers([spec for number in unchecked if (spec := specs[number].spec)], options)
+    unchecked_specs = (specs[number].spec for number in unchecked)
+    pieces = _with_workers([spec for spec in unchecked_specs if spec], options)
     side_by_side(check_one, pieces, stopped, done, options.deadline or inf, options.processes)
     return [_salvaged(each.spec, results[at], partial.get(at), options.why_stopped) for at, each in enumerate(specs)]
 
@@ -219,7 +226,8 @@ def _salvaged(spec: Spec | None, checked: CheckResult, partial: Result | None, s
     """A check that ended without a result or an error keeps what it had decided. A reason leaves it inconclusive."""
     if not (spec and partial and checked.failure) or checked.failure.code:
         return checked
-    so_far, shown = partial.outcome, partial.outcome._spec or spec
+    so_far = partial.outcome
+    shown = so_far._spec or spec
     names = {each.name for each in so_far.invariants}
     unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")  # they come last
     left = [replace(unchecked, name=name) for name in spec.invariants if name not in names]
@@ -249,7 +257,8 @@ def _checked_of(result: WorkResult, why_stopped: Stopped) -> CheckResult:
 
 def _judged(loaded: Loaded, checked: CheckResult) -> SpecResult:
     judged = SpecResult(loaded.candidate.name, loaded.file, (), seconds=checked.seconds, cached=checked.cached)
-    failure, spec = checked.failure, loaded.spec
+    failure = checked.failure
+    spec = loaded.spec
     if spec is None or (failure is not None and failure.code):
         why = failure or Failure("there is no result", ExitCode.INTERNAL_ERROR)
         kind = Kind.ERROR if why.code else Kind.INCONCLUSIVE
@@ -342,7 +351,8 @@ def _result(spec: Spec, options: Options) -> tuple[Result, bool]:
     exact = result_cache.exact_key(spec, _mode(spec, options), content)
     if (kept := result_cache.load(exact, options.kept())) is not None:
         return kept, True
-    result_cache.keep(exact, result := _searched(spec, options), options.kept())
+    result = _searched(spec, options)
+    result_cache.keep(exact, result, options.kept())
     return result, False
 
 

@@ -334,7 +334,9 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
         return Kind.OPEN, text
     if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and found._is_stall):
         return Kind.PASSED, text
-    return Kind.HOLDS if steps is None else Kind.VIOLATED if expected.steps is None else Kind.LENGTH, text
+    if steps is None:
+        return Kind.HOLDS, text
+    return Kind.VIOLATED if expected.steps is None else Kind.LENGTH, text
 
 
 # Counts
@@ -391,17 +393,20 @@ def _witnesses(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
 
 def _actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """A complete search shows which actions are idle; any search can show that one is not."""
-    for name in outcome.never_enabled if outcome.explored.complete else ():
-        if name not in spec.never_enabled:
-            text = "is never enabled: list it under never_enabled, or increase the bounds"
-            yield Finding(About.ACTION, name, Kind.IDLE, text, spec.place("bounds"))
+    if outcome.explored.complete:
+        for name in outcome.never_enabled:
+            if name not in spec.never_enabled:
+                text = "is never enabled: list it under never_enabled, or increase the bounds"
+                yield Finding(About.ACTION, name, Kind.IDLE, text, spec.place("bounds"))
     is_inherited = outcome.method == SIZELESS and spec.document._is_shipped("never_enabled")  # and about other bounds
-    for name in () if is_inherited else spec.never_enabled:
-        yield from _declared(spec, outcome, name)
+    if not is_inherited:
+        for name in spec.never_enabled:
+            yield from _declared(spec, outcome, name)
 
 
 def _declared(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
-    place, taken = _listed_at(spec, "never_enabled", name), outcome.explored.steps_taken.get(name, 0)
+    place = _listed_at(spec, "never_enabled", name)
+    taken = outcome.explored.steps_taken.get(name, 0)
     if taken:
         text = f"is listed under never_enabled, but is taken {count_text(taken, 'times')}"
         yield Finding(About.ACTION, name, Kind.NOT_IDLE, text, place)

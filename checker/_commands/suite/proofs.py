@@ -27,7 +27,8 @@ _PROVED: Final = "proved"
 @snapshot()
 def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     """The finding, and the exit code of an error. Only a proof that succeeded is cached."""
-    request, facts = spec.proof, []
+    request = spec.proof
+    facts = []
     options = replace(options, workers=1, symmetry="off" if options.symmetry == "off" else "on")
     scopes = []  # for each proof, whether it is for all sizes
     if request is None or request.is_bounded:
@@ -45,8 +46,11 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
 def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
     from tidegauge.checker._decide.proofs.request import requested
 
-    (subject, certify), store = requested(spec, all_sizes, {}), options.kept()
-    lifted = lifted_bounds(subject, spec.proof.kept) if all_sizes and spec.proof else ()
+    subject, certify = requested(spec, all_sizes, {})
+    store = options.kept()
+    lifted: tuple[str, ...] = ()
+    if all_sizes and spec.proof:
+        lifted = lifted_bounds(subject, spec.proof.kept)  # the `kept` bounds stay fixed
     mode = " ".join((_PROVED, options.symmetry, *lifted))
     key = cheap_key(subject, mode)
     # The staged protocol does not show what code does beyond its bounds.

@@ -55,7 +55,9 @@ def stretch(spec: Spec, outcome: Outcome, options: Options, observer: Observer) 
     holding = [each for each in outcome.invariants if each.verdict is Verdict.HOLDS]
     stretcher = _Stretcher(spec, holding, options, observer)
     stretcher.note(outcome)
-    return tuple(stretcher.stretched(bound, changes) for bound, changes in raised(spec)) if holding else ()
+    if not holding:
+        return ()
+    return tuple(stretcher.stretched(bound, changes) for bound, changes in raised(spec))
 
 
 def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
@@ -71,7 +73,8 @@ def stretchable(spec: Spec) -> list[str]:
 
 def raised(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:
     """Each bound that is raised, with the changes of `Stretch`."""
-    used, partners = spec.used_bounds(), traits_of(spec.protocol_source).stretched_bounds()
+    used = spec.used_bounds()
+    partners = traits_of(spec.protocol_source).stretched_bounds()
     for bound in stretchable(spec):
         names = (bound, partners[bound])
         yield bound, {name: used[bound] + 1 for name in names if used.get(name) == used[bound]}

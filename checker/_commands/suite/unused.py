@@ -28,7 +28,8 @@ _KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
 
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     """Add the findings that only a gate asks for: ambiguous code, blocked actions, and those of `[certify]`."""
-    traits, found = traits_of(spec.protocol_source), [*outcome._about(spec).found]
+    traits = traits_of(spec.protocol_source)
+    found = [*outcome._about(spec).found]
     if spec.proof:
         subject = spec.at_proof_bounds()
         for name, text in traits_of(subject.protocol_source).fallback_warnings().items():
@@ -36,12 +37,14 @@ def inspected(spec: Spec, outcome: Outcome) -> Outcome:
                 found.append(
                     Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", name, spec.place("certify"))
                 )
-        lifted = lifted_bounds(subject, spec.proof.kept) if spec.code and spec.proof.all_sizes else ()
+        lifted: tuple[str, ...] = ()
+        if spec.code and spec.proof.all_sizes:
+            lifted = lifted_bounds(subject, spec.proof.kept)
         found += design_of(subject, outcome.explored.stopped, lifted).found
-    cautions = spec.window().protocol()._cautions if spec.code else ()
-    found += [
-        Caveat(CaveatKind.AMBIGUOUS, text, at.portable, at) for at, text, is_ambiguity in cautions if is_ambiguity
-    ]
+    if spec.code:
+        for at, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
+            if is_ambiguity:
+                found.append(Caveat(CaveatKind.AMBIGUOUS, text, at.portable, at))
     if outcome.explored.complete:
         found += [Caveat(CaveatKind.RESTRICTED, "", name) for name in traits.restricted_actions()]
     return replace(outcome, _found=Findings(tuple(dict.fromkeys(found))))
@@ -79,7 +82,11 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
         known = spec.vocabulary()
         for name, each in known.predicates.items():
             if each.place and not each.place.is_ours and not _is_shipped(Path(each.place.file)):
-                key = "reachable" if name in known.witnesses else "progress" if name in known.progress else "invariants"
+                key = "invariants"
+                if name in known.witnesses:
+                    key = "reachable"
+                elif name in known.progress:
+                    key = "progress"
                 text = f"{name} is not checked, because no spec selects it. List it under {key}."
                 is_selected = name in (*spec.invariants, *spec.reachable, *spec.document.data.get(key, ()))
                 yield Finding(About.SPEC, name, Kind.UNSELECTED, text, each.place), is_selected
@@ -97,7 +104,8 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     for path in (each for each in spec.code if not _is_shipped(each)):
         with suppress(SyntaxError, ValueError):
             for lost, kind, why in _lost(ast.parse(source_text(path))):
-                text, place = f"{lost.name} is not checked: {why}.", SourceLocation(str(path), lost.lineno)
+                text = f"{lost.name} is not checked: {why}."
+                place = SourceLocation(str(path), lost.lineno)
                 yield Finding(About.SPEC, f"def {lost.name}", kind, text, place), False
 
 
@@ -105,7 +113,8 @@ def _variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     """For each new variable that a step reads and `initial` does not assign, the notice and whether it can change."""
     if (plain := traits_of(spec.protocol_source).without_code(spec.document)) is None:
         return
-    design, shipped = spec.protocol_source.protocol(), {cell.path._variable for cell in plain.protocol().cells}
+    design = spec.protocol_source.protocol()
+    shipped = {cell.path._variable for cell in plain.protocol().cells}
     steps = [step for step in design.steps if step.action not in spec.never_enabled]
     for name in dict.fromkeys(cell.path._variable for cell in design.cells if cell.path._variable not in shipped):
         start = {e.number: ex.constant(e.domain.low, e.domain.sort) for e in design.cells if e.path._variable == name}
@@ -126,7 +135,8 @@ def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
         parts = ((*each.body, *each.orelse) if isinstance(each, ast.If) else (each,) for each in scope.body)
         functions = [each for part in parts for each in part if isinstance(each, ast.FunctionDef)]
         late = {node for each in functions for part in each.body for node in ast.walk(part)}
-        reads, is_inner = [each for each in ast.walk(scope) if isinstance(each, ast.Name)], scope is not tree
+        reads = [node for node in ast.walk(scope) if isinstance(node, ast.Name)]
+        is_inner = scope is not tree
         for one in (e for e in functions if e.name != "_" and "overload" not in map(ast.unparse, e.decorator_list)):
             uses = {each for each in reads if each.id == one.name}
             again = next(

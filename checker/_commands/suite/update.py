@@ -116,7 +116,8 @@ def _rewritten(file: str, edits: Sequence[Edit]) -> Rewritten:
     path = Path(edits[0].place.file)
     saved, mark, encoding = _decoded(Path(file), edits[0].place)
     old = re.sub(r"\r(?!\n)", "\n", saved)  # TOML has no bare CR
-    data, spans = tomllib.loads(old), value_spans(old)
+    data = tomllib.loads(old)
+    spans = value_spans(old)
     changes: dict[tuple[int, int], str] = {}
     for edit in edits:
         if _value(data, edit.path) != edit.old:

@@ -31,7 +31,9 @@ def track(drawn: DrawnLane, left: int, top: int, width: int) -> Iterator[str]:
 
 
 def mark_colour(drawn: DrawnLane, row: int) -> str:
-    return NEW if row in drawn.moved_marks else FAINT if row else INK
+    if row in drawn.moved_marks:
+        return NEW
+    return FAINT if row else INK
 
 
 def _cell(cell: CellText, x: int, y: int, width: int, is_fresh: bool) -> Iterator[str]:
@@ -46,7 +48,9 @@ def _cell(cell: CellText, x: int, y: int, width: int, is_fresh: bool) -> Iterato
 def _dropped(cell: CellText, x: int, y: int, width: int) -> Iterator[str]:
     yield _box(x, y, width, f'fill="none" stroke="{BAD}" stroke-width="1.5" stroke-dasharray="4 3"')
     yield label(x + width // 2, y + 14, identity(cell), 11, BAD, "bold", "middle")
-    yield f'<path d="M{x + 8} {y + CELL_HEIGHT - 5}L{x + width - 8} {y + 5}" stroke="{BAD}" stroke-width="1.5"/>'
+    start = f"{x + 8} {y + CELL_HEIGHT - 5}"
+    end = f"{x + width - 8} {y + 5}"
+    yield f'<path d="M{start}L{end}" stroke="{BAD}" stroke-width="1.5"/>'
 
 
 def _box(x: int, y: int, width: int, look: str) -> str:

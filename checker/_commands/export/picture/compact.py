@@ -44,7 +44,8 @@ class _Column:
     """Elements from top to bottom. `height` is where the next one goes."""
 
     def __init__(self, width: int, height: int = 0) -> None:
-        self.width, self.height = width, height
+        self.width = width
+        self.height = height
         self.elements: list[str] = []
 
     def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False, left: int = 6) -> None:
@@ -54,7 +55,9 @@ class _Column:
 
     def at(self, x: int, y: int, border: str = "") -> str:
         size = f'width="{self.width}" height="{self.height + 3}"'
-        box = [f'<rect {size} rx="5" fill="{PAPER}" fill-opacity="0.8" stroke="{border}"/>'] if border else []
+        box = []
+        if border:
+            box.append(f'<rect {size} rx="5" fill="{PAPER}" fill-opacity="0.8" stroke="{border}"/>')
         return "\n".join((f'<g transform="translate({x} {y})">', *box, *self.elements, "</g>"))
 
 
@@ -65,15 +68,19 @@ class _Picture:
         if timeline._opening:
             note = Note(diagram.participants[:1], timeline._opening)
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
-        self._cell, count = blocks.cell_width(timeline), len(diagram.participants)
+        self._cell = blocks.cell_width(timeline)
+        count = len(diagram.participants)
         gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell + 24, 144)
         left = max(224, gap // 2 + 30)
         right = max(SLIDE_WIDTH - 2 * EDGE - left - gap * (count - 1), left)
         self._spacing = Spacing(gap, left, right, size, padding=size - 10, is_compact=True)
-        self._size, self._small, self._width = size, max(11, size - 2), self._spacing.width(count)
+        self._size = size
+        self._small = max(11, size - 2)
+        self._width = self._spacing.width(count)
 
     def page(self) -> _Column:
-        timeline, page = self._timeline, _Column(self._width, 10)
+        timeline = self._timeline
+        page = _Column(self._width, 10)
         page.write(timeline.heading, self._size + 5, bold=True)
         if timeline.cause and timeline.cause.steps and timeline.ending:
             page.write(f"{timeline.cause.heading}.", self._size + 2, WARNING, bold=True)
@@ -89,15 +96,17 @@ class _Picture:
         page.elements += [*(each.at(0, drawing.tops[n + 1] - each.height) for n, each in states.items()), "</g>"]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._size + 2, BAD, bold=True)
-        for text in timeline.reason.missing if timeline.reason and timeline.ending and not timeline.cause else ():
-            page.write(f"Stuck at {text}", self._size)
+        if timeline.reason and timeline.ending and not timeline.cause:
+            for text in timeline.reason.missing:
+                page.write(f"Stuck at {text}", self._size)
         page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small)
         page.write(f"Time runs down; {'; '.join(self._legend(steps))}", 11, FAINT)
         page.height += 10
         return page
 
     def _legend(self, steps: list[int]) -> Iterator[str]:
-        timeline, flights = self._timeline, self._diagram.flights
+        timeline = self._timeline
+        flights = self._diagram.flights
         shown = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
         yield from (f"{sign}: {meaning}" for sign, meaning in (*shown.marks, *shown.signs) if sign != meaning)
         used = {
@@ -113,7 +122,9 @@ class _Picture:
 
     def _state(self, frame: Frame) -> _Column:
         """A card on each participant's line, and below them whatever belongs to no participant."""
-        timeline, state, rest = self._timeline, _Column(self._width), _Column(self._width - 12, 3)
+        timeline = self._timeline
+        state = _Column(self._width)
+        rest = _Column(self._width - 12, 3)
         places = {name.casefold(): place for place, name in enumerate(self._diagram.participants)}
         for drawn in (each for each in frame.lanes if each.lane.name not in self._diagram.networks):
             if (place := places.get(drawn.lane.name.casefold())) is None:
@@ -125,7 +136,9 @@ class _Picture:
         if frame.number == timeline.turning_step:
             cause = timeline.cause
             rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
-            prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
+            prose = []
+            if cause:
+                prose = [text for text in cause.sentences if "require(" not in text or cause.is_in_words]
             for text in prose if cause and cause.steps else [" ".join(prose)]:
                 depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF else 0
                 rest.write(text, self._size, _DIFF.get(text[:2], INK), left=6 + 5 * depth)
@@ -140,7 +153,9 @@ class _Picture:
         if lane.cells is not None:
             card.elements += blocks.track(drawn, 8, card.height, self._cell)
             left = 16 + self._cell * max([drawn.width, *(mark.offset for mark in lane.marks)])
-            marks = ([] if lane.cells else ["empty"]) + [f"{mark.label} {mark.offset}" for mark in lane.marks]
+            marks = [f"{mark.label} {mark.offset}" for mark in lane.marks]
+            if not lane.cells:
+                marks.insert(0, "empty")
             if left + 6.5 * len(", ".join(marks)) < card.width:
                 card.elements.append(label(left, card.height + 14, ", ".join(marks), 11))
             else:
