@@ -63,9 +63,10 @@ class Step:
 
 @dataclass(frozen=True)
 class Trace:
-    """Steps and states that the protocol's meaning has confirmed. There is one state more than there are steps; each is
-    a dictionary of the variables, as JSON has them. `predicate` is the invariant that is violated at the end, or the
-    witness that is reached."""
+    """A run that has been replayed on the protocol. There is one more state than steps, and each state is a
+    dictionary of the variables, as in JSON. `predicate` names the invariant that is violated at the end, or the
+    witness (a condition that some run must reach).
+    """
 
     predicate: str
     steps: tuple[Step, ...]
@@ -113,17 +114,26 @@ class Outcome:
     states: int
     depth: int
     reasons: tuple[str, ...]
+    # the spec and the checker's internal outcome
     found: tuple[Spec, Found] = field(repr=False, compare=False)
 
     @property
     def not_exercised(self) -> Mapping[str, str]:
         """The invariants that hold without having been put to the test, each with the bound to raise."""
-        return {each.name: each.unexercised.bound for each in self.found[1].invariants if each.unexercised}
+        return {
+            invariant.name: invariant.unexercised.bound
+            for invariant in self.found[1].invariants
+            if invariant.unexercised
+        }
 
     @property
     def methods(self) -> Mapping[str, str]:
         """For each property with a conclusive verdict, how that was reached: `search`, `proof` or `quick`."""
-        return {each.name: each.method for each in self.found[1].invariants if each.verdict is not Verdict.INCONCLUSIVE}
+        return {
+            invariant.name: invariant.method
+            for invariant in self.found[1].invariants
+            if invariant.verdict is not Verdict.INCONCLUSIVE
+        }
 
     @property
     def holds(self) -> bool:
@@ -137,9 +147,11 @@ class Outcome:
     def _repr_html_(self) -> str:
         """The verdict, and the shortest counterexample in lanes, for notebooks."""
         rows = [(name, verdict.value) for name, verdict in self.properties.items()]
-        fallen = [self.traces[name] for name, verdict in self.properties.items() if verdict is Verdict.VIOLATED]
+        counterexamples = [
+            self.traces[name] for name, verdict in self.properties.items() if verdict is Verdict.VIOLATED
+        ]
         by_length = sorted(
-            fallen or [self.traces[name] for name in self.found[1].sought if name in self.traces], key=len
+            counterexamples or [self.traces[name] for name in self.found[1].sought if name in self.traces], key=len
         )
         pictures = [_picture(trace) for trace in by_length[:1]]
         return filled("export/notebook.html", headline=headline(*self.found), rows=rows, pictures=pictures)
@@ -174,13 +186,17 @@ def check(
     at the first counterexample, which need not be a shortest one.
     Raises `TidegaugeError`, with a sentence, for whatever is wrong in what was given. `cache=False` is `--no-cache`.
     """
-    subject = _spec(spec).changed(bounds, features, invariants or None)
-    if subject.sweep:
-        swept = " and ".join(subject.sweep)
-        raise UsageError(f"{subject.name} sweeps {swept}, and this checks one size", instead=f"Give {swept} in bounds")
-    queries = [Query(kind, text) for kind, asked in ((NEVER, never), (REACH, reach)) for text in _several(asked)]
+    checked_spec = _spec(spec).changed(bounds, features, invariants or None)
+    if checked_spec.sweep:
+        swept = " and ".join(checked_spec.sweep)
+        raise UsageError(
+            f"{checked_spec.name} sweeps {swept}, and this checks one size", instead=f"Give {swept} in bounds"
+        )
+    queries = [
+        Query(kind, text) for kind, conditions in ((NEVER, never), (REACH, reach)) for text in _several(conditions)
+    ]
     if queries:
-        subject = subject.asking(queries, invariants)
+        checked_spec = checked_spec.asking(queries, invariants)
     options = Options(
         depth=depth,
         max_states=max_states,
@@ -193,9 +209,12 @@ def check(
         method=method,
     )
     with live_progress(quiet=not progress) as observer:
-        found = failed_outcome(subject, scenario_results(subject)) or decided(subject, options, observer, CHECK)
-    _warn(subject, found._findings(subject).warnings)
-    return _outcome(subject, found)
+        # The spec's scenarios (scripted runs) come first. If one fails, no property is checked.
+        outcome = failed_outcome(checked_spec, scenario_results(checked_spec)) or decided(
+            checked_spec, options, observer, CHECK
+        )
+    _warn(checked_spec, outcome._findings(checked_spec).warnings)
+    return _outcome(checked_spec, outcome)
 
 
 @dataclass(frozen=True)
@@ -242,8 +261,8 @@ def certify(
     from tidegauge.checker._decide.proofs.request import requested
 
     with sized_for_proofs():
-        subject, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
-        subject = subject.changed(bounds, features, invariants or None)
+        checked_spec, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
+        checked_spec = checked_spec.changed(bounds, features, invariants or None)
     options = Options(
         max_states=max_states,
         time_limit=time_limit,
@@ -253,19 +272,22 @@ def certify(
         cache=cache,
     )
     with live_progress(quiet=not progress) as observer:
-        found = run_certify(subject, options, observer)
-    _warn(subject, found._warnings)
-    selected, lemmas = (
-        {each.name: each.status.value for each in claims} for claims in (found.invariants, found.lemmas)
+        certification = run_certify(checked_spec, options, observer)
+    _warn(checked_spec, certification._warnings)
+    invariant_statuses, lemmas = (
+        {claim.name: claim.status.value for claim in claims}
+        for claims in (certification.invariants, certification.lemmas)
     )
-    fixed = {name: value for name, value in subject.used_bounds().items() if name not in found.any_size}
-    return Proof(subject.name, found.is_proved, fixed, selected, lemmas, found)
+    fixed_bounds = {
+        name: value for name, value in checked_spec.used_bounds().items() if name not in certification.any_size
+    }
+    return Proof(checked_spec.name, certification.is_proved, fixed_bounds, invariant_statuses, lemmas, certification)
 
 
 def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:
     """A stored trace, replayed against the current model. A trace of custom code needs its `spec`, which is run."""
-    known = Known(load_spec(spec)) if spec else NOTHING_KNOWN
-    return _trace(load(trace_path(str(path)), known))
+    trusted_spec = Known(load_spec(spec)) if spec else NOTHING_KNOWN
+    return _trace(load(trace_path(str(path)), trusted_spec))
 
 
 def _spec(given: Checkable) -> Spec:
@@ -276,29 +298,29 @@ def _spec(given: Checkable) -> Spec:
 
 
 def _warn(spec: Spec, texts: Sequence[str]) -> None:
-    """Through the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
+    """Use the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
     for text in texts:
         logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
 
 
-def _several(asked: str | Sequence[str]) -> Sequence[str]:
-    return [asked] if isinstance(asked, str) else asked
+def _several(conditions: str | Sequence[str]) -> Sequence[str]:
+    return [conditions] if isinstance(conditions, str) else conditions
 
 
-def _outcome(spec: Spec, found: Found) -> Outcome:
-    traces = [*(each.trace for each in found.invariants if each.trace), *found.reached]
+def _outcome(spec: Spec, outcome: Found) -> Outcome:
+    traces = [*(invariant.trace for invariant in outcome.invariants if invariant.trace), *outcome.reached]
     return Outcome(
         spec=spec.name,
-        verdict=found.verdict,
-        properties={each.name: each.verdict for each in found.invariants},
-        reached=dict(found.witnesses),
+        verdict=outcome.verdict,
+        properties={invariant.name: invariant.verdict for invariant in outcome.invariants},
+        reached=dict(outcome.witnesses),
         traces={
             trace.predicate.name: _trace(StoredTrace(trace, _replayed_on(spec, trace.bounds), "")) for trace in traces
         },
-        states=found.explored.distinct,
-        depth=found.explored.depth,
-        reasons=tuple(reason.text for reason in found.reasons),
-        found=(spec, found),
+        states=outcome.explored.distinct,
+        depth=outcome.explored.depth,
+        reasons=tuple(reason.text for reason in outcome.reasons),
+        found=(spec, outcome),
     )
 
 
@@ -318,6 +340,6 @@ def _trace(stored: StoredTrace) -> Trace:
 
 
 def _picture(trace: Trace) -> dict[str, str]:
-    """As an image, so that nothing in it can touch the page around it."""
+    """Return the SVG as an image URL with its alternative text, so that it cannot affect the notebook around it."""
     data = base64.b64encode(trace.to("svg").encode()).decode()
     return {"data": f"data:image/svg+xml;base64,{data}", "says": " ".join(map(str, trace.steps))}

@@ -1,8 +1,9 @@
-"""Two specs compared: rules, bounds, verdicts, and the shortest trace that one allows and the other forbids.
+"""Compares two specs for `tidegauge diff`: their rules, bounds and verdicts, and the shortest trace that one spec
+allows and the other forbids.
 
-A trace is forbidden if its last step cannot be taken, or if it can, but leaves a variable that both have with another
-value. Both protocols are explored side by side (`product`), so within the bounds this is exact: if no difference is
-found in a complete search, there is none.
+A spec forbids a trace if it cannot take the last step, or if that step gives a shared variable a different value. The
+search explores the synchronous product of the two protocols (`Product`), so a complete search that finds no difference
+shows that there is none within the bounds. A `side` is 0 for the first spec and 1 for the second.
 """
 
 from __future__ import annotations
@@ -29,7 +30,7 @@ from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_expr
 
-#: What two specs have under one name; none where one of them has nothing.
+#: The values of one setting or verdict in the two specs, with None for a spec that lacks it.
 Pair: TypeAlias = "tuple[str | int | None, str | int | None]"
 
 
@@ -62,8 +63,10 @@ class Forbidden:
 
 @dataclass(frozen=True, slots=True)
 class OneWay:
-    """What one spec allows that the other forbids: the shortest trace, or none. `stopped` says why the search ended
-    before it had seen everything."""
+    """The result in one direction. `found` is the shortest trace that one spec allows and the other forbids.
+    `unmatched` counts the initial states that the other spec lacks, and `distinct` the pairs of states explored.
+    `stopped` says why the search ended early.
+    """
 
     found: Forbidden | None = None
     unmatched: int = 0
@@ -87,14 +90,17 @@ class Difference:
     @property
     def verdicts(self) -> dict[str, Pair]:
         """The verdicts on each invariant that either of them checks: `holds`, `violated in 3 steps`, `inconclusive`."""
-        first, second = ({found.name: _verdict(found) for found in row.outcome.invariants} for row in self.rows)
+        first, second = (
+            {invariant.name: _verdict(invariant) for invariant in row.outcome.invariants} for row in self.rows
+        )
         return {name: (first.get(name), second.get(name)) for name in dict.fromkeys((*first, *second))}
 
     @property
     def _disagrees(self) -> bool:
         """Whether an invariant that both check has two verdicts, or counterexamples of different lengths."""
         first, second = (
-            {each.name: (each.verdict, each.steps) for each in row.outcome.invariants} for row in self.rows
+            {invariant.name: (invariant.verdict, invariant.steps) for invariant in row.outcome.invariants}
+            for row in self.rows
         )
         return any(first[name] != second[name] for name in first.keys() & second.keys())
 
@@ -103,14 +109,14 @@ class Difference:
         """Failure if the two behave differently, inconclusive if that could not be determined."""
         if self._disagrees or any(way.found or way.unmatched for way in self.ways):
             return ExitCode.FAILED
-        is_open = any(row.outcome.reasons for row in self.rows) or any(way.stopped for way in self.ways)
-        return ExitCode.INCONCLUSIVE if is_open or self.incomparable else ExitCode.PASSED
+        is_undecided = any(row.outcome.reasons for row in self.rows) or any(way.stopped for way in self.ways)
+        return ExitCode.INCONCLUSIVE if is_undecided or self.incomparable else ExitCode.PASSED
 
 
-def _verdict(found: InvariantOutcome) -> str:
-    if found.steps is None:
-        return found.verdict.value
-    return f"{found.verdict.value} in {steps_text(found.steps)}"
+def _verdict(invariant: InvariantOutcome) -> str:
+    if invariant.steps is None:
+        return invariant.verdict.value
+    return f"{invariant.verdict.value} in {steps_text(invariant.steps)}"
 
 
 def diff(first: Spec, second: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) -> Difference:
@@ -119,9 +125,11 @@ def diff(first: Spec, second: Spec, options: Options = DEFAULTS, observer: Obser
     if any(row.outcome.was_interrupted for row in rows):
         raise KeyboardInterrupt
     protocols = first.protocol(), second.protocol()
-    names = [[action.name for action in protocol.actions] for protocol in protocols]
-    only = [tuple(name for name in names[which] if name not in names[1 - which]) for which in (0, 1)]
-    difference = Difference((rows[0], rows[1]), _settings(first, second), (only[0], only[1]))
+    action_names = [[action.name for action in protocol.actions] for protocol in protocols]
+    exclusive_actions = [
+        tuple(name for name in action_names[side] if name not in action_names[1 - side]) for side in (0, 1)
+    ]
+    difference = Difference((rows[0], rows[1]), _settings(first, second), (exclusive_actions[0], exclusive_actions[1]))
     try:
         return _side_by_side(difference, Product(*protocols), options, observer)
     except UsageError as error:
@@ -145,67 +153,70 @@ def _settings_of(spec: Spec) -> dict[str, str | int]:
 def _side_by_side(difference: Difference, product: Product, options: Options, observer: Observer) -> Difference:
     observer.spec("both, side by side")
     prepared = prepare(product.protocol, replace(options, symmetry="off"), observer)
-    ways = [_way(product, prepared, which, options, observer) for which in (0, 1)]
+    ways = [_way(product, prepared, side, options, observer) for side in (0, 1)]
     return replace(difference, ways=(ways[0], ways[1]), left_out=product.left_out)
 
 
-def _way(product: Product, prepared: Prepared, which: int, options: Options, observer: Observer) -> OneWay:
+def _way(product: Product, prepared: Prepared, side: int, options: Options, observer: Observer) -> OneWay:
     """The shortest trace that the first (0) or the second (1) protocol allows and the other forbids."""
     observer.phase("searching")
     same_effect = product.protocol.invariants[0]
-    other_allows = product.protocol.invariants[1 + which]
+    other_allows = product.protocol.invariants[1 + side]
     goals = (same_effect, other_allows)
     mask = sum(1 << product.protocol.invariants.index(predicate) for predicate in goals)
     search = prepared.search(replace(options, symmetry="off", fail_fast=False), observer, stop_mask=mask)
-    fault = search.fault()
-    if fault is not None:
-        raise fault
-    unmatched = product.unmatched(which)
+    model_error = search.fault()
+    if model_error is not None:
+        raise model_error
+    unmatched = product.unmatched(side)
     explored = search.exploration
     if explored.stopped is Stopped.INTERRUPTED:
         raise KeyboardInterrupt
     for predicate in goals:  # a differing effect is seen after its step, a missing step before it
         trace = search.trace_to(predicate)
         if trace is not None:
-            return OneWay(_forbidden(product, which, trace), unmatched, explored.distinct)
+            return OneWay(_forbidden(product, side, trace), unmatched, explored.distinct)
     return OneWay(None, unmatched, explored.distinct, explored.stopped)
 
 
-def _forbidden(product: Product, which: int, pair: Trace) -> Forbidden:
-    """The pair's trace as one of the protocol that allows it."""
+def _forbidden(product: Product, side: int, pair: Trace) -> Forbidden:
+    """Turn a trace of the product into a trace of the protocol that allows it, and say why the other forbids it."""
     labels = [product.labels[step.number] for step in pair.steps]
-    last = pair.states[-1]
-    disagreements = tuple(_disagreements(product, which, last))
+    last_state = pair.states[-1]
+    disagreements = tuple(_disagreements(product, side, last_state))
     if disagreements:
-        return Forbidden(_replayed(product, which, pair.states[0], labels), disagreements=disagreements)
-    label = product.difference(last, which)
+        return Forbidden(_replayed(product, side, pair.states[0], labels), disagreements=disagreements)
+    label = product.difference(last_state, side)
     assert label is not None
-    trace = _replayed(product, which, pair.states[0], [*labels, label])
-    step = product.steps[1 - which].get(label)
+    trace = _replayed(product, side, pair.states[0], [*labels, label])
+    step = product.steps[1 - side].get(label)
     if step is None:
         return Forbidden(trace)
-    halves = product.halves(last)
-    unable, state = (product.first, halves.first) if which else (product.second, halves.second)
-    return Forbidden(trace, _obstacles(unable, step, state))
+    halves = product.halves(last_state)
+    forbidding_protocol, state = (product.first, halves.first) if side else (product.second, halves.second)
+    return Forbidden(trace, _obstacles(forbidding_protocol, step, state))
 
 
-def _replayed(product: Product, which: int, start: State, labels: Sequence[Label]) -> Trace:
-    protocol = (product.first, product.second)[which]
+def _replayed(product: Product, side: int, start: State, labels: Sequence[Label]) -> Trace:
+    protocol = (product.first, product.second)[side]
     halves = product.halves(start)
-    steps = [product.steps[which][label] for label in labels]
-    anything = Predicate("", protocol.invariants[0].formula, None, "")
-    return replay(protocol, anything, halves.second if which else halves.first, steps)
+    steps = [product.steps[side][label] for label in labels]
+    placeholder_predicate = Predicate("", protocol.invariants[0].formula, None, "")
+    return replay(protocol, placeholder_predicate, halves.second if side else halves.first, steps)
 
 
 def _obstacles(protocol: Protocol, step: Step, state: State) -> tuple[Obstacle, ...]:
     assert not enabled(step, state)
-    false = (condition for condition in step.guard if not evaluate(condition.expr, state))
-    return tuple(Obstacle(show_expr(protocol, condition.expr), condition.place) for condition in false)
+    false_conditions = (condition for condition in step.guard if not evaluate(condition.expr, state))
+    return tuple(Obstacle(show_expr(protocol, condition.expr), condition.place) for condition in false_conditions)
 
 
-def _disagreements(product: Product, which: int, state: State) -> list[Disagreement]:
-    found = []
-    for cell, one, other in product.disagreements(state):
-        shown = cell.domain.show(one), product.second.cells[product.shared[cell.number]].domain.show(other)
-        found.append(Disagreement(str(cell.path), shown[which], shown[1 - which]))
-    return found
+def _disagreements(product: Product, side: int, state: State) -> list[Disagreement]:
+    disagreements = []
+    for cell, first_code, second_code in product.disagreements(state):
+        value_texts = (
+            cell.domain.show(first_code),
+            product.second.cells[product.shared[cell.number]].domain.show(second_code),
+        )
+        disagreements.append(Disagreement(str(cell.path), value_texts[side], value_texts[1 - side]))
+    return disagreements

@@ -1,12 +1,14 @@
-"""Mutants that no spec can catch, each with the reason: the file `specs/equivalent-mutants.toml`.
+"""Reads the list of equivalent mutants: small changes to a model that no spec can catch, each with the reason.
 
-[[equivalent]]
-action = "fetch_nothing"                 # or a list of actions that share the line
-change = "requirement dropped"           # as `tidegauge mutate` words it
-source = "require(~replica.truncating)"  # the line that is changed, whatever its number; or a list of lines
-function = "fetch_nothing"               # where lines of that text stand in several; left out, in any
-part = 2                                 # which of several conditions on that line; left out, every one
-why = "…"
+`tidegauge mutate` fails on a surviving mutant unless an entry of this list explains it. An entry looks like this:
+
+    [[equivalent]]
+    action = "fetch_nothing"                 # or a list of actions that share the line
+    change = "requirement dropped"           # as `tidegauge mutate` words it
+    source = "require(~replica.truncating)"  # the line that is changed, whatever its number; or a list of lines
+    function = "fetch_nothing"               # optional: needed if several functions have such a line
+    part = 2                                 # optional: which of several conditions on that line
+    why = "…"
 """
 
 from __future__ import annotations
@@ -30,8 +32,7 @@ _CHANGES: Final = {change.value: change for change in Change}
 
 @dataclass(frozen=True, slots=True)
 class Equivalent:
-    """Mutants that are written down as equivalent to the model. `part` is none for every condition on the line,
-    `function` empty for a line wherever it stands."""
+    """An entry for one source line. A `part` of None matches every condition, and an empty `function` any function."""
 
     actions: tuple[str, ...]
     change: Change
@@ -48,7 +49,9 @@ class Equivalent:
         return is_quoted or any(self._quotes(line) for lines in _earlier_lines(mutant) for line in lines)
 
     def _covers_a_part_of(self, mutant: Mutant) -> bool:
-        """The mutant was several in an earlier release, so a spec may catch it although this entry is right."""
+        """Whether the mutant was several mutants in an earlier release, of which this entry names only some. A spec
+        may then catch the mutant although the entry is right.
+        """
         return any({*map(self._quotes, lines)} == {True, False} for lines in _earlier_lines(mutant))
 
     def _quotes(self, line: Sequence[object]) -> bool:
@@ -67,16 +70,16 @@ def load_equivalents(path: Path) -> tuple[Equivalent, ...]:
     if path.is_dir() or not path.exists():
         raise UsageError(f"there is no file {str(path)!r}", instead="Name a file of equivalent mutants")
     document = load_document(path)
-    top = Table(document, (), dict(document.data))
-    top.want_only([ENTRY])
-    entries = top.values.get(ENTRY)
+    root_table = Table(document, (), dict(document.data))
+    root_table.want_only([ENTRY])
+    entries = root_table.values.get(ENTRY)
     if not isinstance(entries, list):
-        raise top.error(f"{ENTRY} is {shown(entries)}", ENTRY, instead=f"Write [[{ENTRY}]]")
-    return tuple(entry for index in range(len(entries)) for entry in _of_each_line(top, index))
+        raise root_table.error(f"{ENTRY} is {shown(entries)}", ENTRY, instead=f"Write [[{ENTRY}]]")
+    return tuple(entry for index in range(len(entries)) for entry in _of_each_line(root_table, index))
 
 
 def _of_each_line(top: Table, index: int) -> Iterator[Equivalent]:
-    """What one entry says, for each of its lines: so each is stale by itself."""
+    """Yield an `Equivalent` for each source line of an entry, so that each line can be reported as outdated."""
     values = top.values[ENTRY][index]
     if not isinstance(values, dict):
         raise top.error(f"an entry is {shown(values)}", ENTRY, index, instead=f"Write [[{ENTRY}]]")
@@ -98,8 +101,8 @@ def _of_each_line(top: Table, index: int) -> Iterator[Equivalent]:
         )
 
 
-def _one_or_more(table: Table, key: str, one: str, more: str) -> tuple[str, ...]:
-    """A text, or a list of texts. `one` and `more` are what messages call them."""
+def _one_or_more(table: Table, key: str, singular_noun: str, more: str) -> tuple[str, ...]:
+    """Read a string or a list of strings. The two nouns are for error messages."""
     values = table.values.get(key)
     if not isinstance(values, list):
         return (table.text(key),)
@@ -107,7 +110,7 @@ def _one_or_more(table: Table, key: str, one: str, more: str) -> tuple[str, ...]
         raise table.error(f"{key} is an empty list", key, instead=f"Give {more}")
     for index, value in enumerate(values):
         if not isinstance(value, str) or not value:
-            raise table.error(f"{one} is {shown(value)}", key, index, instead=f"Give {more}")
+            raise table.error(f"{singular_noun} is {shown(value)}", key, index, instead=f"Give {more}")
     return tuple(values)
 
 
@@ -118,7 +121,7 @@ def _text(table: Table, key: str) -> str:
 
 
 def _earlier_lines(mutant: Mutant) -> list[list[Sequence[object]]]:
-    """For earlier releases, each source, function and part that a mutant had."""
+    """Return the mutant's (source, function, part) in earlier releases, which users' files may still quote."""
     from tidegauge.compat._equivalents import earlier_lines
 
     return earlier_lines(mutant)

@@ -1,4 +1,8 @@
-"""The results of mutation testing a model."""
+"""The results of `tidegauge mutate`, which `mutation.py` computes and `report/mutate.py` prints.
+
+A mutant is the model with one small change. It is killed if some spec notices the change. A survivor is explained if
+the file of equivalent mutants gives a reason why the change is harmless.
+"""
 
 from __future__ import annotations
 
@@ -14,16 +18,17 @@ from tidegauge.model.errors import ExitCode
 class MutantStatus(enum.Enum):
     """What became of a mutant."""
 
-    KILLED = "caught"  # as readers and documents have it
+    KILLED = "caught"  # the word that reports and JSON use
     SURVIVES = "survives"
     UNDECIDED = "undecided"  # no spec killed it, and one of the searches met a limit
 
 
 @dataclass(frozen=True, slots=True)
 class MutantResult:
-    """`spec` is the one that kills the mutant (or met the limit), `how` it does so in words. Of a mutant that
-    survives, `spec` is the first one whose model has other states with it, if any has. `equivalent` is what was written
-    down of the mutant, killed or not."""
+    """The result for one mutant. `spec` names the spec that killed it or hit a limit, and `how` says what happened.
+    For a survivor, `spec` is the first spec whose state counts it changes, if any. `equivalent` is its entry in the
+    file of equivalent mutants, even if it was killed.
+    """
 
     mutant: Mutant
     status: MutantStatus = MutantStatus.SURVIVES
@@ -51,7 +56,8 @@ class MutationReport:
     stale: tuple[Equivalent, ...] = ()
     was_interrupted: bool = False
     broken: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    _assumes: Mapping[str, str] = field(default_factory=dict, kw_only=True)  # by spec
+    # what each spec's verdicts assume
+    _assumes: Mapping[str, str] = field(default_factory=dict, kw_only=True)
 
     @property
     def refuted(self) -> tuple[MutantResult, ...]:

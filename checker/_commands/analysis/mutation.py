@@ -1,9 +1,8 @@
-"""Mutation testing: which mutants of a model some spec kills.
+"""Mutation testing for `tidegauge mutate`: makes small changes to a model, and finds out which of them a spec notices.
 
-A spec *kills* a mutant (reports say that it catches it) if an invariant that holds of the model is violated, or a
-witness is no longer reached, or an action is never enabled any more, or a step leaves its domain. A mutant that no spec
-kills is equivalent, as far as the invariants go, or needs a spec that has not been written. Which ones are equivalent,
-and why, is written down in a file (`equivalents`).
+A spec kills a mutant if an invariant that held is now violated, a witness (a condition that some run must reach) is no
+longer reached, an action is no longer enabled, or a value leaves its domain. A survivor is either harmless or shows
+that a spec is missing. The harmless survivors are listed with reasons in a file (`equivalents.py`).
 """
 
 from __future__ import annotations
@@ -70,14 +69,17 @@ def _undecided(result: MutantResult) -> MutantResult:
 
 
 def _explained(report: MutationReport, known: Sequence[Equivalent], everything: bool) -> MutationReport:
+    """Give each mutant its entry from the list of equivalents, and report the entries that no mutant uses."""
     results = []
-    matched = set()
+    used_entries = set()
     for result in report.results:
         entries = [entry for entry in known if entry.matches(result.mutant)]
-        matched |= {*entries[:1], *(entry for entry in entries if entry._covers_a_part_of(result.mutant))}
-        claims = (entry for entry in entries if not (result.is_killed and entry._covers_a_part_of(result.mutant)))
-        results.append(replace(result, equivalent=next(claims, None)))
-    stale = tuple(entry for entry in known if everything and entry not in matched)
+        used_entries |= {*entries[:1], *(entry for entry in entries if entry._covers_a_part_of(result.mutant))}
+        applicable_entries = (
+            entry for entry in entries if not (result.is_killed and entry._covers_a_part_of(result.mutant))
+        )
+        results.append(replace(result, equivalent=next(applicable_entries, None)))
+    stale = tuple(entry for entry in known if everything and entry not in used_entries)
     return replace(report, results=tuple(results), stale=stale)
 
 
@@ -86,12 +88,13 @@ def _explained(report: MutationReport, known: Sequence[Equivalent], everything: 
 
 @dataclass(frozen=True, slots=True)
 class _Standard:
-    """What a spec says of the model itself: which invariants hold, which witnesses are reached, which actions taken."""
+    """The results of a spec on the unchanged model, with which each mutant is compared."""
 
     spec: Spec
     holding: tuple[Predicate, ...]
     reached: tuple[Predicate, ...]
     taken: frozenset[str]
+    # distinct and generated states
     counts: tuple[int, int]
 
 
@@ -109,17 +112,18 @@ def _results(
     if not mutants:
         return
     observer.spec(spec.name)
+    # One protocol holds all mutants, and is compiled once. The initial state selects a mutant, or none for 0.
     schema = mutant_schema(protocol, mutants)
     prepared = prepare(schema, options, observer)
     observer.phase("searching the model itself")
-    standard = _standard(spec, _searched(prepared, 0, 0, options, observer))
-    fallen = tuple(each.name for each in schema.invariants if each not in standard.holding)
-    if fallen:
-        broken[spec.name] = fallen
-    stop_mask = sum(1 << number for number, each in enumerate(schema.invariants) if each in standard.holding)
+    baseline = _standard(spec, _searched(prepared, 0, 0, options, observer))
+    violated_names = tuple(invariant.name for invariant in schema.invariants if invariant not in baseline.holding)
+    if violated_names:
+        broken[spec.name] = violated_names
+    stop_mask = sum(1 << number for number, invariant in enumerate(schema.invariants) if invariant in baseline.holding)
     for number, mutant in enumerate(mutants, start=1):
         observer.phase(f"mutant {number} of {len(mutants)}")
-        yield _result(results[mutant], standard, _searched(prepared, number, stop_mask, options, observer))
+        yield _result(results[mutant], baseline, _searched(prepared, number, stop_mask, options, observer))
 
 
 def _searched(prepared: Prepared, number: int, stop_mask: int, options: Options, observer: Observer) -> Search:
@@ -133,14 +137,14 @@ def _standard(spec: Spec, search: Search) -> _Standard:
     exploration = search.exploration
     protocol = search.protocol
     if not exploration.complete:
-        why = exploration.stopped.text if exploration.stopped else ""
-        raise UsageError(f"the search of {spec.name} is not complete: {why}", instead="Choose smaller bounds")
-    holding = tuple(each for each in protocol.invariants if search.steps_to(each) is None)
-    fallen = {each.name for each in protocol.invariants if each not in holding}
+        stop_reason = exploration.stopped.text if exploration.stopped else ""
+        raise UsageError(f"the search of {spec.name} is not complete: {stop_reason}", instead="Choose smaller bounds")
+    holding = tuple(predicate for predicate in protocol.invariants if search.steps_to(predicate) is None)
+    violated_names = {predicate.name for predicate in protocol.invariants if predicate not in holding}
     for name, expected in spec.expect.items():
-        if expected.steps is None and name in fallen:
+        if expected.steps is None and name in violated_names:
             raise UsageError(f"{spec.name} expects that {name} holds, and it does not", instead=f"Run {checking(spec)}")
-    reached = tuple(each for each in protocol.witnesses if search.steps_to(each) is not None)
+    reached = tuple(predicate for predicate in protocol.witnesses if search.steps_to(predicate) is not None)
     return _Standard(spec, holding, reached, frozenset(_taken(search)), (exploration.distinct, exploration.generated))
 
 
@@ -149,32 +153,32 @@ def _taken(search: Search) -> set[str]:
     return {step.action for step, count in steps if count}
 
 
-def _result(result: MutantResult, standard: _Standard, search: Search) -> MutantResult:
-    how = _how_killed(standard, search)
-    if how is not None:
-        return MutantResult(result.mutant, MutantStatus.KILLED, standard.spec.name, how)
+def _result(result: MutantResult, baseline: _Standard, search: Search) -> MutantResult:
+    kill_reason = _how_killed(baseline, search)
+    if kill_reason is not None:
+        return MutantResult(result.mutant, MutantStatus.KILLED, baseline.spec.name, kill_reason)
     exploration = search.exploration
     if exploration.complete:
-        differs = not result.spec and (exploration.distinct, exploration.generated) != standard.counts
-        return replace(result, spec=standard.spec.name) if differs else result
-    why = exploration.stopped.text if exploration.stopped else ""
-    return MutantResult(result.mutant, MutantStatus.UNDECIDED, standard.spec.name, why)
+        differs = not result.spec and (exploration.distinct, exploration.generated) != baseline.counts
+        return replace(result, spec=baseline.spec.name) if differs else result
+    stop_reason = exploration.stopped.text if exploration.stopped else ""
+    return MutantResult(result.mutant, MutantStatus.UNDECIDED, baseline.spec.name, stop_reason)
 
 
-def _how_killed(standard: _Standard, search: Search) -> str | None:
+def _how_killed(baseline: _Standard, search: Search) -> str | None:
     """How a spec notices that its protocol was changed, in words; none if it does not."""
-    fault = search.fault()
-    if fault is not None:
-        return f"{fault.assignment}, outside its domain"
-    fallen = [(search.steps_to(each), each.name) for each in standard.holding]
-    shortest = min(((steps, name) for steps, name in fallen if steps is not None), default=None)
+    model_error = search.fault()
+    if model_error is not None:
+        return f"{model_error.assignment}, outside its domain"
+    trace_lengths = [(search.steps_to(predicate), predicate.name) for predicate in baseline.holding]
+    shortest = min(((steps, name) for steps, name in trace_lengths if steps is not None), default=None)
     if shortest is not None:
         steps, name = shortest
         return f"{name} is violated in {steps_text(steps)}"
     if not search.exploration.complete:
         return None
-    missed = [each.name for each in standard.reached if search.steps_to(each) is None]
-    if missed:
-        return f"{missed[0]} is not reached"
-    idle = sorted(standard.taken - _taken(search))
-    return f"{idle[0]} is never enabled" if idle else None
+    missed_witnesses = [predicate.name for predicate in baseline.reached if search.steps_to(predicate) is None]
+    if missed_witnesses:
+        return f"{missed_witnesses[0]} is not reached"
+    dead_actions = sorted(baseline.taken - _taken(search))
+    return f"{dead_actions[0]} is never enabled" if dead_actions else None

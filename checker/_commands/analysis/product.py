@@ -1,10 +1,9 @@
-"""The product of two protocols that take the same steps: is there a step that one allows and the other forbids?
+"""The synchronous product of two protocols, which `diff.py` searches for a step that only one of them allows.
 
-A step of the pair is a step of each that has the same action and the same parameters as readers see them. A *shared*
-cell is one that both have under the same path, with values that mean the same. The pair continues as long as all shared
-cells agree; `apart` says that the step just taken has made them differ. As steps are deterministic, a sequence of steps
-leads to one pair, so what is found is exact: the three invariants below are violated at the first difference, and hold
-if there is none.
+A step of the product takes the step with the same action and arguments in both protocols. A state is a tuple of cells,
+each a scalar variable with an integer code. A cell is shared if both protocols have it under the same path, with codes
+that mean the same. The product runs while all shared cells agree, and sets the flag `apart` once they differ. Steps are
+deterministic, so these three invariants are violated at the first difference, and hold if there is none:
 
     same_effect      shared cells agree
     second_allows    whatever step the first can take, the second can take
@@ -42,7 +41,7 @@ class Halves:
 
 @dataclass(frozen=True)
 class Product:
-    """The two protocols, and the pair that they make."""
+    """The product of two protocols. An argument `which` is 0 for the first protocol and 1 for the second."""
 
     first: Protocol
     second: Protocol
@@ -54,24 +53,31 @@ class Product:
 
     @cached_property
     def shared(self) -> dict[int, int]:
-        """The cells that are compared, from the first's number to the second's: those that both have, but for fields in
-        which the two start differently, as they would not agree for a single step."""
+        """The cells to compare, from their numbers in the first protocol to those in the second. Fields that start
+        with different values are left out, since they would never agree.
+        """
         left_out = set(self.left_out)
-        return {one: other for one, other in self._common if _field(self.first.cells[one]) not in left_out}
+        return {
+            first_cell: second_cell
+            for first_cell, second_cell in self._common
+            if _field(self.first.cells[first_cell]) not in left_out
+        }
 
     @cached_property
     def left_out(self) -> tuple[str, ...]:
         """The fields in which the most similar initial states of the two differ."""
-        apart = (
+        differing_fields = (
             tuple(
                 dict.fromkeys(
-                    _field(self.first.cells[one]) for one, other in self._common if mine[one] != theirs[other]
+                    _field(self.first.cells[first_cell])
+                    for first_cell, second_cell in self._common
+                    if first_state[first_cell] != second_state[second_cell]
                 )
             )
-            for mine in self.first.initial
-            for theirs in self.second.initial
+            for first_state in self.first.initial
+            for second_state in self.second.initial
         )
-        return min(apart, key=len)
+        return min(differing_fields, key=len)
 
     def unmatched(self, which: int) -> int:
         """How many initial states one of the two (0, 1) has and the other has not."""
@@ -80,18 +86,18 @@ class Product:
 
     @cached_property
     def _common(self) -> tuple[tuple[int, int], ...]:
-        others = {str(cell.path): cell for cell in self.second.cells}
+        second_cells = {str(cell.path): cell for cell in self.second.cells}
         return tuple(
-            (cell.number, others[str(cell.path)].number)
+            (cell.number, second_cells[str(cell.path)].number)
             for cell in self.first.cells
-            if str(cell.path) in others and _mean_the_same(cell.domain, others[str(cell.path)].domain)
+            if str(cell.path) in second_cells and _mean_the_same(cell.domain, second_cells[str(cell.path)].domain)
         )
 
     @cached_property
     def protocol(self) -> Protocol:
         """The pair. Raises `UsageError` if initial states of the two cannot be distinguished by shared cells."""
         first, second = self.steps
-        common = [label for label in first if label in second]
+        common_labels = [label for label in first if label in second]
         return Protocol(
             name=f"{self.first.name} beside {self.second.name}",
             variables={
@@ -99,25 +105,25 @@ class Product:
                 "second": Record(**self.second.variables),
                 APART: Bool(),
             },
-            actions=tuple(Action(str(number), (), True, None, "") for number in range(len(common))),
-            steps=tuple(self._step(number, first[label], second[label]) for number, label in enumerate(common)),
+            actions=tuple(Action(str(number), (), True, None, "") for number in range(len(common_labels))),
+            steps=tuple(self._step(number, first[label], second[label]) for number, label in enumerate(common_labels)),
             invariants=(self._same_effect(), self._allows("second_allows", 0), self._allows("first_allows", 1)),
             witnesses=(),
-            initial=tuple((*mine, *theirs, 0) for mine, theirs in self._starts()),
+            initial=tuple((*first_state, *second_state, 0) for first_state, second_state in self._starts()),
         )
 
     @property
     def labels(self) -> tuple[Label, ...]:
-        """Of the pair's steps, in their order."""
+        """The label of each step of the product, by step number."""
         first, second = self.steps
         return tuple(label for label in first if label in second)
 
     def disagreements(self, state: State) -> Iterator[tuple[Cell, int, int]]:
         """The shared cells that have two values in a state of the pair, each with the first's code and the second's."""
         halves = self.halves(state)
-        for one, other in self.shared.items():
-            if halves.first[one] != halves.second[other]:
-                yield self.first.cells[one], halves.first[one], halves.second[other]
+        for first_cell, second_cell in self.shared.items():
+            if halves.first[first_cell] != halves.second[second_cell]:
+                yield self.first.cells[first_cell], halves.first[first_cell], halves.second[second_cell]
 
     def halves(self, state: State) -> Halves:
         size = len(self.first.cells)
@@ -126,11 +132,13 @@ class Product:
     def difference(self, state: State, which: int) -> Label | None:
         """The first step that one of the two can take in a state of the pair, and the other cannot."""
         halves = self.halves(state)
-        mine, theirs = ((halves.first, halves.second), (halves.second, halves.first))[which]
-        able = self.steps[which]
-        unable = self.steps[1 - which]
-        for label, step in able.items():
-            if enabled(step, mine) and not (label in unable and enabled(unable[label], theirs)):
+        allowing_state, other_state = ((halves.first, halves.second), (halves.second, halves.first))[which]
+        allowed_steps = self.steps[which]
+        other_steps = self.steps[1 - which]
+        for label, step in allowed_steps.items():
+            if enabled(step, allowing_state) and not (
+                label in other_steps and enabled(other_steps[label], other_state)
+            ):
                 return label
         return None
 
@@ -140,7 +148,10 @@ class Product:
         """Pairs of initial states that agree. Raises `UsageError` if one agrees with several: it would have to go with
         all of them at once."""
         pairs = [
-            (mine, theirs) for mine in self.first.initial for theirs in self.second.initial if self._agree(mine, theirs)
+            (first_state, second_state)
+            for first_state in self.first.initial
+            for second_state in self.second.initial
+            if self._agree(first_state, second_state)
         ]
         if any(len({pair[which] for pair in pairs}) < len(pairs) for which in (0, 1)):
             raise UsageError(
@@ -148,8 +159,10 @@ class Product:
             )
         return iter(pairs)
 
-    def _agree(self, mine: State, theirs: State) -> bool:
-        return all(mine[one] == theirs[other] for one, other in self.shared.items())
+    def _agree(self, first_state: State, second_state: State) -> bool:
+        return all(
+            first_state[first_cell] == second_state[second_cell] for first_cell, second_cell in self.shared.items()
+        )
 
     @property
     def _apart(self) -> Expr:
@@ -157,49 +170,52 @@ class Product:
 
     @cached_property
     def _moved(self) -> Mapping[Expr, Expr]:
-        """Expressions of the second protocol over its cells in the pair."""
+        """The second protocol's expressions, renumbered because its cells follow those of the first."""
         parts = (part for step in self.second.steps for part in step.expressions())
         reads = (cell.read() for cell in self.second.cells)
         return ex.shifted((*parts, *reads), len(self.first.cells))
 
-    def _step(self, number: int, mine: Step, theirs: Step) -> Step:
+    def _step(self, number: int, first_step: Step, second_step: Step) -> Step:
         size = len(self.first.cells)
-        moved = [Condition(self._moved[condition.expr], condition.place) for condition in theirs.guard]
-        updates = [Update(u.cell + size, self._moved[u.value], u.place, u.proved) for u in theirs.updates]
-        differs = self._differs(mine, theirs)
-        apart = []
+        second_guard = [Condition(self._moved[condition.expr], condition.place) for condition in second_step.guard]
+        updates = [
+            Update(update.cell + size, self._moved[update.value], update.place, update.proved)
+            for update in second_step.updates
+        ]
+        differs = self._differs(first_step, second_step)
+        flag_updates = []
         if differs is not ex.FALSE:
-            apart.append(Update(self._apart.value, differs, None, proved=True))
-        together = Condition(ex.negate(self._apart), None)
-        guard = (together, *mine.guard, *moved)
-        return Step(number, str(number), (), guard, (*mine.updates, *updates, *apart))
+            flag_updates.append(Update(self._apart.value, differs, None, proved=True))
+        not_apart = Condition(ex.negate(self._apart), None)
+        guard = (not_apart, *first_step.guard, *second_guard)
+        return Step(number, str(number), (), guard, (*first_step.updates, *updates, *flag_updates))
 
-    def _differs(self, mine: Step, theirs: Step) -> Expr:
+    def _differs(self, first_step: Step, second_step: Step) -> Expr:
         """Whether the two steps leave a shared cell with two values."""
-        after_mine = {update.cell: update.value for update in mine.updates}
-        after_theirs = {update.cell: self._moved[update.value] for update in theirs.updates}
+        first_updates = {update.cell: update.value for update in first_step.updates}
+        second_updates = {update.cell: self._moved[update.value] for update in second_step.updates}
         pairs = [
             (
-                after_mine.get(one, self.first.cells[one].read()),
-                after_theirs.get(other, self._moved[self.second.cells[other].read()]),
+                first_updates.get(first_cell, self.first.cells[first_cell].read()),
+                second_updates.get(second_cell, self._moved[self.second.cells[second_cell].read()]),
             )
-            for one, other in self.shared.items()
-            if one in after_mine or other in after_theirs
+            for first_cell, second_cell in self.shared.items()
+            if first_cell in first_updates or second_cell in second_updates
         ]
-        return ex.disjunction(ex.negate(ex.equal(left, right)) for left, right in pairs)
+        return ex.disjunction(ex.negate(ex.equal(first_value, second_value)) for first_value, second_value in pairs)
 
     def _same_effect(self) -> Predicate:
         return _predicate("same_effect", ex.negate(self._apart))
 
     def _allows(self, name: str, which: int) -> Predicate:
         """Every step that one of the two (0, 1) can take can be taken by the other, as long as they are together."""
-        able = self.steps[which]
-        unable = self.steps[1 - which]
+        allowed_steps = self.steps[which]
+        other_steps = self.steps[1 - which]
         parts = []
-        for label, step in able.items():
-            can = self._guard(step, which)
-            also = self._guard(unable[label], 1 - which) if label in unable else ex.FALSE
-            parts.append(ex.disjunction((self._apart, ex.negate(can), also)))
+        for label, step in allowed_steps.items():
+            guard = self._guard(step, which)
+            other_guard = self._guard(other_steps[label], 1 - which) if label in other_steps else ex.FALSE
+            parts.append(ex.disjunction((self._apart, ex.negate(guard), other_guard)))
         return _predicate(name, ex.conjunction(parts))
 
     def _guard(self, step: Step, which: int) -> Expr:
@@ -213,19 +229,22 @@ def _by_label(protocol: Protocol) -> dict[Label, Step]:
 
 def label_of(protocol: Protocol, step: Step) -> Label:
     parameters = protocol.action_named[step.action].parameters
-    shown = ((p.name, p.domain.to_json(code)) for p, code in zip(parameters, step.arguments, strict=True))
-    return step.action, tuple((name, tuple(value) if isinstance(value, list) else value) for name, value in shown)
+    arguments = (
+        (parameter.name, parameter.domain.to_json(code))
+        for parameter, code in zip(parameters, step.arguments, strict=True)
+    )
+    return step.action, tuple((name, tuple(value) if isinstance(value, list) else value) for name, value in arguments)
 
 
 def _field(cell: Cell) -> str:
-    """The name of a cell without its keys: all replicas' epoch caches have one."""
+    """Return a cell's path without its keys, so that the same field of all replicas has one name."""
     return ".".join(part.name if isinstance(part, Field) else type(part).__name__ for part in cell.path.parts)
 
 
-def _mean_the_same(one: Scalar, other: Scalar) -> bool:
+def _mean_the_same(first_domain: Scalar, other: Scalar) -> bool:
     """Whether equal codes are equal values."""
-    codes = set(one.codes()) & set(other.codes())
-    return one.sort == other.sort and all(one.to_json(code) == other.to_json(code) for code in codes)
+    codes = set(first_domain.codes()) & set(other.codes())
+    return first_domain.sort == other.sort and all(first_domain.to_json(code) == other.to_json(code) for code in codes)
 
 
 def _predicate(name: str, expr: Expr) -> Predicate:

@@ -1,9 +1,9 @@
-"""All shortest counterexamples of an invariant as one graph: which orders of steps matter, and which do not.
+"""Builds one graph of all shortest counterexamples of an invariant, for `export --all-shortest`.
 
-The search stores the states level by level and ends with the level that violates. From its violating states the levels
-are walked backwards, keeping what has a successor among the states kept of the next level. Searching and walking back
-deal with one state of each orbit; then the evaluator goes forwards over what was kept, from the real initial states,
-and so finds every shortest counterexample under its own names.
+The graph shows which orders of steps matter. A breadth-first search stores states up to the first level with a
+violation. A backward pass keeps the states that lead to a violation. Both work on one representative of each orbit
+(states that differ only in the names of replicas). A forward pass with the evaluator then starts at the real initial
+states, and so restores the real names.
 """
 
 from __future__ import annotations
@@ -47,19 +47,19 @@ def all_shortest(
         raise UsageError(f"{invariant} is a liveness property; --all-shortest needs an invariant")
     if isinstance(trace.predicate, StepInvariant):
         raise UsageError(f"{invariant} is an invariant of a step; --all-shortest needs an invariant of one state")
-    alone = trace.protocol.selecting([invariant], witnesses=())
-    prepared = prepare(alone, observer=observer)
+    protocol = trace.protocol.selecting([invariant], witnesses=())
+    prepared = prepare(protocol, observer=observer)
     observer.phase("searching")
     search = prepared.search(Options(max_states=MOST_STORED), observer, stop_mask=1)
     depth = first_level(search, invariant)
     observer.phase("walking back")
-    instead = "Export one trace" if up_to_renaming else "Draw fewer with --up-to-renaming"
-    drawn = _Drawn(alone, most, instead, lambda state: search.packed_representative(search.packing.pack(state)))
-    ends = drawn.draw(kept_levels(prepared, search))
+    advice = "Export one trace" if up_to_renaming else "Draw fewer with --up-to-renaming"
+    builder = _Drawn(protocol, most, advice, lambda state: search.packed_representative(search.packing.pack(state)))
+    final_states = builder.draw(kept_levels(prepared, search))
     if up_to_renaming:
-        drawn.keep_ways_to(_one_of_each(ends, trace.states[-1], drawn.representative))
-    drawn.number_steps_of(trace)
-    return drawn.graph(_title(invariant, about, depth - 1, up_to_renaming))
+        builder.keep_ways_to(_one_of_each(final_states, trace.states[-1], builder.representative))
+    builder.number_steps_of(trace)
+    return builder.graph(_title(invariant, about, depth - 1, up_to_renaming))
 
 
 def _title(invariant: str, about: str, steps: int, up_to_renaming: bool) -> str:
@@ -68,11 +68,10 @@ def _title(invariant: str, about: str, steps: int, up_to_renaming: bool) -> str:
 
 
 def _one_of_each(ends: list[State], preferred: State, representative: Callable[[State], Words]) -> list[State]:
-    """One of each orbit."""
-    chosen = {representative(state): state for state in reversed(ends)}
+    state_by_orbit = {representative(state): state for state in reversed(ends)}
     if preferred in ends:
-        chosen[representative(preferred)] = preferred
-    return list(chosen.values())
+        state_by_orbit[representative(preferred)] = preferred
+    return list(state_by_orbit.values())
 
 
 @dataclass(slots=True)
@@ -87,21 +86,21 @@ class _Drawn:
     edges: list[Edge] = field(default_factory=list)
 
     def draw(self, kept: list[set[Words]]) -> list[State]:
-        """Gives the states in which the counterexamples end."""
+        """Add the paths through the representatives that lead to a violation, and return their final states."""
         level = [state for state in dict.fromkeys(self.protocol.initial) if self.representative(state) in kept[0]]
         for state in level:
             self._number(state)
-        for ahead in kept[1:]:
-            level = list(dict.fromkeys(after for state in level for after in self._steps(state, ahead)))
+        for next_level in kept[1:]:
+            level = list(dict.fromkeys(successor for state in level for successor in self._steps(state, next_level)))
         if not level:
             raise InternalError("the evaluator finds no counterexample where the search found one")
         return level
 
-    def _steps(self, state: State, ahead: set[Words]) -> Iterator[State]:
-        for step, after in successors(self.protocol, state):
-            if self.representative(after) in ahead:
-                self.edges.append(Edge(self.numbers[state], self._number(after), step))
-                yield after
+    def _steps(self, state: State, next_level: set[Words]) -> Iterator[State]:
+        for step, successor in successors(self.protocol, state):
+            if self.representative(successor) in next_level:
+                self.edges.append(Edge(self.numbers[state], self._number(successor), step))
+                yield successor
 
     def _number(self, state: State) -> int:
         if state not in self.numbers:
@@ -112,17 +111,17 @@ class _Drawn:
 
     def keep_ways_to(self, ends: list[State]) -> None:
         """Forget what does not lead to one of these states."""
-        leading = {self.numbers[state] for state in ends}
-        for edge in reversed(self.edges):  # those of a level come after those of the level before
-            if edge.target in leading:
-                leading.add(edge.source)
-        moved = {old: new for new, old in enumerate(sorted(leading))}
+        ancestors = {self.numbers[state] for state in ends}
+        for edge in reversed(self.edges):  # edges are ordered by level, so one backward pass is enough
+            if edge.target in ancestors:
+                ancestors.add(edge.source)
+        new_numbers = {old: new for new, old in enumerate(sorted(ancestors))}
         self.edges = [
-            replace(edge, source=moved[edge.source], target=moved[edge.target])
+            replace(edge, source=new_numbers[edge.source], target=new_numbers[edge.target])
             for edge in self.edges
-            if edge.target in leading
+            if edge.target in ancestors
         ]
-        self.numbers = {state: moved[number] for state, number in self.numbers.items() if number in leading}
+        self.numbers = {state: new_numbers[number] for state, number in self.numbers.items() if number in ancestors}
 
     def number_steps_of(self, trace: Trace) -> None:
         """Number the steps of the reported trace, so that it can be found among the others."""
@@ -133,7 +132,7 @@ class _Drawn:
         self.edges = [replace(edge, number=numbers.get((edge.source, edge.step.number))) for edge in self.edges]
 
     def graph(self, title: str) -> StateGraph:
-        known = self.protocol.invariants
+        invariants = self.protocol.invariants
         initial = self.protocol.initial
-        nodes = (node_of(self.protocol, state, known, None, state in initial) for state in self.numbers)
+        nodes = (node_of(self.protocol, state, invariants, None, state in initial) for state in self.numbers)
         return StateGraph(self.protocol, title, tuple(nodes), tuple(self.edges))

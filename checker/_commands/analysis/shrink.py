@@ -1,9 +1,8 @@
-"""The smallest bounds and the fewest unsafe rules with which a spec is still violated.
+"""Finds the smallest bounds and the fewest unsafe rules with which a spec is still violated, for `tidegauge shrink`.
 
-Greedy, one change at a time: a rule goes back to that of the nearest variant which satisfies every property, or a bound
-goes down to the least value that still does. Every candidate is checked exhaustively, and it counts if each of the
-invariants is still violated. What is left is a local minimum: no single rule can be restored, and no single bound
-lowered. Two changes at once might still be possible.
+The search is greedy. It either restores one rule to that of the nearest safe variant of the protocol, or lowers one
+bound. It checks each candidate exhaustively, and accepts it if all the invariants are still violated. The result is a
+local minimum: no single change is possible, but two changes at once might be.
 """
 
 from __future__ import annotations
@@ -32,8 +31,9 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Shrunk:
-    """The spec that is left, and the steps in which it violates each invariant. `undecided` are the changes of which a
-    limit left open whether they would have done; with any, what is left may be no minimum."""
+    """The result of shrinking `start` to `spec`. `violated` has the length of each counterexample, and `checked`
+    counts the candidates. `undecided` has the changes whose check hit a limit; with any, `spec` may be no minimum.
+    """
 
     start: Spec
     spec: Spec
@@ -50,8 +50,6 @@ class _Undecided(UsageError):
 
 @dataclass(slots=True)
 class _Shrinking:
-    """The work in progress."""
-
     spec: Spec
     violated: dict[str, int]
     options: Options
@@ -62,7 +60,7 @@ class _Shrinking:
     refuted: set[ProtocolSource] = field(default_factory=set)
 
     def run(self) -> None:
-        """Until nothing can be changed any more. What has become possible by a later change is tried again."""
+        """Start again after each accepted change, since it may make a rejected change possible."""
         while any(self._accepts(change, spec) for change, spec in self._candidates()):
             pass
 
@@ -117,14 +115,18 @@ def shrink(
     observer.spec(spec.name)
     violated = _first(start, invariants, options, observer)
     start = start.changed(invariants=tuple(violated))
-    shrinking = _Shrinking(start, violated, options, observer)
-    shrinking.run()
-    before = start.used_bounds()
-    after = shrinking.spec.used_bounds()
-    lowered = tuple(Change(n, before[n], after[n]) for n in after if n in before and before[n] != after[n])
-    undecided = tuple(change for change in shrinking.undecided if change.before in _now(shrinking.spec, change.name))
+    shrinker = _Shrinking(start, violated, options, observer)
+    shrinker.run()
+    old_bounds = start.used_bounds()
+    new_bounds = shrinker.spec.used_bounds()
+    lowered = tuple(
+        Change(name, old_bounds[name], new_bounds[name])
+        for name in new_bounds
+        if name in old_bounds and old_bounds[name] != new_bounds[name]
+    )
+    undecided = tuple(change for change in shrinker.undecided if change.before in _now(shrinker.spec, change.name))
     return Shrunk(
-        spec, shrinking.spec, shrinking.violated, tuple(shrinking.restored), lowered, shrinking.checked, undecided
+        spec, shrinker.spec, shrinker.violated, tuple(shrinker.restored), lowered, shrinker.checked, undecided
     )
 
 
@@ -137,28 +139,30 @@ def _first(spec: Spec, wanted: Sequence[str], options: Options, observer: Observ
     outcome = check(spec, options, observer)
     if outcome.was_interrupted:
         raise KeyboardInterrupt
-    violated = {found.name: found.steps for found in outcome.invariants if found.steps is not None}
-    held = [name for name in (wanted or spec.invariants) if name not in violated]
-    if not violated or (wanted and held):
-        holding = [found.name for found in outcome.invariants if found.verdict is Verdict.HOLDS]
-        if holding and (wanted or len(holding) == len(held)):
+    violated = {invariant.name: invariant.steps for invariant in outcome.invariants if invariant.steps is not None}
+    unviolated_names = [name for name in (wanted or spec.invariants) if name not in violated]
+    if not violated or (wanted and unviolated_names):
+        holding = [invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS]
+        if holding and (wanted or len(holding) == len(unviolated_names)):
             raise UsageError(f"{holding[0]} is not violated in {spec.name}, so there is nothing to shrink")
         why = " ".join(reason.text for reason in outcome.reasons).rstrip(".")
-        raise _Undecided(f"a shortest counterexample to {' or '.join(held)} in {spec.name} is not known", why=why)
+        raise _Undecided(
+            f"a shortest counterexample to {' or '.join(unviolated_names)} in {spec.name} is not known", why=why
+        )
     return violated
 
 
 def _violated(
     spec: Spec, invariants: tuple[str, ...], options: Options, observer: Observer
 ) -> tuple[dict[str, int] | None, bool]:
-    """The steps of each invariant if all of them are violated, else none; and whether that is for sure."""
+    """Return the counterexamples' lengths, or None unless all invariants are violated, and whether that is certain."""
     try:
         outcome = check(spec, replace(options, fail_fast=len(invariants) == 1), observer)
-    except (UsageError, ModelError, ModelFault):  # too large, or a model that is none at these bounds
+    except (UsageError, ModelError, ModelFault):  # the model is too large, or invalid at these bounds
         return None, True
     if outcome.was_interrupted:
         raise KeyboardInterrupt
-    steps = {found.name: found.steps for found in outcome.invariants if found.steps is not None}
+    steps = {invariant.name: invariant.steps for invariant in outcome.invariants if invariant.steps is not None}
     if set(steps) == set(invariants):
         return steps, True
-    return None, all(found.verdict is not Verdict.INCONCLUSIVE for found in outcome.invariants)
+    return None, all(invariant.verdict is not Verdict.INCONCLUSIVE for invariant in outcome.invariants)

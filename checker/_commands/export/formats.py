@@ -1,4 +1,7 @@
-"""The formats that traces and graphs can be exported to, by name. What a format needs is loaded when it is used."""
+"""The table of formats in which `tidegauge export` and the library write traces and state graphs.
+
+Each writer imports its module on first use, so that listing the formats loads no graph or template library.
+"""
 
 from __future__ import annotations
 
@@ -20,9 +23,10 @@ MBT: Final = "--mbt"
 
 @dataclass(frozen=True, slots=True)
 class ExportOptions:
-    """What may be asked for beside the trace itself. `choices`: the steps not taken; `shortest`: a graph to be drawn in
-    place of the trace; `mbt`: what model-based testing wants to know; `messages`: an edge for each message;
-    `panels`: the state after every step."""
+    """What to export beside the trace. `choices` adds the steps that were not taken, `mbt` the fields for
+    model-based testing, `messages` an edge for each message, and `panels` the state after every step. `shortest` is
+    the graph of all shortest counterexamples, which is drawn in place of the trace.
+    """
 
     choices: bool = False
     shortest: StateGraph | None = None
@@ -36,7 +40,7 @@ Writer: TypeAlias = Callable[[StoredTrace, ExportOptions], str]
 
 @dataclass(frozen=True, slots=True)
 class Format:
-    """`honours` are the options that the format supports; `endings` are the suffixes of its files."""
+    """A format with its description (`what`), its file suffixes (`endings`) and the flags it supports (`honours`)."""
 
     what: str
     write: Writer
@@ -133,6 +137,6 @@ GRAPH_FORMATS: Final[dict[str, Callable[[StateGraph], str]]] = {
 
 def format_for(file: str) -> str | None:
     """The format that a file name's suffix implies: itf for `x.itf.json`."""
-    known = {ending: name for name, each in FORMATS.items() for ending in each.endings}
-    fitting = [ending for ending in known if file.lower().endswith(ending)]
-    return known[max(fitting, key=len)] if fitting else None
+    format_by_suffix = {suffix: name for name, file_format in FORMATS.items() for suffix in file_format.endings}
+    matching_suffixes = [suffix for suffix in format_by_suffix if file.lower().endswith(suffix)]
+    return format_by_suffix[max(matching_suffixes, key=len)] if matching_suffixes else None

@@ -1,7 +1,8 @@
-"""DOT and GraphML of a graph of states. The only importer of networkx and pydot.
+"""Writes a `StateGraph` as DOT or GraphML, for `formats.py`. Only this module imports networkx and pydot.
 
-Every attribute is a string, nodes and edges come in the order of the graph, and nothing depends on time or on hashing,
-so the same graph gives the same bytes everywhere.
+A node or edge is "aside" if it is not on the trace, and a `Flight` is one message from its sending to its receipt or
+loss. Every attribute is a string, and nothing depends on time or hashing, so the same graph always gives the same
+bytes.
 """
 
 from __future__ import annotations
@@ -63,14 +64,14 @@ def dot(graph: StateGraph) -> str:
         node=_quoted(_NODE),
         edge=_quoted(_EDGE),
     )
-    for place, node in enumerate(graph.nodes):
-        picture.add_node(_name(place), **_quoted(_drawn_node(graph, place, node)))
+    for node_index, node in enumerate(graph.nodes):
+        picture.add_node(_name(node_index), **_quoted(_drawn_node(graph, node_index, node)))
     for number, edge in enumerate(graph.edges):
         picture.add_edge(_name(edge.source), _name(edge.target), number, **_quoted(_drawn_edge(graph, edge)))
     for number, (source, target, flight) in enumerate(graph._messages, start=len(graph.edges)):
         text = _lines([f" {line}" for line in wrap(_message_text(flight), 30)], "\\l")
-        look = {"label": text, **_MESSAGE_EDGE, "arrowhead": _HEADS[flight.fate]}
-        picture.add_edge(_name(source), _name(target), number, **_quoted(look))
+        style = {"label": text, **_MESSAGE_EDGE, "arrowhead": _HEADS[flight.fate]}
+        picture.add_edge(_name(source), _name(target), number, **_quoted(style))
     return _written(picture)
 
 
@@ -80,46 +81,50 @@ def _message_text(flight: Flight) -> str:
 
 
 def _written(picture: networkx.MultiDiGraph) -> str:
-    made = networkx.nx_pydot.to_pydot(picture)
-    for edge in made.get_edges():
+    dot_graph = networkx.nx_pydot.to_pydot(picture)
+    for edge in dot_graph.get_edges():
         edge.obj_dict["attributes"].pop("key")  # networkx's own number of the edge, which is no attribute of DOT
-    text: str = made.to_string()
+    text: str = dot_graph.to_string()
     return text
 
 
 def _drawn_node(graph: StateGraph, place: int, node: Node) -> dict[str, str]:
-    look = {**(_ASIDE if node.is_aside else {}), **(_INITIAL if node.is_initial else {})}
+    style = {**(_ASIDE if node.is_aside else {}), **(_INITIAL if node.is_initial else {})}
     if node.broken:  # the invariants that are false here
-        look.update(_BROKEN)
+        style.update(_BROKEN)
     elif node.is_cause:
-        look.update(_CAUSE)
+        style.update(_CAUSE)
     lines = node_label(graph, place)
     if node.state and not node.is_aside and (logs := list(_logs(drawn(graph.protocol, node.state)))):
-        title, *rest = lines
+        title, *details = lines
         lines = [title, "", *logs]
-        if rest:
-            lines += ["", *rest]
-        look["fontname"] = "Courier"
-    return {"label": _lines(lines, "\\l"), "tooltip": _escaped(_state_text(graph, node)), **look}
+        if details:
+            lines += ["", *details]
+        style["fontname"] = "Courier"
+    return {"label": _lines(lines, "\\l"), "tooltip": _escaped(_state_text(graph, node)), **style}
 
 
 def _logs(lanes: tuple[Lane, ...]) -> Iterator[str]:
-    """`A  [m0 e0]|[m1 e1]  HW 1, leader`. Plain text, since programs other than Graphviz read labels too."""
+    """Yield a line for each replica's lane that has a log, such as `A  [m0 e0]|[m1 e1]  HW 1, leader`. It is plain
+    text, since programs other than Graphviz read labels too.
+    """
     tracks = {}
-    for lane in (each for each in lanes if each.cells is not None):
+    for lane in (lane for lane in lanes if lane.cells is not None):
         cells = [*(f"[{identity(cell)}{cell.mark}]" for cell in lane.cells or ()), ""]
         bar = lane.marks[0].offset if lane.marks else None
-        tracks[lane] = "".join(f"{'|' if at == bar else ' '}{cell}" for at, cell in enumerate(cells))
+        tracks[lane] = "".join(f"{'|' if offset == bar else ' '}{cell}" for offset, cell in enumerate(cells))
     for lane, track in tracks.items():
-        words = ", ".join((*(f"{each.label} {each.offset}" for each in lane.marks), *(b.text for b in lane.badges)))
+        words = ", ".join(
+            (*(f"{mark.label} {mark.offset}" for mark in lane.marks), *(badge.text for badge in lane.badges))
+        )
         name_width = max(len(other_lane.name) for other_lane in tracks)
         track_width = max(map(len, tracks.values()))
         yield f"{lane.name:{name_width}} {track:{track_width}} {words}"
 
 
 def _drawn_edge(graph: StateGraph, edge: Edge) -> dict[str, str]:
-    beside = [f" {line}" for line in edge_label(graph, edge)]  # the space keeps it off the line
-    attributes = {"label": _lines(beside, "\\l")}
+    label_lines = [f" {line}" for line in edge_label(graph, edge)]  # the space keeps it off the line
+    attributes = {"label": _lines(label_lines, "\\l")}
     if edge.is_aside:
         attributes.update(_ASIDE_EDGE)
     elif edge.number:
@@ -133,7 +138,7 @@ def _lines(lines: list[str], end: str) -> str:
 
 
 def _escaped(text: str) -> str:
-    """Graphviz takes backslashes for commands, in quotes or not, and reads HTML's names of characters everywhere."""
+    """Escape backslashes, quotes and HTML entities, which Graphviz interprets even in a quoted string."""
     text = printable(text).replace("&", "&amp;").replace("\\", "\\\\").replace('"', '\\"')
     return text.replace("\n", "\\n")
 
@@ -148,17 +153,17 @@ def _quoted(attributes: dict[str, str]) -> dict[str, str]:
 
 def graphml(graph: StateGraph) -> str:
     """The graph as GraphML; states and parameters are attributes in JSON."""
-    made = networkx.MultiDiGraph(title=printable(graph.title))
-    for place, node in enumerate(graph.nodes):
-        made.add_node(_name(place), **_printable(_node_attributes(graph, place, node)))
+    xml_graph = networkx.MultiDiGraph(title=printable(graph.title))
+    for node_index, node in enumerate(graph.nodes):
+        xml_graph.add_node(_name(node_index), **_printable(_node_attributes(graph, node_index, node)))
     for number, edge in enumerate(graph.edges):
         attributes = _printable(_edge_attributes(graph, edge))
-        made.add_edge(_name(edge.source), _name(edge.target), f"e{number}", **attributes)
+        xml_graph.add_edge(_name(edge.source), _name(edge.target), f"e{number}", **attributes)
     for number, (source, target, flight) in enumerate(graph._messages):
-        made.add_edge(_name(source), _name(target), f"m{number}", **_printable(_message_attributes(flight)))
-    written = io.BytesIO()
-    networkx.write_graphml_xml(made, written, named_key_ids=False)
-    return written.getvalue().decode("utf-8") + "\n"
+        xml_graph.add_edge(_name(source), _name(target), f"m{number}", **_printable(_message_attributes(flight)))
+    buffer = io.BytesIO()
+    networkx.write_graphml_xml(xml_graph, buffer, named_key_ids=False)
+    return buffer.getvalue().decode("utf-8") + "\n"
 
 
 def _node_attributes(graph: StateGraph, place: int, node: Node) -> dict[str, str]:
@@ -208,5 +213,4 @@ def _yes(value: bool) -> str:
 
 
 def _name(place: int) -> str:
-    """Node names: s0, s1, …"""
     return f"s{place}"

@@ -1,4 +1,7 @@
-"""The colours and text of SVG pictures. Widths of text are estimated, since pictures have no fonts of their own."""
+"""The palette and the text elements that all SVG pictures of traces share.
+
+Widths of text are estimated, since a picture embeds no font and the viewer chooses one.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from itertools import chain
 from tidegauge.checker._base.text import printable, wrap
 from tidegauge.checker.spec.sources import pieces
 
-LETTER = 0.56  # the width of a letter of average text, of its size
+LETTER = 0.56  # the average width of a letter, as a fraction of the font size
 INK = "#1c2126"  # ordinary text
 FAINT = "#5a646e"
 RULE = "#d5d9dd"  # grid lines
@@ -25,7 +28,7 @@ UNCOLOURED = "#f0f1f2"
 OUTLINE = "#7c8791"
 PAPER = "#ffffff"  # the background
 WARNING = "#8a5a00"
-#: What each colour is in the dark.
+#: The replacement for each colour in dark mode.
 DARK = {
     **dict(zip((PAPER, INK, FAINT, RULE), ("#14181c", "#e8eaec", "#a2acb6", "#39424b"), strict=True)),
     **dict(
@@ -51,25 +54,28 @@ def document(size: tuple[int, int], title: str, description: str, elements: Iter
 
 
 def _dark_style() -> str:
-    """Every colour as it is in the dark, for readers who prefer that; others never see it."""
-    rules = (f'[{part}="{light}"]{{{part}:{dark}}}' for light, dark in DARK.items() for part in ("fill", "stroke"))
+    """Return a style sheet that swaps the colours if the viewer prefers dark mode."""
+    rules = (
+        f'[{attribute}="{light}"]{{{attribute}:{dark}}}'
+        for light, dark in DARK.items()
+        for attribute in ("fill", "stroke")
+    )
     return f"<style>@media (prefers-color-scheme: dark) {{{''.join(rules)}}}</style>"
 
 
 def label(
     x: int, y: int, text: str, size: int, colour: str = INK, weight: str = "normal", anchor: str = "start"
 ) -> str:
-    look = f'font-size="{size}" fill="{colour}"'
-    look += "" if weight == "normal" else f' font-weight="{weight}"'
-    look += "" if anchor == "start" else f' text-anchor="{anchor}"'
-    return f'<text x="{x}" y="{y}" {look}>{_linked(text)}</text>'
+    attributes = f'font-size="{size}" fill="{colour}"'
+    attributes += "" if weight == "normal" else f' font-weight="{weight}"'
+    attributes += "" if anchor == "start" else f' text-anchor="{anchor}"'
+    return f'<text x="{x}" y="{y}" {attributes}>{_linked(text)}</text>'
 
 
 def _linked(text: str) -> str:
-    """Text in which every source leads to where it is."""
+    """Escape the text, and turn each source that it cites into a link."""
     return "".join(
-        f'<a xlink:href="{escape(address)}">{xml(piece)}</a>' if address else xml(piece)
-        for piece, address in pieces(text)
+        f'<a xlink:href="{escape(url)}">{xml(piece)}</a>' if url else xml(piece) for piece, url in pieces(text)
     )
 
 
@@ -79,7 +85,12 @@ def xml(text: str) -> str:
 
 
 def fitted(text: str, width: float, size: int) -> list[str]:
-    """`wrap` keeps a word or a value in brackets whole, which is not possible if it is longer than a line."""
-    most = max(10, int(width / (size * LETTER)))
-    lines = (re.split(r"(?<=\()|(?<=\])(?=\.)", line) if len(line) > most + 2 else [line] for line in wrap(text, most))
-    return [part for line in chain(*lines) for part in textwrap.wrap(line, most + 2) or [line]]
+    """Wrap text to a width in pixels. `wrap` keeps words and bracketed values whole, so overlong lines are split
+    again.
+    """
+    max_columns = max(10, int(width / (size * LETTER)))
+    lines = (
+        re.split(r"(?<=\()|(?<=\])(?=\.)", line) if len(line) > max_columns + 2 else [line]
+        for line in wrap(text, max_columns)
+    )
+    return [part for line in chain(*lines) for part in textwrap.wrap(line, max_columns + 2) or [line]]

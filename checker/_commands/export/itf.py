@@ -74,8 +74,8 @@ class _Writer:
     @property
     def _length(self) -> int:
         """A lasso's last state is the one that it comes back to, which is written once."""
-        comes_back = self.trace.loop is not None and self.trace.loop < len(self.trace.steps)
-        return len(self.trace.steps) if comes_back else len(self.trace.states)
+        has_cycle = self.trace.loop is not None and self.trace.loop < len(self.trace.steps)
+        return len(self.trace.steps) if has_cycle else len(self.trace.states)
 
     def _states(self) -> Iterator[dict[str, Any]]:
         steps: tuple[Step | None, ...] = (None, *self.trace.steps)
@@ -98,6 +98,7 @@ class _Writer:
         return {name: self._value(domain, codes) for name, domain in self.protocol.variables.items()}
 
     def _value(self, domain: Domain, codes: Iterator[int]) -> Any:
+        """Encode one value, consuming its integer codes from the flat state."""
         match domain:
             case Messages(_kinds=kinds):
                 return {name: self._messages(kind, codes) for name, kind in kinds.items()}
@@ -113,14 +114,20 @@ class _Writer:
                 return self._scalar(domain, next(codes))
 
     def _messages(self, kind: Kind, codes: Iterator[int]) -> Any:
-        held = [(self._value(kind.record, iter(m.codes)), _integer(m.copies)) for m in kind.slots(codes) if m.copies]
+        in_flight = [
+            (self._value(kind.record, iter(slot.codes)), _integer(slot.copies))
+            for slot in kind.slots(codes)
+            if slot.copies
+        ]
         if kind.per_pair:
-            return [message for message, _ in held]
-        return {"#map": list(map(list, held))} if kind.most > 1 else {"#set": [message for message, _ in held]}
+            return [message for message, _ in in_flight]
+        return (
+            {"#map": list(map(list, in_flight))} if kind.most > 1 else {"#set": [message for message, _ in in_flight]}
+        )
 
     def _elements(self, element: Domain, length: int, codes: list[int]) -> list[Any]:
         width = _cells(element)
-        return [self._value(element, iter(codes[place * width : (place + 1) * width])) for place in range(length)]
+        return [self._value(element, iter(codes[index * width : (index + 1) * width])) for index in range(length)]
 
     def _scalar(self, domain: Scalar, code: int) -> Any:
         match domain:
@@ -131,7 +138,7 @@ class _Writer:
             case Option(inner):
                 return self._scalar(inner, code)
             case Subsets(element):
-                return {"#set": [self._scalar(element, each) for each in domain.members_of(code)]}
+                return {"#set": [self._scalar(element, member) for member in domain.members_of(code)]}
             case Range():
                 return _integer(code)
             case _:
@@ -177,12 +184,12 @@ class _Writer:
         return "{ " + ", ".join(parts) + " }"
 
     def _all_parameters(self) -> dict[str, Scalar]:
-        """By name; of parameters that share one, the first says what type it is."""
-        found: dict[str, Scalar] = {}
+        """Return the domain of each parameter by name. If actions share a name, the first action decides its type."""
+        domains: dict[str, Scalar] = {}
         for action in self.protocol.actions:
             for parameter in action.parameters:
-                found.setdefault(parameter.name, parameter.domain)
-        return found
+                domains.setdefault(parameter.name, parameter.domain)
+        return domains
 
 
 def _integer(number: int) -> dict[str, str]:

@@ -19,13 +19,13 @@ from tidegauge.model.language.show import to_json
 
 
 def jsonl(graph: StateGraph) -> str:
-    """All lines, each with its end."""
-    return "".join(f"{json.dumps(each, ensure_ascii=False)}\n" for each in _objects(graph))
+    """Return the text of the file, for the format `jsonl` of `formats.py`."""
+    return "".join(f"{json.dumps(record, ensure_ascii=False)}\n" for record in _objects(graph))
 
 
 def _objects(graph: StateGraph) -> Iterator[dict[str, Any]]:
     yield {"kind": "graph", "title": graph.title, "states": len(graph.nodes), "steps": len(graph.edges)}
-    yield from (_state(graph, place, node) for place, node in enumerate(graph.nodes))
+    yield from (_state(graph, node_index, node) for node_index, node in enumerate(graph.nodes))
     yield from (_step(graph, edge) for edge in graph.edges)
 
 

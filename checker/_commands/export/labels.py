@@ -1,4 +1,7 @@
-"""The labels of the nodes and edges of a state graph, as lines of text."""
+"""The labels of the nodes and edges of a state graph, which the DOT, GraphML and JSON Lines writers share.
+
+A full state is too long for a label, so a node lists only how it differs from another state, `node.since`.
+"""
 
 from __future__ import annotations
 
@@ -14,24 +17,25 @@ MOST_CHANGES = 12
 
 
 def node_label(graph: StateGraph, place: int) -> list[str]:
-    """The number of the state, what is violated, and what has changed."""
+    """Return the lines for the node with the index `place`: its number, what is violated, and what has changed."""
     node = graph.nodes[place]
-    head = []
+    title = []
     if not node.is_aside:  # states off the trace have no number
-        head.append("initial state" if node.is_initial else f"state {place}")
-    changed = []
+        title.append("initial state" if node.is_initial else f"state {place}")
+    change_lines = []
     if node.since and node.state:
-        changed = _changes(graph, node.since, node.state)
-    return [*head, *(line for remark in node.remarks for line in wrap(remark, LINE)), *changed]
+        change_lines = _changes(graph, node.since, node.state)
+    return [*title, *(line for remark in node.remarks for line in wrap(remark, LINE)), *change_lines]
 
 
 def _changes(graph: StateGraph, before: State, after: State) -> list[str]:
-    found = [f"{each.path}: {_news(graph, each)}" for each in differences(graph.protocol, before, after)]
-    left_out = len(found) - MOST_CHANGES
-    return found if left_out < 2 else [*found[:MOST_CHANGES], f"({left_out} more changes)"]
+    lines = [f"{change.path}: {_news(graph, change)}" for change in differences(graph.protocol, before, after)]
+    excess = len(lines) - MOST_CHANGES
+    return lines if excess < 2 else [*lines[:MOST_CHANGES], f"({excess} more changes)"]
 
 
 def _news(graph: StateGraph, change: Change) -> str:
+    """Omit the old value in a graph of all reachable states, where it need not be that of a predecessor."""
     return change.after if graph.is_whole else f"{change.before} → {change.after}"
 
 
@@ -53,4 +57,7 @@ def edge_sentence(graph: StateGraph, edge: Edge) -> str:
 def parameters(graph: StateGraph, edge: Edge) -> dict[str, Json]:
     """The parameters of an edge's step, as in a stored trace."""
     declared = graph.protocol.action_named[edge.step.action].parameters
-    return {p.name: p.domain.to_json(code) for p, code in zip(declared, edge.step.arguments, strict=True)}
+    return {
+        parameter.name: parameter.domain.to_json(code)
+        for parameter, code in zip(declared, edge.step.arguments, strict=True)
+    }

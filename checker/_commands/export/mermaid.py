@@ -43,11 +43,11 @@ class _Diagram:
             drawn_step(trace.protocol, step, before, after)
             for step, before, after in zip(trace.steps, trace.states, trace.states[1:], strict=False)
         ]
-        for each in declared_flights(trace)[0]:  # Mermaid's arrows take no time, so each is drawn where it ends
-            if each.ended and not each.is_lost:
-                self._steps[each.ended - 1] = (each.message, *self._steps[each.ended - 1])
-        participants = _participants(trace.protocol, [one for step in self._steps for one in step])
-        self._ids = {name: _id(name, place) for place, name in enumerate(participants)}
+        for flight in declared_flights(trace)[0]:  # Mermaid's arrows take no time, so each is drawn where it ends
+            if flight.ended and not flight.is_lost:
+                self._steps[flight.ended - 1] = (flight.message, *self._steps[flight.ended - 1])
+        participants = _participants(trace.protocol, [element for step in self._steps for element in step])
+        self._ids = {name: _id(name, index) for index, name in enumerate(participants)}
 
     def lines(self, title: str) -> Iterator[str]:
         yield "sequenceDiagram"
@@ -59,8 +59,8 @@ class _Diagram:
         for number, step in enumerate(self._steps, start=1):
             if self._trace.loop == number - 1:
                 yield "    loop forever"
-            for place, one in enumerate(step):
-                yield f"    {self._line(one, '' if place else f'{number}. ')}"
+            for index, element in enumerate(step):
+                yield f"    {self._line(element, '' if index else f'{number}. ')}"
             if cause and min(cause.step, len(self._steps)) == number:
                 yield from self._highlighted((cause.heading, *cause.texts), "230, 160, 0")
         if self._trace.loop is not None and self._trace.loop < len(self._steps):
@@ -68,19 +68,19 @@ class _Diagram:
         if self._trace.is_counterexample:
             yield from self._violation()
 
-    def _line(self, one: Drawn, head: str) -> str:
-        match one:
+    def _line(self, element: Drawn, prefix: str) -> str:
+        match element:
             case Message(sender, receiver, text, is_answer):
                 arrow = "-->>" if is_answer else "->>"
-                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrapped(head + text)}"
+                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrapped(prefix + text)}"
             case Note(over, text):
-                return f"Note over {self._span(over)}: {_wrapped(head + text)}"
+                return f"Note over {self._span(over)}: {_wrapped(prefix + text)}"
 
     def _span(self, over: tuple[str, ...]) -> str:
         """Mermaid's notes stand over one participant, or over all from one to another."""
         names = list(self._ids)
-        places = sorted(names.index(name) for name in over) or [0, len(names) - 1]
-        return ",".join(self._ids[names[place]] for place in dict.fromkeys((places[0], places[-1])))
+        indices = sorted(names.index(name) for name in over) or [0, len(names) - 1]
+        return ",".join(self._ids[names[index]] for index in dict.fromkeys((indices[0], indices[-1])))
 
     def _violation(self) -> Iterator[str]:
         reason = self._trace.reason()
@@ -91,20 +91,22 @@ class _Diagram:
 
     def _highlighted(self, texts: Sequence[str], colour: str) -> Iterator[str]:
         yield f"    rect rgba({colour}, 0.2)"
-        yield f"    Note over {self._span(())}: {'<br/>'.join(_wrapped(each, WIDE_LINE) for each in texts)}"
+        yield f"    Note over {self._span(())}: {'<br/>'.join(_wrapped(text, WIDE_LINE) for text in texts)}"
         yield "    end"
 
 
-def _participants(protocol: Protocol, drawn: list[Drawn]) -> list[str]:
-    """The participants, those outside any scalarset first. A scalarset appears with all its members or none."""
-    named = dict.fromkeys(name for one in drawn for name in _named(one))
+def _participants(protocol: Protocol, elements: list[Drawn]) -> list[str]:
+    """Return the participants. A scalarset (a set of interchangeable names, such as the replicas) comes after the
+    other participants, with all its members or none.
+    """
+    mentioned_names = dict.fromkeys(name for element in elements for name in _named(element))
     members = [individuals(protocol, scalarset) for scalarset in protocol.scalarsets]
-    present = [name for group in members if named.keys() & set(group) for name in group]
-    return [name for name in named if name not in present] + present or [NAMELESS]
+    shown_members = [name for group in members if mentioned_names.keys() & set(group) for name in group]
+    return [name for name in mentioned_names if name not in shown_members] + shown_members or [NAMELESS]
 
 
-def _named(one: Drawn) -> tuple[str, ...]:
-    match one:
+def _named(element: Drawn) -> tuple[str, ...]:
+    match element:
         case Message(sender, receiver):
             return sender, receiver
         case Note(over):
@@ -121,5 +123,5 @@ def _wrapped(text: str, width: int = LINE) -> str:
 
 
 def _text(text: str) -> str:
-    """Whatever Mermaid or HTML might read as their own becomes the number of the character; no text may be empty."""
-    return _ODD.sub(lambda found: f"#{ord(found.group())};", printable(text).replace("\n", " ")) or EMPTY
+    """Replace whatever Mermaid or HTML might read as syntax by its character code. Mermaid allows no empty text."""
+    return _ODD.sub(lambda match: f"#{ord(match.group())};", printable(text).replace("\n", " ")) or EMPTY

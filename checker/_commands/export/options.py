@@ -1,4 +1,4 @@
-"""Options of `export` that have no released name."""
+"""Flags of `tidegauge export`. They are not in `formats.py`, where every name becomes part of the public API."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
-"""A counterexample as one HTML file: nothing to fetch, a few kilobytes a step.
+"""Writes a trace as one self-contained HTML page, for `export`, the HTML reports and the explorer.
 
-The file holds the steps as a plain list, which is readable without scripts, and the frames as JSON, from which
-`page.js` draws.
+The page has the steps as a plain list, which is readable without scripts, and JSON from which `page.js` draws. A
+`Timeline` has a frame for each state. A frame has a lane for each participant, with its log records (`cells`), offsets
+such as the high watermark (`marks`), roles (`badges`) and other values (`facts`). "Fresh" parts have just changed.
 """
 
 from __future__ import annotations
@@ -36,16 +37,18 @@ def intro(spec: Spec, warning: str) -> tuple[str, ...]:
 def page_of(timeline: Timeline, paragraphs: Iterable[str] = (), home: str = "") -> str:
     """The page of a trace's frames, with paragraphs below its heading, and a link to `home` if it is one of several."""
     texts = tuple(paragraphs)
-    settings = [each for each in texts if each.startswith(_BOUNDS)]
-    shown = {"paragraphs": texts, "settings": settings, "home": home, "outcome": outcome(timeline)}
-    return filled("export/page.html", timeline=timeline, data=_data(only_changes(timeline)), **shown)
+    settings = [text for text in texts if text.startswith(_BOUNDS)]
+    template_values = {"paragraphs": texts, "settings": settings, "home": home, "outcome": outcome(timeline)}
+    return filled("export/page.html", timeline=timeline, data=_data(only_changes(timeline)), **template_values)
 
 
 # What the script draws from
 
 
 def _data(timeline: Timeline) -> dict[str, Any]:
-    """Of the variables only the first values: every later state follows from what changes."""
+    """Return the JSON for `page.js`. Only the first state has all its values, since the others follow from the
+    changes.
+    """
     diagram = timeline._space_time
 
     def list_in_flight(frame: Frame) -> Iterable[str]:
@@ -70,7 +73,9 @@ def frame_document(frame: Frame) -> dict[str, Any]:
         "sentence": frame.sentence,
         "lanes": [_lane(drawn) for drawn in frame.lanes],
         "changes": [[change.path, change.before, change.after] for change in frame.changes],
-        "arrows": [[a.sender, a.receiver, a.message.text, a.message.is_answer] for a in frame.arrows],
+        "arrows": [
+            [arrow.sender, arrow.receiver, arrow.message.text, arrow.message.is_answer] for arrow in frame.arrows
+        ],
     }
 
 
@@ -92,8 +97,8 @@ def _lane(drawn: DrawnLane) -> dict[str, Any]:
 
 
 def _cells(cells: tuple[CellText, ...], drawn: DrawnLane) -> list[list[Any]]:
-    kept = [_cell(cell, "fresh" if n in drawn.fresh_cells else "") for n, cell in enumerate(cells)]
-    return kept + [_cell(cell, "dropped") for cell in drawn.dropped]
+    present_cells = [_cell(cell, "fresh" if offset in drawn.fresh_cells else "") for offset, cell in enumerate(cells)]
+    return present_cells + [_cell(cell, "dropped") for cell in drawn.dropped]
 
 
 def _cell(cell: CellText, state: str) -> list[Any]:

@@ -16,9 +16,12 @@ DEFAULT_FOLDER: Final = "tidegauge-out"
 
 
 def trace_folders(spec: Spec, output: Path) -> list[Path]:
-    """A file in another folder has a subfolder for its traces. Scripts look in `output` itself, so that gets a copy
-    unless the name belongs to a file in the working directory."""
-    file = next((each for each in spec.files if each.stem == spec.name), None)
+    """Return the folders in which to store a spec's traces.
+
+    A spec in another folder gets a subfolder of `output`. Scripts look in `output` itself, so that gets a copy too,
+    unless a file in the working directory has the same name. `called` gives a file's name as reports show it.
+    """
+    file = next((path for path in spec.files if path.stem == spec.name), None)
     if file is None or "/" not in called(file):
         return [output]
     subfolder = output / Path(called(file)).parent

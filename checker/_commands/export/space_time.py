@@ -1,4 +1,9 @@
-"""The space-time diagram, as SVG: a line down the page for each participant, and a row for each step."""
+"""Draws a trace as a Lamport space-time diagram in SVG, for the pictures, the HTML page and the explorer.
+
+Each participant has a line down the page, and each step a row. A `Flight` is one message, with the numbers of the steps
+in which it was `sent` and `ended` (received or lost). The timeline's `turning_step` is where things went wrong, and
+`attempt` is the step at which an attempt to recover begins. Lengths are in pixels.
+"""
 
 from __future__ import annotations
 
@@ -71,7 +76,7 @@ class SpaceTime:
         self._is_beside_panels = bool(heights)
         self._spacing = spacing = spacing or Spacing()
         self._line = spacing.size + 2
-        self._x = {name: spacing.x(place) for place, name in enumerate(diagram.participants)}
+        self._x = {name: spacing.x(column) for column, name in enumerate(diagram.participants)}
         self.width = spacing.width(len(self._x))
         self._skipped = _skipped(diagram, timeline) if spacing.is_compact or (timeline.cause and not heights) else set()
         self._starts: dict[Flight, int] = {}
@@ -85,15 +90,15 @@ class SpaceTime:
                 self._write(NUMBERS, y, [ATTEMPT], GOOD, "start")
                 y += self._line + spacing.padding
             self._dots: dict[int, int] = {}  # the step's last note on each line, where its messages start
-            for each in row:
-                y = self._note(each, number, y) if isinstance(each, Note) else self._event(each, number, y)
+            for entry in row:
+                y = self._note(entry, number, y) if isinstance(entry, Note) else self._event(entry, number, y)
             if number == len(diagram.rows) - 1 and not spacing.is_compact:
                 y = max((self._loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
-            usual = 28
+            default_height = 28
             if spacing.is_compact:
-                usual = 20 if number else 0
-            least = heights[number] if heights else usual
-            self.tops.append(max(y + spacing.padding, self.tops[-1] + least) + (below or {}).get(number, 0))
+                default_height = 20 if number else 0
+            min_height = heights[number] if heights else default_height
+            self.tops.append(max(y + spacing.padding, self.tops[-1] + min_height) + (below or {}).get(number, 0))
             if heights and self.tops[-1] - y > 40 and number % 3 == 2:  # repeat the names far below the heading
                 for name, x in self._x.items():
                     self._write(x, self.tops[-1] - 18, self._names[name][:1], FAINT, "middle")
@@ -109,26 +114,30 @@ class SpaceTime:
                 yield f'<path d="M0 {top}H{self.width}" stroke="{GOOD}" stroke-width="2" stroke-dasharray="8 4"/>'
             yield from self._number(frame.number, top, bottom)
             for x in (
-                self._x[each.lane.name] for each in frame.lanes if each.lane.dimmed and each.lane.name in self._x
+                self._x[drawn.lane.name] for drawn in frame.lanes if drawn.lane.dimmed and drawn.lane.name in self._x
             ):
                 yield f'<path d="M{x} {top}V{bottom}" stroke="{BAD}" stroke-width="3" stroke-dasharray="2 5"/>'
-        yield from map(self._arrow, sorted(self._diagram.flights, key=lambda each: each.is_late))
+        yield from map(self._arrow, sorted(self._diagram.flights, key=lambda flight: flight.is_late))
         yield from self._texts
         if self._spacing.is_compact and (step := self._timeline.turning_step):
             size = f'width="{self.width}" height="{self.tops[step + 1] - self.tops[step]}" pointer-events="none"'
             yield f'<rect y="{self.tops[step]}" {size} rx="5" fill="{WARNING}" fill-opacity="0.1" stroke="{WARNING}"/>'
 
     def _number(self, number: int, top: int, bottom: int) -> Iterator[str]:
-        again = "↻" if self._timeline.is_repeated(number) else ""
+        repeat_sign = "↻" if self._timeline.is_repeated(number) else ""
         if number or self._diagram.rows[0] or not self._spacing.is_compact:
-            yield label(4, top + self._spacing.padding + 12, f"{number}{again}", 13, BAD if again else FAINT, "bold")
-        if again:
+            yield label(
+                4, top + self._spacing.padding + 12, f"{number}{repeat_sign}", 13, BAD if repeat_sign else FAINT, "bold"
+            )
+        if repeat_sign:
             yield f'<path d="M0 {top}V{bottom}" stroke="{BAD}" stroke-width="3"/>'
 
     # Each of these places something at `y`, and returns where the next thing goes.
 
     def _note(self, note: Note, number: int, y: int) -> int:
-        """A step that draws nothing has its sentence as a note, and that is shown elsewhere."""
+        """Draw a local event as a dot with its text. Omit the text if the panel beside the row has the same
+        sentence.
+        """
         is_repeated = note.text == self._timeline.frames[number].sentence and self._is_beside_panels
         xs = [self._x[name] for name in note.over]
         self._texts += [f'<circle cx="{x}" cy="{y + 8}" r="4" fill="{INK}"/>' for x in xs]
@@ -136,11 +145,12 @@ class SpaceTime:
         x = max(xs or self._x.values(), default=NUMBERS)
         is_left = x == min(self._x.values(), default=0)
         if self._spacing.is_compact:  # on the right if that is not much longer, but away from the arrows that it sends
-            is_sender = any(each.sent == number != each.ended for each in self._diagram.flights)
+            is_sender = any(flight.sent == number != flight.ended for flight in self._diagram.flights)
             is_left = (is_left and is_sender) or len(self._lines(x, note.text, is_left=False)) > 2
         return y + self._line if is_repeated else self._beside(x, y, note.text, INK, is_left)
 
     def _event(self, event: Event, number: int, y: int) -> int:
+        """Place a message that is delivered within one step, or else the sending or the end of a message."""
         flight = event.flight
         message = flight.message
         start = self._x[message.sender]
@@ -168,7 +178,9 @@ class SpaceTime:
         lines = fitted(f"{name} {text}", GAP - 30, 12)
         height = 15 * len(lines) + 10
         self._texts.append(f'<rect x="{x - 66}" y="{y}" width="132" height="{height}" rx="5" fill="{BAD}"/>')
-        self._texts += [label(x, y + 17 + 15 * n, each, 12, PAPER, "bold", "middle") for n, each in enumerate(lines)]
+        self._texts += [
+            label(x, y + 17 + 15 * row, line, 12, PAPER, "bold", "middle") for row, line in enumerate(lines)
+        ]
         return y + height
 
     def _beside(self, x: int, y: int, text: str, colour: str, is_left: bool) -> int:
@@ -183,13 +195,13 @@ class SpaceTime:
         return fitted(text, room, self._spacing.size)
 
     def _write(self, x: int, y: int, lines: list[str], colour: str, anchor: str) -> None:
-        """On a patch of paper, since arrows pass behind."""
+        """Write on a patch of the background colour, since arrows pass behind the text."""
         for row, text in enumerate(lines):
             width = round(len(text) * self._spacing.size * 0.5)
-            left = x - {"start": 0, "middle": width // 2, "end": width}[anchor]
+            left_x = x - {"start": 0, "middle": width // 2, "end": width}[anchor]
             top = y + self._line * row
             patch = (
-                f'<rect x="{left}" y="{top + 1}" width="{width}" height="{self._line}" fill="{PAPER}" opacity="0.8"/>'
+                f'<rect x="{left_x}" y="{top + 1}" width="{width}" height="{self._line}" fill="{PAPER}" opacity="0.8"/>'
             )
             self._texts.append(
                 patch + label(x, top + self._spacing.size, text, self._spacing.size, colour, anchor=anchor)
@@ -200,34 +212,36 @@ class SpaceTime:
         colour = _colour(flight)
         x = self._x[message.sender]
         y = self._starts.get(flight, self.tops[flight.sent] + self._spacing.padding)
-        across = self._x[message.receiver] - x
+        distance = self._x[message.receiver] - x
         # A stub, or the page would be full of broadcasts that no step needed.
-        to_x = x + (40 if across > 0 else -40)
-        to_y = y + 24 * self._spacing.gap // max(GAP, abs(across))
+        to_x = x + (40 if distance > 0 else -40)
+        to_y = y + 24 * self._spacing.gap // max(GAP, abs(distance))
         if flight in self._skipped:
             colour = FAINT
             tip = f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'
         elif flight.ended is None:
             tip = f'<circle cx="{to_x}" cy="{to_y}" r="3" fill="{PAPER}" stroke="{colour}"/>'
         elif flight.is_lost:
-            to_x = x + across - (36 if across > 0 else -36)
+            to_x = x + distance - (36 if distance > 0 else -36)
             to_y = self._ends[flight]
             tip = f'<path d="M{to_x - 5} {to_y - 5}l10 10m0 -10l-10 10" stroke="{colour}" stroke-width="2"/>'
         else:
-            to_x = x + across
+            to_x = x + distance
             to_y = self._ends[flight]
-            turn = round(math.degrees(math.atan2(to_y - y, across)))
-            tip = f'<path d="M0 0l-11 -4.5v9Z" transform="translate({to_x} {to_y}) rotate({turn})" fill="{colour}"/>'
+            angle = round(math.degrees(math.atan2(to_y - y, distance)))
+            tip = f'<path d="M0 0l-11 -4.5v9Z" transform="translate({to_x} {to_y}) rotate({angle})" fill="{colour}"/>'
         thickness = {WARNING: 3, FAINT: 1}.get(colour, 1.5)
-        look = f'stroke="{colour}" stroke-width="{thickness}"'
-        look += ' stroke-dasharray="5 3"' if message.is_answer else ""
-        return f'<g><title>{xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {look}/>{tip}</g>'
+        attributes = f'stroke="{colour}" stroke-width="{thickness}"'
+        attributes += ' stroke-dasharray="5 3"' if message.is_answer else ""
+        return f'<g><title>{xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {attributes}/>{tip}</g>'
 
 
 def _skipped(diagram: Diagram, timeline: Timeline) -> set[Flight]:
     """Lost messages, except those that a step shows as lost or that may explain the trace: late at its key step."""
-    lost = (each for each in diagram.flights if each.is_lost and each.sent != each.ended and not diagram.networks)
-    return {each for each in lost if not (each.is_late and timeline.turning_step in (each.sent, each.ended))}
+    lost = (
+        flight for flight in diagram.flights if flight.is_lost and flight.sent != flight.ended and not diagram.networks
+    )
+    return {flight for flight in lost if not (flight.is_late and timeline.turning_step in (flight.sent, flight.ended))}
 
 
 def _colour(flight: Flight) -> str:

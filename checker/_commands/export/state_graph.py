@@ -36,7 +36,7 @@ class Node:
 
 @dataclass(frozen=True, slots=True)
 class Edge:
-    """A step between two nodes, by their places. `number` counts the steps of a trace from 1; none for others."""
+    """A step between two nodes, given by their indices. `number` counts the steps of a trace from 1."""
 
     source: int
     target: int
@@ -47,26 +47,27 @@ class Edge:
 
 @dataclass(frozen=True, slots=True)
 class StateGraph:
-    """Nodes and edges in the order in which they were met. `is_whole`: of everything, so that labels give values where
-    those of a trace give changes."""
+    """Nodes and edges in the order of discovery. `is_whole` means that the graph has all reachable states, so that
+    labels give values in place of changes.
+    """
 
     protocol: Protocol
     title: str
     nodes: tuple[Node, ...]
     edges: tuple[Edge, ...]
     is_whole: bool = False
-    #: The messages of a trace, each with the places of the nodes that its edge joins.
+    #: The messages of a trace, each with the indices of the nodes that its edge joins.
     _messages: tuple[tuple[int, int, Flight], ...] = field(default=(), compare=False, kw_only=True)
 
 
 def node_of(
     protocol: Protocol, state: State, predicates: tuple[Predicate, ...], since: State | None, is_initial: bool
 ) -> Node:
-    """A node that knows which of the predicates are false in it, or on the step to it `since` another, and why."""
+    """Build a node that says which predicates are false in `state`, or on the step to it from `since`, and why."""
     memo: Memo = {}
-    broken = tuple(each for each in predicates if not holds_on_arrival(each, since, state, memo))
-    remarks = tuple(line for each in broken for line in _remarks(protocol, each, state, since))
-    names = tuple(each.name for each in broken)
+    broken = tuple(predicate for predicate in predicates if not holds_on_arrival(predicate, since, state, memo))
+    remarks = tuple(line for predicate in broken for line in _remarks(protocol, predicate, state, since))
+    names = tuple(predicate.name for predicate in broken)
     return Node(state, since, is_initial, broken=names, remarks=remarks)
 
 
@@ -87,30 +88,34 @@ def of_trace(trace: Trace, title: str, choices: bool = False, *, messages: bool 
     predicates: tuple[Predicate, ...] = ()
     if trace.is_counterexample and not trace.is_about_runs:  # no single state violates a liveness property
         predicates = (trace.predicate,)
-    before = (None, *trace.states)
+    predecessors = (None, *trace.states)
     nodes = [
-        node_of(trace.protocol, state, predicates, before[place], is_initial=not place)
-        for place, state in enumerate(trace.states)
+        node_of(trace.protocol, state, predicates, predecessors[index], is_initial=not index)
+        for index, state in enumerate(trace.states)
     ]
-    edges = [Edge(place, place + 1, step, place + 1) for place, step in enumerate(trace.steps)]
+    edges = [Edge(index, index + 1, step, index + 1) for index, step in enumerate(trace.steps)]
     if cause := cause_of(trace):
-        at = min(cause.step, len(trace.steps))  # an attempt to recover is no part of the graph
-        node = nodes[at]
-        nodes[at] = replace(node, remarks=(cause.heading, *cause.texts, *node.remarks), is_cause=True)
+        cause_index = min(cause.step, len(trace.steps))  # an attempt to recover is no part of the graph
+        node = nodes[cause_index]
+        nodes[cause_index] = replace(node, remarks=(cause.heading, *cause.texts, *node.remarks), is_cause=True)
     if trace.is_about_runs:
         _end_as_run(trace, nodes, edges)
     if choices:
-        aside = _Aside(trace, predicates, nodes, edges)
-        aside.add()
-    places = [0, *(edge.target for edge in edges[: len(trace.steps)])]
+        untaken_steps = _Aside(trace, predicates, nodes, edges)
+        untaken_steps.add()
+    node_indices = [0, *(edge.target for edge in edges[: len(trace.steps)])]
     flights = follow(trace)[0] if messages else ()
-    joined = tuple((*_joined(each, places), each) for each in flights)
-    return StateGraph(trace.protocol, title, tuple(nodes), tuple(edges), _messages=joined)
+    message_edges = tuple((*_joined(flight, node_indices), flight) for flight in flights)
+    return StateGraph(trace.protocol, title, tuple(nodes), tuple(edges), _messages=message_edges)
 
 
-def _joined(flight: Flight, places: list[int]) -> tuple[int, int]:
-    """From the state after the send to that after the receipt or loss, else the last; within a step, along the step."""
-    return places[flight.sent - (flight.sent == flight.ended)], places[-1 if flight.ended is None else flight.ended]
+def _joined(flight: Flight, node_indices: list[int]) -> tuple[int, int]:
+    """Return the nodes after a message's sending and after its receipt or loss. A message still in flight ends at
+    the last node, and one that is delivered within a step runs along that step.
+    """
+    return node_indices[flight.sent - (flight.sent == flight.ended)], node_indices[
+        -1 if flight.ended is None else flight.ended
+    ]
 
 
 def _end_as_run(trace: Trace, nodes: list[Node], edges: list[Edge]) -> None:
@@ -119,8 +124,8 @@ def _end_as_run(trace: Trace, nodes: list[Node], edges: list[Edge]) -> None:
     if trace.loop is not None and trace.loop < last:
         nodes.pop()
         edges[-1] = replace(edges[-1], target=trace.loop)
-    for place in range(last if trace.loop is None else trace.loop, len(nodes)):
-        nodes[place] = replace(nodes[place], broken=(trace.predicate.name,), remarks=("forever", *nodes[place].remarks))
+    for index in range(last if trace.loop is None else trace.loop, len(nodes)):
+        nodes[index] = replace(nodes[index], broken=(trace.predicate.name,), remarks=("forever", *nodes[index].remarks))
 
 
 @dataclass(slots=True)
@@ -134,29 +139,29 @@ class _Aside:
     places: dict[State, int] = field(default_factory=dict)
 
     def add(self) -> None:
-        for place, state in enumerate(self.trace.states):
-            self.places.setdefault(state, place)
-        for place, taken in enumerate(self.trace.steps):
-            self._add_choices(place, taken)
+        for index, state in enumerate(self.trace.states):
+            self.places.setdefault(state, index)
+        for index, taken_step in enumerate(self.trace.steps):
+            self._add_choices(index, taken_step)
 
-    def _add_choices(self, place: int, taken: Step) -> None:
+    def _add_choices(self, place: int, taken_step: Step) -> None:
         protocol = self.trace.protocol
         state = self.trace.states[place]
         memo: Memo = {}
         for step in protocol.steps:
-            if step.number != taken.number and enabled(step, state, memo):
+            if step.number != taken_step.number and enabled(step, state, memo):
                 self.edges.append(Edge(place, self._target(state, step), step, is_aside=True))
 
     def _target(self, state: State, step: Step) -> int:
         protocol = self.trace.protocol
         try:
-            after = apply(protocol, step, state)
+            successor = apply(protocol, step, state)
         except ModelFault as fault:
             return self._added(Node(None, is_aside=True, remarks=("model error", fault.what)))
-        if after not in self.places:
-            node = node_of(protocol, after, self.predicates, state, is_initial=False)
-            self.places[after] = self._added(replace(node, is_aside=True))
-        return self.places[after]
+        if successor not in self.places:
+            node = node_of(protocol, successor, self.predicates, state, is_initial=False)
+            self.places[successor] = self._added(replace(node, is_aside=True))
+        return self.places[successor]
 
     def _added(self, node: Node) -> int:
         self.nodes.append(node)
@@ -170,16 +175,16 @@ def reachable(protocol: Protocol, title: str, most: int) -> StateGraph:
     """Every reachable state and every step between them, in the order of breadth-first search, in the individuals' own
     names. Raises `UsageError` as soon as there are more than `most` states, `ModelFault` where a step leaves a domain.
     """
-    places: dict[State, int] = {}
+    node_indices: dict[State, int] = {}
     edges = []
     frontier = list(dict.fromkeys(protocol.initial))
-    places.update((state, place) for place, state in enumerate(frontier))
+    node_indices.update((state, index) for index, state in enumerate(frontier))
     for state in frontier:  # grows meanwhile
-        for step, after in successors(protocol, state):
-            if after not in places:
-                places[after] = len(frontier)
-                frontier.append(after)
-            edges.append(Edge(places[state], places[after], step))
+        for step, successor in successors(protocol, state):
+            if successor not in node_indices:
+                node_indices[successor] = len(frontier)
+                frontier.append(successor)
+            edges.append(Edge(node_indices[state], node_indices[successor], step))
         if len(frontier) > most:
             raise too_large(f"there are more than {most:,} states at these bounds", "Choose smaller bounds")
     start, *_ = frontier
@@ -189,17 +194,17 @@ def reachable(protocol: Protocol, title: str, most: int) -> StateGraph:
 
 def _node_of_whole(protocol: Protocol, state: State, since: State | None) -> Node:
     """Many steps may lead to this node, so a step invariant is marked where its violating step begins."""
-    of_states = tuple(each for each in protocol.invariants if not isinstance(each, StepInvariant))
-    node = node_of(protocol, state, of_states, since, state in protocol.initial)
-    for each in (each for each in protocol.invariants if isinstance(each, StepInvariant)):
-        if not evaluate(each.expr, state) and (step := violating_step(protocol, each, state)):
-            remark = f"{step_text(protocol, step)} violates {each.name}"
-            node = replace(node, broken=(*node.broken, each.name), remarks=(*node.remarks, remark))
+    state_invariants = tuple(invariant for invariant in protocol.invariants if not isinstance(invariant, StepInvariant))
+    node = node_of(protocol, state, state_invariants, since, state in protocol.initial)
+    for invariant in (invariant for invariant in protocol.invariants if isinstance(invariant, StepInvariant)):
+        if not evaluate(invariant.expr, state) and (step := violating_step(protocol, invariant, state)):
+            remark = f"{step_text(protocol, step)} violates {invariant.name}"
+            node = replace(node, broken=(*node.broken, invariant.name), remarks=(*node.remarks, remark))
     return node
 
 
 def too_large(what: str, instead: str) -> UsageError:
-    """Too much for a picture, and for most tools that read graphs."""
+    """Return the error for a graph that is too large for a picture, and for most tools that read graphs."""
     return UsageError(
         what, why="The graph would be too large to read", instead=f"{instead}, or allow more with --max-size"
     )

@@ -1,8 +1,11 @@
-"""A counterexample as one SVG picture. The default is compact (`picture/compact.py`). This module draws the long form:
-the space-time diagram with a panel beside each step or, for a protocol without messages, up to three columns of panels.
+"""Writes a trace as one SVG picture, for `export` and the HTML reports.
 
-Plain SVG 1.1 with presentation attributes, on white, so that every drawing program and every typesetter shows the same;
-the only style sheet has other colours for readers who want it dark.
+The default is compact (`picture/compact.py`). This module draws the long form: a panel (frame) for each state, beside
+the space-time diagram or, without messages, in up to three columns. A panel has a lane for each participant, with its
+log records (`cells`), offsets such as the high watermark (`marks`), roles (`badges`) and other values (`facts`).
+
+The output is plain SVG 1.1 with presentation attributes, so that every program shows the same. The only style sheet has
+the colours for dark mode.
 """
 
 from __future__ import annotations
@@ -42,6 +45,7 @@ from tidegauge.checker._explain.frames import DrawnLane, Frame, Timeline, timeli
 from tidegauge.model.language.drawing import Badge, Role
 
 # Lengths are in pixels, sizes of text too.
+# the margin
 EDGE = 20
 CELL = blocks.CELL
 CELL_HEIGHT = blocks.CELL_HEIGHT
@@ -103,7 +107,6 @@ class _Drawing:
 
     @cached_property
     def cell(self) -> int:
-        """The width of a block."""
         return blocks.cell_width(self.timeline)
 
     @cached_property
@@ -122,7 +125,6 @@ class _Drawing:
 
     @property
     def left(self) -> int:
-        """Where the panels begin."""
         return EDGE + (self.space_time.width + ARROW if self.space_time else 0)
 
     @property
@@ -153,16 +155,16 @@ class _Drawing:
     def elements(self) -> Iterator[str]:
         for position, text in enumerate(self._heading()):
             yield label(EDGE, EDGE + 16 + position * 24, text, 18, weight="bold")
-        below = EDGE + 10 + len(self._heading()) * 24
+        next_y = EDGE + 10 + len(self._heading()) * 24
         for position, text in enumerate(self._about()):
-            yield label(EDGE, below + position * LINE, text, 13, FAINT)
+            yield label(EDGE, next_y + position * LINE, text, 13, FAINT)
         if self.space_time:
             yield from (f'<g transform="translate({EDGE} {self._top})">', *self.space_time.elements(), "</g>")
         for position, frame in enumerate(self.timeline.frames):
             row, column = divmod(position, self.columns)
-            left = self.left + column * (self.frame_width + EDGE)
+            left_x = self.left + column * (self.frame_width + EDGE)
             height = self.tops[row + 1] - self.tops[row]
-            yield from self._frame(frame, left, self._top + self.tops[row], height - 8)
+            yield from self._frame(frame, left_x, self._top + self.tops[row], height - 8)
         top = self._top + self.tops[-1] + 10
         for position, (text, colour) in enumerate(self._last_lines()):
             yield label(EDGE, top + 12 + position * LINE, text, 13, colour, "bold" if colour == BAD else "normal")
@@ -178,16 +180,25 @@ class _Drawing:
     # One frame
 
     def _shown(self, frame: Frame) -> list[DrawnLane]:
+        """With `Messages` variables, show only the changed lanes, plus all at the start and those with a loss at
+        the end.
+        """
         if not (self.diagram and self.diagram.networks):
             return list(frame.lanes)
-        lanes = [each for each in frame.lanes if each.lane.name not in self.diagram.networks]
-        before = {each.lane.name: each.lane.badges for each in self.timeline.frames[frame.number - 1].lanes}
-        whole: set[str] = set()
+        lanes = [drawn for drawn in frame.lanes if drawn.lane.name not in self.diagram.networks]
+        previous_badges = {drawn.lane.name: drawn.lane.badges for drawn in self.timeline.frames[frame.number - 1].lanes}
+        always_shown: set[str] = set()
         if not frame.number:
-            whole.update(before)
+            always_shown.update(previous_badges)
         elif frame is self.timeline.frames[-1]:
-            whole.update(self.diagram.losses)
-        return [d for d in lanes if d.is_changed or d.lane.name in whole or d.lane.badges != before.get(d.lane.name)]
+            always_shown.update(self.diagram.losses)
+        return [
+            drawn
+            for drawn in lanes
+            if drawn.is_changed
+            or drawn.lane.name in always_shown
+            or drawn.lane.badges != previous_badges.get(drawn.lane.name)
+        ]
 
     def _height(self, frame: Frame) -> int:
         lanes = sum(self._lane_height(drawn) for drawn in self._shown(frame))
@@ -217,12 +228,12 @@ class _Drawing:
         return [f"{mark.label} {self.timeline.offset_text(mark.offset)}" for mark in drawn.lane.marks]
 
     def _facts(self, drawn: DrawnLane) -> Iterator[tuple[int, int, str, bool]]:
-        """After the badges and on further lines: each piece's place, line and text, and whether it is new."""
+        """Yield the x, line number and text of each piece after the badges, and whether it has just changed."""
         x = self._badges_left(drawn) + _badges_width(drawn)
         line = 0
         for fact in drawn.lane.facts:
-            whole = fact.text if fact.name == drawn.lane.name else f"{fact.name}: {fact.text}"
-            for text in fitted(whole, self.frame_width - self.names - 8, 11):
+            fact_text = fact.text if fact.name == drawn.lane.name else f"{fact.name}: {fact.text}"
+            for text in fitted(fact_text, self.frame_width - self.names - 8, 11):
                 width = round(len(text) * 11 * LETTER)
                 if x + width > self.frame_width - 4:
                     x = self.names
@@ -233,22 +244,22 @@ class _Drawing:
     def _frame(self, frame: Frame, left: int, top: int, height: int) -> Iterator[str]:
         border = self._border(frame)
         yield f'<rect x="{left}" y="{top}" width="{self.frame_width}" height="{height}" rx="6" fill="none" {border}/>'
-        again = AGAIN if self.timeline.is_repeated(frame.number) else ""
-        yield label(left + 10, top + 19, f"{again}{frame.number}", 13, BAD if again else FAINT, "bold")
+        repeat_sign = AGAIN if self.timeline.is_repeated(frame.number) else ""
+        yield label(left + 10, top + 19, f"{repeat_sign}{frame.number}", 13, BAD if repeat_sign else FAINT, "bold")
         for position, text in enumerate(self._sentence(frame)):
             yield label(left + 40, top + 19 + position * LINE, text, 13)
-        below = top + 11 + len(self._sentence(frame)) * LINE
+        next_y = top + 11 + len(self._sentence(frame)) * LINE
         losses = self.diagram.losses if self.diagram and frame is self.timeline.frames[-1] else {}
         for drawn in self._shown(frame):
             if drawn.lane.name in losses:
                 size = f'width="{self.frame_width - 8}" height="{self._lane_height(drawn)}"'
-                yield f'<rect x="{left + 4}" y="{below - 2}" {size} rx="4" fill="{BAD}" opacity="0.25"/>'
-            yield from self._lane(drawn, left, below)
-            below += self._lane_height(drawn)
+                yield f'<rect x="{left + 4}" y="{next_y - 2}" {size} rx="4" fill="{BAD}" opacity="0.25"/>'
+            yield from self._lane(drawn, left, next_y)
+            next_y += self._lane_height(drawn)
         for position, text in enumerate(self._in_flight(frame)):
             if not position:
-                yield label(left + 10, below + 10, "in flight", 10, ACCENT, "bold")
-            yield label(left + 60, below + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
+                yield label(left + 10, next_y + 10, "in flight", 10, ACCENT, "bold")
+            yield label(left + 60, next_y + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
 
     def _border(self, frame: Frame) -> str:
         if self.timeline.is_repeated(frame.number):
@@ -266,17 +277,17 @@ class _Drawing:
             yield from self._track(drawn, left, top)
         yield "</g>"
         yield from _badges(drawn, left + self._badges_left(drawn), top + 1)
-        for x, line, text, is_fresh in self._facts(drawn):
+        for x, line, text, is_new in self._facts(drawn):
             y = top + 14 + (line and 4 + LABEL_HEIGHT * (line + bool(self.timeline.offsets)))
-            yield label(left + x, y, text, 11, NEW if is_fresh else FAINT)
+            yield label(left + x, y, text, 11, NEW if is_new else FAINT)
 
     def _track(self, drawn: DrawnLane, edge: int, top: int) -> Iterator[str]:
         width = self.cell
-        left = edge + self.names
-        yield f'<path d="M{left} {top + CELL_HEIGHT}H{edge + self.track}" stroke="{RULE}"/>'
-        yield from blocks.track(drawn, left, top, width)
+        left_x = edge + self.names
+        yield f'<path d="M{left_x} {top + CELL_HEIGHT}H{edge + self.track}" stroke="{RULE}"/>'
+        yield from blocks.track(drawn, left_x, top, width)
         for position in range(self.timeline.width if self.timeline.offsets else 0):
-            yield label(left + position * width + 2, top + 31, self.timeline.offset_text(position), 9, FAINT)
+            yield label(left_x + position * width + 2, top + 31, self.timeline.offset_text(position), 9, FAINT)
         texts = self._marks(drawn)
         for row in range(len(texts)):
             colour = blocks.mark_colour(drawn, row)
@@ -285,7 +296,7 @@ class _Drawing:
     # The end
 
     def _last_lines(self) -> list[tuple[str, str]]:
-        """Why it ends, and what the signs mean."""
+        """Return the lines below the panels, each with its colour: why the property fails, and the legend."""
         lines = []
         if cause := self.timeline.cause:
             lines += [(cause.heading, BAD)]
@@ -304,8 +315,8 @@ def _legend(timeline: Timeline, diagram: Diagram | None) -> str:
     entries = [f"{short}: {name}" for short, name in timeline.marks if short != name]
     entries += [f"{sign}: {meaning}" for sign, meaning in timeline.signs]
     lanes = [drawn for frame in timeline.frames for drawn in frame.lanes]
-    has_news = any(drawn.fresh_cells or drawn.moved_marks or drawn.fresh_badges for drawn in lanes)
-    if has_news:
+    has_changes = any(drawn.fresh_cells or drawn.moved_marks or drawn.fresh_badges for drawn in lanes)
+    if has_changes:
         entries.append("orange: new in this step")
     if timeline.has_dropped:
         entries.append("dashed and struck out: removed in this step")
@@ -324,7 +335,7 @@ def _reasons(timeline: Timeline) -> Iterator[str]:
     if reason.comparison:
         yield f"False condition: {reason.comparison}."
     yield from reason.missing
-    yield ", ".join(f"{each.path} = {each.value}" for each in reason.readings)
+    yield ", ".join(f"{reading.path} = {reading.value}" for reading in reason.readings)
 
 
 # Names, marks, badges
@@ -345,11 +356,11 @@ def _badges(drawn: DrawnLane, left: int, top: int) -> Iterator[str]:
         left += width + 6
 
 
-def _badge(badge: Badge, x: int, y: int, width: int, is_fresh: bool) -> str:
+def _badge(badge: Badge, x: int, y: int, width: int, is_new: bool) -> str:
     colour = BADGES[badge.role]
     is_filled = badge.role in (Role.LEADER, Role.DOWN)
     dashes = ' stroke-dasharray="3 2"' if badge.role is Role.STALE else ""
-    frame = f'stroke="{NEW}" stroke-width="2.5"' if is_fresh else f'stroke="{colour}"{dashes}'
+    frame = f'stroke="{NEW}" stroke-width="2.5"' if is_new else f'stroke="{colour}"{dashes}'
     box = f'<rect x="{x}" y="{y}" width="{width}" height="18" rx="9" fill="{colour if is_filled else "none"}" {frame}/>'
     ink = PAPER if is_filled else colour
     return box + label(x + width // 2, y + 13, badge.text, 11, ink, anchor="middle")

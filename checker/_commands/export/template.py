@@ -23,13 +23,15 @@ PACKAGE: Final = "tidegauge.checker"
 
 
 def filled(template: str, **values: Any) -> str:
-    """The page that a template (`export/page.html`) makes of some values; the same text for the same values."""
+    """Render a template, such as `export/page.html`. The same values always give the same text."""
     return _environment().get_template(template).render(values)
 
 
 @cache
 def _environment() -> Environment:
-    """Templates can also `file` a style or a script into a page, and have filters for its hash and for long names."""
+    """Set up jinja. In a template, `file(name)` reads a style sheet or script, and `pieces` splits text at its
+    links.
+    """
     from jinja2 import ChoiceLoader, Environment, PackageLoader, StrictUndefined
 
     environment = Environment(
@@ -47,7 +49,7 @@ def _environment() -> Environment:
 
 
 def visible(value: Any) -> Any:
-    """The value with every text in it `printable`; markup stays as it is."""
+    """Spell out the invisible characters in every string of a nested value, except in strings marked as HTML."""
     match value:
         case str():
             return value if hasattr(value, "__html__") else printable(value)
@@ -64,12 +66,11 @@ def _file(name: str) -> str:
 
 
 def _sha256(text: str) -> str:
-    """As a content security policy has it."""
+    """Return the hash by which a content security policy allows an inline script or style."""
     return base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()
 
 
 def _words(name: str) -> list[str]:
-    """`Weak` and `Isr`: the words of a name in CamelCase."""
     return re.split(r"(?<=[a-z])(?=[A-Z])", name)
 
 

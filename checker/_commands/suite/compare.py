@@ -1,7 +1,7 @@
-"""Check several specs for one table.
+"""Checks several specs, in parallel processes if possible, for `tidegauge compare`, `diff` and sweeps.
 
-Specs are checked in processes, several at a time; what comes back is the same whatever the number of processes, in the
-order asked for. A process that dies makes its spec inconclusive, never the comparison green.
+The rows come back in the order of the specs, whatever the number of processes. If a process dies, its spec is
+inconclusive, so the comparison cannot pass.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ class Comparison:
 
     @property
     def exit_code(self) -> ExitCode:
-        """That of a cell that differs from what its spec expects, else of one that is inconclusive, else 0."""
+        """Failed if a verdict differs from what its spec expects, else inconclusive if any check is, else passed."""
         if any(row.differs for row in self.rows):
             return ExitCode.FAILED
         inconclusive = any(row.outcome.reasons for row in self.rows)
@@ -57,29 +57,31 @@ def compare(
     _check: _Check | None = None,
 ) -> Comparison:
     """Check every spec, at its quick bounds if it has any. Ctrl-C leaves the specs not finished inconclusive."""
-    chosen = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
-    check_all = _side_by_side if processes_for(len(chosen), options.processes) > 1 else _in_turn
-    return Comparison(tuple(check_all(chosen, options, observer, on_row, _check or check)))
+    sized_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
+    check_all = _side_by_side if processes_for(len(sized_specs), options.processes) > 1 else _in_turn
+    return Comparison(tuple(check_all(sized_specs, options, observer, on_row, _check or check)))
 
 
-def _in_turn(specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, how: _Check) -> Iterator[Row]:
+def _in_turn(
+    specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, check_spec: _Check
+) -> Iterator[Row]:
     is_interrupted = False
-    for done, spec in enumerate(specs):
-        observer.spec(f"{done} of {len(specs)} specs done, {spec.name}")
+    for index, spec in enumerate(specs):
+        observer.spec(f"{index} of {len(specs)} specs done, {spec.name}")
         row = (
             Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
             if is_interrupted
-            else _row(spec, options, observer, how)
+            else _row(spec, options, observer, check_spec)
         )
         is_interrupted = row.outcome.was_interrupted
-        on_row(done, row)
+        on_row(index, row)
         yield row
 
 
-def _row(spec: Spec, options: Options, observer: Observer, how: _Check) -> Row:
-    """Check one spec; gives plain data, for there may be a process between."""
-    outcome = how(spec, options, observer)
-    traces = {found.name: render(found.trace, spec) for found in outcome.invariants if found.trace}
+def _row(spec: Spec, options: Options, observer: Observer, check_spec: _Check) -> Row:
+    """Check one spec. The traces become text, so that the row can be sent to another process."""
+    outcome = check_spec(spec, options, observer)
+    traces = {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace}
     return Row(outcome._spec or spec, outcome.without_traces(), traces)
 
 
@@ -91,23 +93,22 @@ class _Relay(Stoppable):
         send_note(message)
 
 
-def _row_or_error(spec: Spec, options: Options, how: _Check) -> Row | Exception:
-    """In a process: what `_row` gives or raises."""
+def _row_or_error(spec: Spec, options: Options, check_spec: _Check) -> Row | Exception:
     try:
-        return _row(spec, options, _Relay(), how)
+        return _row(spec, options, _Relay(), check_spec)
     except Exception as error:  # noqa: BLE001  # the receiver raises it
         return error
 
 
 def _side_by_side(
-    specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, how: _Check
+    specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, check_spec: _Check
 ) -> list[Row]:
     """Check the specs in parallel processes. Model errors and the like are raised as in a sequential run: specs start
     in order, so the error is that of the first spec that has one. No spec starts once an error is known."""
     rows: dict[int, Row] = {}
     errors: dict[int, Exception] = {}
 
-    def done(number: int, result: WorkResult) -> None:
+    def receive_result(number: int, result: WorkResult) -> None:
         if isinstance(result.value, Note):
             warn_cannot_hold(observer, result.value.text)
             return
@@ -115,16 +116,18 @@ def _side_by_side(
         if isinstance(result.value, Exception):
             errors[number] = result.value
         else:
-            why = options.why_stopped if result.exit is None else Stopped.DIED
-            rows[number] = result.value or Row(specs[number], unfinished(specs[number].invariants, why))
+            stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
+            rows[number] = result.value or Row(specs[number], unfinished(specs[number].invariants, stop_reason))
             on_row(number, rows[number])
 
     observer.spec(f"0 of {len(specs)} specs done")
     observer.phase("checking")
     interruption = Interruption(signal.SIGINT, signal.SIGTERM)
     with interruption.heeded():
-        pieces = takewhile(lambda _: not errors, ((spec, options, how) for spec in specs))
-        side_by_side(_row_or_error, pieces, interruption, done, options.deadline or float("inf"), options.processes)
+        tasks = takewhile(lambda _: not errors, ((spec, options, check_spec) for spec in specs))
+        side_by_side(
+            _row_or_error, tasks, interruption, receive_result, options.deadline or float("inf"), options.processes
+        )
     if errors:
         raise errors[min(errors)]
     return [rows[number] for number in range(len(specs))]

@@ -19,23 +19,33 @@ from tidegauge.model.errors import TidegaugeError
 
 
 def stored_specs() -> list[Spec]:
-    """Specs in slow/ repeat others at larger bounds, and traces of the examples need their code."""
+    """Return the specs whose counterexamples ship. Those in slow/ repeat others, and examples' traces need their
+    code.
+    """
     return [spec for spec in load_shipped(is_trusted=True) if not spec.name.startswith(("slow/", "examples/"))]
 
 
 def expected_files(spec: Spec, folder: Path) -> dict[str, Path]:
     """The file for each property that the spec expects to be violated."""
-    return {name: folder / file_name(spec, name) for name, wanted in spec.expect.items() if wanted.steps is not None}
+    return {
+        name: folder / file_name(spec, name)
+        for name, expectation in spec.expect.items()
+        if expectation.steps is not None
+    }
 
 
 def is_current(path: Path, spec: Spec, name: str) -> bool:
     """Whether the file, read by itself, is a counterexample of the expected length in the spec's model."""
     try:
-        alone = load(path).trace
-        within = load_within(path, spec, spec.full_protocol()).trace
+        standalone_trace = load(path).trace
+        trace_in_spec = load_within(path, spec, spec.full_protocol()).trace
     except TidegaugeError:
         return False
-    return (alone.predicate.name, len(alone.steps), alone.states) == (name, spec.expect[name].steps, within.states)
+    return (standalone_trace.predicate.name, len(standalone_trace.steps), standalone_trace.states) == (
+        name,
+        spec.expect[name].steps,
+        trace_in_spec.states,
+    )
 
 
 def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
@@ -47,10 +57,12 @@ def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
         outdated = {name: path for name, path in files.items() if not is_current(path, spec, name)}
         if not outdated:
             continue
-        for found in check(spec).invariants:
-            if found.name in outdated and found.trace is not None:
-                outdated[found.name].write_text(compact.render(found.trace, to_document(found.trace, spec)), "utf-8")
-                yield outdated[found.name]
+        for invariant in check(spec).invariants:
+            if invariant.name in outdated and invariant.trace is not None:
+                outdated[invariant.name].write_text(
+                    compact.render(invariant.trace, to_document(invariant.trace, spec)), "utf-8"
+                )
+                yield outdated[invariant.name]
     for path in sorted(unexpected):
         path.unlink()
         yield path

@@ -1,4 +1,9 @@
-"""Counts and idle actions that were recorded before the presets had Kafka's messages still pass the gate."""
+"""Keeps users' specs from release 0.2.0 passing the gate (the CI check of specs against their expectations).
+
+Some shipped specs have since gained Kafka's messages. That changes the state counts and the idle (never enabled)
+actions of a spec that extends them. If nothing else differs, `gate.py` checks the spec again on the earlier rules. If
+the expectations match there, the differences become notices, which do not fail the gate.
+"""
 
 from __future__ import annotations
 
@@ -17,50 +22,55 @@ _CHANGED: Final = ("releases/", "kraft/controlled-shutdown", "exercised/controll
 
 
 def on_earlier_rules(judged: SpecResult) -> Spec | None:
-    """The spec with its expectations on the earlier rules, if it inherits the later ones from a shipped spec and
-    differs from its expectations in counts and idle actions alone."""
+    """Return the spec on the earlier rules, or None unless it inherits the later rules from a shipped spec and all
+    its unexpected findings (`surprises`) are excusable.
+    """
     spec = judged.spec
     differences = _differences(judged)
     if spec is None or judged.outcome is None or not differences or not set(judged.surprises) <= set(differences):
         return None
     document = spec.document
-    earlier = spec._before_messages()
-    later = traits_of(spec.protocol_source).later_features
-    keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later)]
+    earlier_spec = spec._before_messages()
+    later_features = traits_of(spec.protocol_source).later_features
+    keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later_features)]
     base = next(filter(None, map(shipped_name, document.files)), "")
-    if earlier is spec or spec.section or not base.startswith(_CHANGED):
+    if earlier_spec is spec or spec.section or not base.startswith(_CHANGED):
         return None
     if not all(document._is_shipped(*key) for key in keys):
         return None
-    method = earlier.method if judged.outcome.explored.complete else spec.method
-    return replace(earlier, expect=spec.expect, counts=spec.counts, method=method)
+    method = earlier_spec.method if judged.outcome.explored.complete else spec.method
+    return replace(earlier_spec, expect=spec.expect, counts=spec.counts, method=method)
 
 
 def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
-    """With notices in place of the differences, if the `earlier` rules have none of them and the same verdicts. The
-    spec may have been updated in part, so they need not match what today's rules do."""
+    """Turn the differences into notices if the result on the `earlier` rules has none of them, and the same
+    verdicts. Other counts may differ there, since the user may have updated the spec in part.
+    """
     differences = _differences(judged)
-    names = {each.name for each in differences}
-    if earlier.spec is None or any(each.name in names or each.kind not in _KINDS for each in earlier.surprises):
+    names = {finding.name for finding in differences}
+    if earlier.spec is None or any(
+        finding.name in names or finding.kind not in _KINDS for finding in earlier.surprises
+    ):
         return judged
     # What was not counted or not shown is no match, and neither is an action that the earlier rules lack.
-    matched = {each.name for each in earlier.findings if each.passed} & {
+    matched = {finding.name for finding in earlier.findings if finding.passed} & {
         *earlier.spec.vocabulary().actions,
+        # the names of the counts
         *LEAST_COUNT,
     }
-    if any(each.kind is not Kind.IDLE and each.name not in matched for each in differences):
+    if any(finding.kind is not Kind.IDLE and finding.name not in matched for finding in differences):
         return judged
-    findings = tuple(each for each in judged.findings if each not in differences)
-    notices = (*(each for each in judged.notices if each not in differences), *map(_outdated, differences))
+    findings = tuple(finding for finding in judged.findings if finding not in differences)
+    notices = (*(finding for finding in judged.notices if finding not in differences), *map(_outdated, differences))
     return replace(judged, findings=findings, notices=notices)
 
 
-def _differences(judged: SpecResult) -> list[Finding]:
-    failing = [each for each in judged.findings if each.kind in _KINDS]
-    return [*failing, *(each for each in judged.notices if each.kind is Kind.NOT_IDLE)]
+def _differences(spec_result: SpecResult) -> list[Finding]:
+    failing = [finding for finding in spec_result.findings if finding.kind in _KINDS]
+    return [*failing, *(finding for finding in spec_result.notices if finding.kind is Kind.NOT_IDLE)]
 
 
-def _outdated(found: Finding) -> Finding:
-    advice = "Run `tidegauge gate --update`" if found.about is About.COUNT else "Update never_enabled"
-    fact = f"{found.text}. That matches the rules that the base spec had in 0.2.0, with the same verdicts. {advice}"
-    return replace(found, kind=Kind.OUTDATED, fact=fact, expected="")
+def _outdated(finding: Finding) -> Finding:
+    advice = "Run `tidegauge gate --update`" if finding.about is About.COUNT else "Update never_enabled"
+    fact = f"{finding.text}. That matches the rules that the base spec had in 0.2.0, with the same verdicts. {advice}"
+    return replace(finding, kind=Kind.OUTDATED, fact=fact, expected="")

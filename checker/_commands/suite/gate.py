@@ -1,7 +1,8 @@
-"""The gate: checks every spec against its expectations, in several processes at a time.
+"""Runs `tidegauge gate`, the CI check that compares each spec's results with the expectations written in it.
 
-A result of an earlier run is reused if nothing has changed (`unchanged.py`). Whatever goes wrong with one
-spec (a broken file, a model error, a process that dies) is a finding about that spec and hides no other.
+`load_all` reads the specs. `run_gate` checks them in parallel processes, reusing earlier results where nothing has
+changed, and returns a finding for each expectation. Whatever goes wrong with one spec (a broken file, a model error, a
+process that dies) becomes a finding about that spec, and hides no other.
 """
 
 from __future__ import annotations
@@ -62,6 +63,7 @@ SHARE_OF_ONE: Final = 0.25
 """Of the time that is left, for reading one spec: an endless one must not take it all."""
 
 NO_MEMORY: Final = "there was not enough memory"
+# the default for `stopped`, which never asks to stop
 NEVER: Final = Interruption()
 
 
@@ -86,7 +88,9 @@ class CheckResult:
 
 @dataclass(frozen=True, slots=True)
 class Loaded:
-    """A candidate with its spec, or with why there is none."""
+    """A file that may be a spec, with the spec and the results of its scripted scenarios, or with why it did not
+    load.
+    """
 
     candidate: Candidate
     spec: Spec | None = None
@@ -106,9 +110,9 @@ def load_all(
     *,
     open_too: bool = False,
 ) -> list[Loaded]:
-    """Load every spec, and make sure that each says what it expects; with `invariants`, of these alone. `open_too`: a
-    spec may leave that open, since it is about to be written. Code of the user's own is run for that, until the time
-    limit or `stopped` ends it."""
+    """Load every spec, restricted to `invariants` if any are given. A spec must state its expectations, unless
+    `open_too` says that they are about to be written. Loading runs users' code, until the time limit or `stopped`.
+    """
     clock = options.clock(Stoppable(stopped))
     return [_loaded(candidate, invariants, clock, open_too) for candidate in candidates]
 
@@ -152,39 +156,44 @@ def run_gate(
     stopped: Callable[[], bool] = NEVER,
 ) -> Gate:
     """Judge every spec. Once `stopped` says so, whatever is not finished is inconclusive."""
-    checked = _checked(specs, options, observer, stopped)
-    judged = [_judged(loaded, found) for loaded, found in zip(specs, checked, strict=True)]
+    check_results = _checked(specs, options, observer, stopped)
+    spec_results = [_judged(loaded, check_result) for loaded, check_result in zip(specs, check_results, strict=True)]
     # Expected counts from an earlier release are excused if they match that release's rules.
-    earlier = {}
-    for at, each in enumerate(judged):
-        if spec := on_earlier_rules(each):
-            earlier[at] = replace(specs[at], spec=spec)
-    if earlier:
-        again = _checked([*earlier.values()], options, observer, stopped)
-        for (at, loaded), found in zip(earlier.items(), again, strict=True):
-            if found.result:
-                judged[at] = excused(judged[at], _judged(loaded, found))
-    results = without_used(judged, (each.spec for each in judged if each.outcome))
+    legacy_specs = {}
+    for index, spec_result in enumerate(spec_results):
+        if spec := on_earlier_rules(spec_result):
+            legacy_specs[index] = replace(specs[index], spec=spec)
+    if legacy_specs:
+        legacy_results = _checked([*legacy_specs.values()], options, observer, stopped)
+        for (index, loaded), check_result in zip(legacy_specs.items(), legacy_results, strict=True):
+            if check_result.result:
+                spec_results[index] = excused(spec_results[index], _judged(loaded, check_result))
+    # Code counts as used if any spec uses it. Findings about a file that was saved meanwhile are withdrawn.
+    results = without_used(spec_results, (spec_result.spec for spec_result in spec_results if spec_result.outcome))
     return Gate(tuple(map(unless_saved, _with_proofs(results, options, observer, stopped))))
 
 
 def _with_proofs(
-    judged: Sequence[SpecResult], options: Options, observer: Observer, stopped: Callable[[], bool]
+    spec_results: Sequence[SpecResult], options: Options, observer: Observer, stopped: Callable[[], bool]
 ) -> tuple[SpecResult, ...]:
-    """With one more finding for each spec that asks for an inductive proof."""
-    results = list(judged)
-    asking = [(at, each.spec) for at, each in enumerate(judged) if each.spec and each.spec.proof and not each.code]
+    """Add a finding for each spec that asks for an inductive proof."""
+    results = list(spec_results)
+    specs_to_prove = [
+        (index, spec_result.spec)
+        for index, spec_result in enumerate(spec_results)
+        if spec_result.spec and spec_result.spec.proof and not spec_result.code
+    ]
 
-    def done(position: int, result: WorkResult) -> None:
-        at, spec = asking[position]
-        why = options.why_stopped if result.exit is None else Stopped.DIED
-        finding, code = result.value or unproved(spec, why.text)
-        results[at] = replace(judged[at], findings=(*judged[at].findings, finding), code=code)
+    def receive_result(position: int, result: WorkResult) -> None:
+        index, spec = specs_to_prove[position]
+        stop_reason = options.why_stopped if result.exit is None else Stopped.DIED
+        finding, code = result.value or unproved(spec, stop_reason.text)
+        results[index] = replace(spec_results[index], findings=(*spec_results[index].findings, finding), code=code)
 
-    if asking:
+    if specs_to_prove:
         observer.phase("proving")
-        pieces = [(spec, options) for _, spec in asking]
-        side_by_side(judge_proof, pieces, stopped, done, options.deadline or inf, options.processes)
+        tasks = [(spec, options) for _, spec in specs_to_prove]
+        side_by_side(judge_proof, tasks, stopped, receive_result, options.deadline or inf, options.processes)
     return tuple(results)
 
 
@@ -200,50 +209,64 @@ def _checked(
         elif (result := recalled(loaded.spec, options)) is not None:
             results[number] = CheckResult(result, cached=True)
     unchecked = [number for number in range(len(specs)) if number not in results]
-    plans: dict[int, str] = {}
-    partial: dict[int, Result] = {}
+    progress_texts: dict[int, str] = {}
+    partial_results: dict[int, Result] = {}
 
-    def done(position: int, result: WorkResult) -> None:
+    def receive_result(position: int, result: WorkResult) -> None:
         number = unchecked[position]
         if isinstance(result.value, Note) and result.value.partial:
-            partial[number] = result.value.partial
+            partial_results[number] = result.value.partial
         elif isinstance(result.value, Note):
-            plans[number] = f"{specs[number].candidate.name}: {result.value.text}"
+            progress_texts[number] = f"{specs[number].candidate.name}: {result.value.text}"
         else:
             results[number] = _checked_of(result, options.why_stopped)
             observer.spec(f"{len(results)} of {len(specs)} specs")
-        tell_plan(observer, "\n".join(text for at, text in plans.items() if at not in results))
+        tell_plan(observer, "\n".join(text for index, text in progress_texts.items() if index not in results))
 
     observer.spec(f"{len(results)} of {len(specs)} specs")
     observer.phase("checking")
     unchecked_specs = (specs[number].spec for number in unchecked)
-    pieces = _with_workers([spec for spec in unchecked_specs if spec], options)
-    side_by_side(check_one, pieces, stopped, done, options.deadline or inf, options.processes)
-    return [_salvaged(each.spec, results[at], partial.get(at), options.why_stopped) for at, each in enumerate(specs)]
+    tasks = _with_workers([spec for spec in unchecked_specs if spec], options)
+    side_by_side(check_one, tasks, stopped, receive_result, options.deadline or inf, options.processes)
+    return [
+        _salvaged(loaded.spec, results[index], partial_results.get(index), options.why_stopped)
+        for index, loaded in enumerate(specs)
+    ]
 
 
 def _salvaged(spec: Spec | None, checked: CheckResult, partial: Result | None, stopped: Stopped) -> CheckResult:
-    """A check that ended without a result or an error keeps what it had decided. A reason leaves it inconclusive."""
+    """Keep the verdicts of a check that was stopped or died. The added reason keeps the spec from passing."""
     if not (spec and partial and checked.failure) or checked.failure.code:
         return checked
-    so_far = partial.outcome
-    shown = so_far._spec or spec
-    names = {each.name for each in so_far.invariants}
+    partial_outcome = partial.outcome
+    checked_spec = partial_outcome._spec or spec
+    names = {invariant.name for invariant in partial_outcome.invariants}
     unchecked = InvariantOutcome("", Verdict.INCONCLUSIVE, is_about_runs=True, remark="not checked")  # they come last
-    left = [replace(unchecked, name=name) for name in spec.invariants if name not in names]
-    explored = replace(so_far.explored, stopped=stopped) if so_far.explored.was_interrupted else so_far.explored
-    found = findings_of(shown, stopped)  # which then solves nothing
-    outcome = replace(so_far, explored=explored, invariants=(*so_far.invariants, *left), _found=found)
+    remaining_properties = [replace(unchecked, name=name) for name in spec.invariants if name not in names]
+    explored = (
+        replace(partial_outcome.explored, stopped=stopped)
+        if partial_outcome.explored.was_interrupted
+        else partial_outcome.explored
+    )
+    findings = findings_of(checked_spec, stopped)  # runs no solver, since the check has stopped
+    outcome = replace(
+        partial_outcome,
+        explored=explored,
+        invariants=(*partial_outcome.invariants, *remaining_properties),
+        _found=findings,
+    )
     reason = InconclusiveReason(ReasonKind.REQUEST, f"The check did not finish: {checked.failure.text}.")
     return CheckResult(replace(partial, outcome=outcome.with_reason(reason)))
 
 
 def _with_workers(specs: Sequence[Spec], options: Options) -> list[tuple[Spec, Options]]:
-    """One that expects a violation soon ends. So the others share the cores, unless those or memory are limited."""
-    is_free = not (options.processes or options.memory_limit) and has_room_for_workers()
-    cores = processes_for(MOST_PROCESSES) if is_free else 1
-    share = max(options.workers, cores // max(1, sum(each._is_hopeful for each in specs)))
-    return [(each, replace(options, workers=share) if each._is_hopeful else options) for each in specs]
+    """Share the cores among the specs that expect everything to hold, since a check that finds a violation soon
+    ends.
+    """
+    is_unlimited = not (options.processes or options.memory_limit) and has_room_for_workers()
+    cores = processes_for(MOST_PROCESSES) if is_unlimited else 1
+    share = max(options.workers, cores // max(1, sum(spec._is_hopeful for spec in specs)))
+    return [(spec, replace(options, workers=share) if spec._is_hopeful else options) for spec in specs]
 
 
 def _checked_of(result: WorkResult, why_stopped: Stopped) -> CheckResult:
@@ -256,31 +279,31 @@ def _checked_of(result: WorkResult, why_stopped: Stopped) -> CheckResult:
 
 
 def _judged(loaded: Loaded, checked: CheckResult) -> SpecResult:
-    judged = SpecResult(loaded.candidate.name, loaded.file, (), seconds=checked.seconds, cached=checked.cached)
+    spec_result = SpecResult(loaded.candidate.name, loaded.file, (), seconds=checked.seconds, cached=checked.cached)
     failure = checked.failure
     spec = loaded.spec
     if spec is None or (failure is not None and failure.code):
-        why = failure or Failure("there is no result", ExitCode.INTERNAL_ERROR)
-        kind = Kind.ERROR if why.code else Kind.INCONCLUSIVE
-        return replace(judged, spec=spec, findings=(faulty(why.text, why.place, kind),), code=why.code)
-    judged = replace(judged, spec=spec, predicates=spec.vocabulary().predicates)
+        cause = failure or Failure("there is no result", ExitCode.INTERNAL_ERROR)
+        kind = Kind.ERROR if cause.code else Kind.INCONCLUSIVE
+        return replace(spec_result, spec=spec, findings=(faulty(cause.text, cause.place, kind),), code=cause.code)
+    spec_result = replace(spec_result, spec=spec, predicates=spec.vocabulary().predicates)
     if checked.result is None:
-        return replace(judged, findings=undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text))
+        return replace(spec_result, findings=undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text))
     outcome = replace(checked.result.outcome, _scenarios=loaded.scenarios)  # no cache has them
-    return _compared(judged, spec, replace(checked.result, outcome=outcome))
+    return _compared(spec_result, spec, replace(checked.result, outcome=outcome))
 
 
-def _compared(judged: SpecResult, spec: Spec, result: Result) -> SpecResult:
+def _compared(spec_result: SpecResult, spec: Spec, result: Result) -> SpecResult:
     outcome = replace(result.outcome, _found=result.outcome._about(spec))
     findings = judge(spec, outcome, result.unreduced)
-    idle = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)
-    unexpected = [found.name for found in findings if found.kind in (Kind.VIOLATED, Kind.LENGTH)]
+    undeclared_dead_actions = tuple(name for name in outcome.never_enabled if name not in spec.never_enabled)
+    unexpected = [finding.name for finding in findings if finding.kind in (Kind.VIOLATED, Kind.LENGTH)]
     traces = {name: reread(result.traces[name], spec).trace for name in unexpected}
     return replace(
-        judged,
+        spec_result,
         findings=findings,
         notices=(*notices_of(spec, inspected(spec, outcome)), *unused_by(spec)),
-        outcome=replace(outcome, never_enabled=idle),
+        outcome=replace(outcome, never_enabled=undeclared_dead_actions),
         # A result of an earlier run may refer to lines that have since moved.
         traces={**result.traces, **{name: render(trace, spec) for name, trace in traces.items()}},
         counterexamples=traces,
@@ -290,7 +313,11 @@ def _compared(judged: SpecResult, spec: Spec, result: Result) -> SpecResult:
 
 def rows(gate: Gate) -> list[Row]:
     """The specs whose check finished, for pages."""
-    finished = ((each.spec, each.outcome, each.traces) for each in gate.specs if each.spec and each.outcome)
+    finished = (
+        (spec_result.spec, spec_result.outcome, spec_result.traces)
+        for spec_result in gate.specs
+        if spec_result.spec and spec_result.outcome
+    )
     return [Row(outcome._spec or spec, outcome, traces) for spec, outcome, traces in finished]
 
 
@@ -318,12 +345,12 @@ class _Relay(Stoppable):
         send_note(f"{self._phase}, {count:,} of {wanted:,} {what}{self._plan}")
 
     def _planned(self, checklist: str) -> None:
-        self._plan = "".join(f"\n  {each}" for each in checklist.splitlines())
+        self._plan = "".join(f"\n  {line}" for line in checklist.splitlines())
 
 
 @snapshot()
 def check_one(spec: Spec, options: Options) -> CheckResult:
-    """In a process: check one spec; gives plain data."""
+    """Check one spec in a worker process, and return plain data that can be sent to the parent."""
     if TO_PARENT and options.processes is None:
         current_process().daemon = False  # so that it may start workers, which end when it does
     started = time.perf_counter()
@@ -343,16 +370,17 @@ def check_one(spec: Spec, options: Options) -> CheckResult:
 
 
 def _result(spec: Spec, options: Options) -> tuple[Result, bool]:
-    """The result of an earlier run on the same protocol, or of a check."""
+    """Return the result, and whether it is that of an earlier run on the same protocol."""
     with options.clock(Stoppable()).phase("staging"):
         content = result_cache.content_of(spec.protocol())
-        if spec.code and spec.method != SIZELESS:  # a threshold out of reach leaves no mark on the protocol
+        # a comparison that the bounds never reach is not in the hash
+        if spec.code and spec.method != SIZELESS:
             content += repr(out_of_reach(spec))
-    exact = result_cache.exact_key(spec, _mode(spec, options), content)
-    if (kept := result_cache.load(exact, options.kept())) is not None:
-        return kept, True
+    cache_key = result_cache.exact_key(spec, _mode(spec, options), content)
+    if (cached_result := result_cache.load(cache_key, options.kept())) is not None:
+        return cached_result, True
     result = _searched(spec, options)
-    result_cache.keep(exact, result, options.kept())
+    result_cache.keep(cache_key, result, options.kept())
     return result, False
 
 
@@ -362,7 +390,7 @@ def _mode(spec: Spec, options: Options) -> str:
 
 
 def _searched(spec: Spec, options: Options) -> Result:
-    """A check that names declared idle actions too: those are judged later."""
+    """Check the spec, and search again without symmetry if it asks for exact state counts."""
     outcome = decided(spec, options, _Relay(spec), GATE)
     unreduced = None
     if spec.exact_counts and outcome.symmetry.order > 1 and outcome.explored.complete:

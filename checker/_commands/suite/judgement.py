@@ -1,7 +1,8 @@
-"""Compares a spec's expectations with its results: a finding for each invariant, count, witness and idle action.
+"""Compares a spec's expectations with its results, for the gate (the CI check in `gate.py`).
 
-Nothing is run or printed here. Only a clear pass counts as one: a search that reached a limit, a process that died, a
-space in which nothing can happen are all `inconclusive`.
+`judge` gives a finding for each invariant, state count, witness (a condition that some run must reach) and idle (never
+enabled) action. `notices_of` gives warnings, some of which fail under `--strict`. Nothing is run or printed here. Only
+a clear pass counts: a search that hit a limit, or a model in which nothing can happen, is `inconclusive`.
 """
 
 from __future__ import annotations
@@ -82,7 +83,7 @@ PRECEDENCE: Final = (
 
 #: The notices that `--strict` fails on.
 _STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED)
-#: What further notices become under `--strict`, if the spec has the key `restricts`.
+#: What further notices become under `--strict`, if the spec lists the actions that its code `restricts`.
 _WITH_RESTRICTS: Final = {
     Kind.RESTRICTED: Kind.RESTRICTED,
     Kind.UNSEEN: Kind.INCONCLUSIVE,
@@ -146,13 +147,13 @@ class SpecResult:
     @property
     def surprises(self) -> tuple[Finding, ...]:
         """The findings that are not as expected, in the order of the spec."""
-        return tuple(found for found in self.findings if not found.passed)
+        return tuple(finding for finding in self.findings if not finding.passed)
 
     @property
     def exit_code(self) -> ExitCode:
         if self.code:
             return self.code
-        if any(not found.is_inconclusive for found in self.surprises):
+        if any(not finding.is_inconclusive for finding in self.surprises):
             return ExitCode.FAILED
         return ExitCode.INCONCLUSIVE if self.surprises else ExitCode.PASSED
 
@@ -168,29 +169,38 @@ class Gate:
 
     @property
     def exit_code(self) -> ExitCode:
-        codes = {judged.exit_code for judged in self.specs}
+        codes = {spec_result.exit_code for spec_result in self.specs}
         return next((code for code in PRECEDENCE if code in codes), ExitCode.PASSED)
 
 
 def strictly(judged: SpecResult) -> SpecResult:
-    """The same result, failed by each invariant that holds without being exercised, and by some notices."""
-    idle = {found.name for found in judged.outcome.invariants if found.unexercised} if judged.outcome else set()
+    """Apply `--strict`: fail on some notices, and on each invariant that holds without being exercised, which means
+    that the bounds never reach the case that it is about.
+    """
+    unexercised_names = (
+        {invariant.name for invariant in judged.outcome.invariants if invariant.unexercised}
+        if judged.outcome
+        else set()
+    )
 
-    def judged_again(found: Finding) -> Finding:
-        fails = found.about is About.INVARIANT and found.name in idle and found.passed
-        return replace(found, kind=Kind.UNEXERCISED) if fails else found
+    def fail_if_unexercised(finding: Finding) -> Finding:
+        fails = finding.about is About.INVARIANT and finding.name in unexercised_names and finding.passed
+        return replace(finding, kind=Kind.UNEXERCISED) if fails else finding
 
-    kinds = {kind: kind for kind in _STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
+    strict_kinds = {kind: kind for kind in _STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
     if judged.spec and RESTRICTS in judged.spec.document.data:
-        kinds |= _WITH_RESTRICTS
+        strict_kinds |= _WITH_RESTRICTS
     elif judged.spec and judged.outcome and judged.outcome._account.learned:
         # Learning has spared the search that would have decided it, and a custom protocol cannot have the key.
-        kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
-    keys = judged.spec.document.data if judged.spec else {}  # a spec from before a list gets only the notice
-    assumed = [each for each in judged.notices if each.kind is Kind.ASSUMED and each.name in keys]
-    failing = (*(replace(each, kind=kinds[each.kind]) for each in judged.notices if each.kind in kinds), *assumed)
-    notices = tuple(each for each in judged.notices if each.kind not in kinds and each not in assumed)
-    return replace(judged, findings=(*map(judged_again, judged.findings), *failing), notices=notices)
+        strict_kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
+    keys = judged.spec.document.data if judged.spec else {}  # a spec without the key gets only the notice
+    assumed = [notice for notice in judged.notices if notice.kind is Kind.ASSUMED and notice.name in keys]
+    failing = (
+        *(replace(notice, kind=strict_kinds[notice.kind]) for notice in judged.notices if notice.kind in strict_kinds),
+        *assumed,
+    )
+    notices = tuple(notice for notice in judged.notices if notice.kind not in strict_kinds and notice not in assumed)
+    return replace(judged, findings=(*map(fail_if_unexercised, judged.findings), *failing), notices=notices)
 
 
 def require_expectations(spec: Spec) -> None:
@@ -212,15 +222,20 @@ def require_expectations(spec: Spec) -> None:
 
 
 def judge(spec: Spec, outcome: Outcome, unreduced: Explored | None = None) -> tuple[Finding, ...]:
-    """Everything the spec says, judged. The outcome's `never_enabled` names all idle actions, declared or not;
-    `unreduced` is what a second search without symmetry walked."""
+    """Return a finding for each expectation. The outcome's `never_enabled` must name all idle actions, declared or
+    not. `unreduced` has the counts of a second search without symmetry.
+    """
     if outcome.explored.stopped is Stopped.SCENARIO:  # nothing else was checked
-        violated = (_invariant(spec, outcome, each) for each in outcome.invariants if each.verdict is Verdict.VIOLATED)
+        violated = (
+            _invariant(spec, outcome, invariant)
+            for invariant in outcome.invariants
+            if invariant.verdict is Verdict.VIOLATED
+        )
         return (*_scenarios(outcome), *violated)
     return (
         *_scenarios(outcome),
         *_inconclusive_findings(spec, outcome),
-        *(_invariant(spec, outcome, found) for found in outcome.invariants),
+        *(_invariant(spec, outcome, invariant) for invariant in outcome.invariants),
         *_counts(spec, outcome, unreduced),
         *_witnesses(spec, outcome),
         *_actions(spec, outcome),
@@ -236,18 +251,19 @@ def _scenarios(outcome: Outcome) -> Iterator[Finding]:
 def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """Compare the outcome's findings and idle actions with what the spec declares."""
     findings = outcome._findings(spec)
-    for kind, text, name, place in findings.caveats(*(each for each in CaveatKind if each.notice)):
+    for kind, text, name, place in findings.caveats(*(kind for kind in CaveatKind if kind.notice)):
         yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _key_named(spec, name))
-    for each, text in findings.restrictions(findings.undeclared).items():
-        yield Finding(About.SPEC, each.action, Kind.RESTRICTED, f"{text} {findings.advice}", each.place)
+    for restriction, text in findings.restrictions(findings.undeclared).items():
+        yield Finding(About.SPEC, restriction.action, Kind.RESTRICTED, f"{text} {findings.advice}", restriction.place)
     if findings.intended:
         yield Finding(About.SPEC, RESTRICTS, Kind.CHANGED, findings.intended, spec.place(RESTRICTS))
-    restricted = [each.name for each in findings.caveats(CaveatKind.RESTRICTED)]
+    restricted = [caveat.name for caveat in findings.caveats(CaveatKind.RESTRICTED)]
     for name in restricted if outcome.explored.complete else outcome.never_enabled:
         if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
             text = "is never enabled with this custom code: correct the code, increase the bounds, or list the action"
             text += " under never_enabled"
             yield Finding(About.ACTION, name, Kind.IDLE, text)
+    # actions that are known to run
     for name in outcome._seen:
         if name in spec.never_enabled and not outcome.explored.steps_taken.get(name) and not _insists(spec):
             yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, _listed_at(spec, "never_enabled", name))
@@ -262,12 +278,14 @@ def _key_named(spec: Spec, name: str) -> SourceLocation | None:
 
 def undecided(spec: Spec, why: str) -> tuple[Finding, ...]:
     """The findings of a spec whose check did not finish."""
-    about = [(About.INVARIANT, name, spec.place_of(name)) for name in spec.invariants]
-    return tuple(Finding(kind, name, Kind.INCONCLUSIVE, f"is inconclusive: {why}", at) for kind, name, at in about)
+    subjects = [(About.INVARIANT, name, spec.place_of(name)) for name in spec.invariants]
+    return tuple(
+        Finding(kind, name, Kind.INCONCLUSIVE, f"is inconclusive: {why}", place) for kind, name, place in subjects
+    )
 
 
 def unless_saved(judged: SpecResult) -> SpecResult:
-    """Withdraw the findings if they are about a version of a file that is gone."""
+    """Withdraw the findings if one of the spec's files was saved during the check."""
     if not (judged.spec and (saved := saved_meanwhile(judged.spec.files))):
         return judged
     findings = undecided(judged.spec, f"{saved}; check again")
@@ -299,40 +317,43 @@ def _can_move(explored: Explored) -> bool:
 # Invariants
 
 
-def _invariant(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> Finding:
-    kind, fact = _verdict(spec, outcome, found)
-    expected = "" if kind in (Kind.PASSED, Kind.OPEN) else _expected(spec, found.name)
-    return Finding(About.INVARIANT, found.name, kind, fact, spec.place_of(found.name), expected)
+def _invariant(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> Finding:
+    kind, fact = _verdict(spec, outcome, invariant)
+    expected = "" if kind in (Kind.PASSED, Kind.OPEN) else _expected(spec, invariant.name)
+    return Finding(About.INVARIANT, invariant.name, kind, fact, spec.place_of(invariant.name), expected)
 
 
 def _expected(spec: Spec, name: str) -> str:
     return spec.expect[name].text if name in spec.expect else ""
 
 
-def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kind, str]:
-    if found.verdict is Verdict.INCONCLUSIVE and found.is_about_runs and found.remark:
-        return Kind.INCONCLUSIVE, f"is inconclusive: {found.remark}"
-    if found.verdict is Verdict.INCONCLUSIVE:
+def _verdict(spec: Spec, outcome: Outcome, invariant: InvariantOutcome) -> tuple[Kind, str]:
+    """Return how a property's verdict compares with the expectation, and the text for it."""
+    if invariant.verdict is Verdict.INCONCLUSIVE and invariant.is_about_runs and invariant.remark:
+        return Kind.INCONCLUSIVE, f"is inconclusive: {invariant.remark}"
+    if invariant.verdict is Verdict.INCONCLUSIVE:
         return Kind.INCONCLUSIVE, f"is inconclusive: {_why_stopped(outcome)}. {outcome._account.failure}".rstrip(". ")
-    is_searched = found.method != PROOF and not (found.is_about_runs and found._bounds)  # or by a search of its own
-    if found.verdict is Verdict.HOLDS and is_searched and not _can_move(outcome.explored):
+    # liveness may have its own search
+    is_searched = invariant.method != PROOF and not (invariant.is_about_runs and invariant._bounds)
+    if invariant.verdict is Verdict.HOLDS and is_searched and not _can_move(outcome.explored):
         return Kind.INCONCLUSIVE, "is inconclusive: no action changes the state"
-    steps = None if found.verdict is Verdict.HOLDS else found.steps
-    holds = found.exercise.text if found.exercise else "holds"
+    steps = None if invariant.verdict is Verdict.HOLDS else invariant.steps
+    holds = invariant.exercise.text if invariant.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
-    text = text if found.unexercised else f"{text} {scope_text(found._bounds)}".rstrip()
+    text = text if invariant.unexercised else f"{text} {scope_text(invariant._bounds)}".rstrip()
     if steps is None and (limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT)):
         text += f", with {limits}"
-    if found.method == PROOF and outcome._account.learned:
+    if invariant.method == PROOF and outcome._account.learned:
         text += ", by learned lemmas"
-    expected = spec.expect.get(found.name)
-    if is_sampled := outcome._is_sampled(found.name):
+    expected = spec.expect.get(invariant.name)
+    if is_sampled := outcome._is_sampled(invariant.name):
         text += ", but a shorter trace may exist"
     if is_sampled and not (expected and (expected.steps is None or expected._run)):
         return Kind.INCONCLUSIVE, text
     if expected is None:
         return Kind.OPEN, text
-    if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and found._is_stall):
+    # The length need not match if the spec lists a run in its place, or if the trace ends in a stuck state.
+    if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and invariant._is_stall):
         return Kind.PASSED, text
     if steps is None:
         return Kind.HOLDS, text
@@ -348,12 +369,12 @@ def counted(outcome: Outcome, unreduced: Explored | None = None) -> dict[str, in
     explored = outcome.explored
     if not explored.complete:
         return {}
-    whole = explored if outcome.symmetry.order == 1 else unreduced
+    full_search = explored if outcome.symmetry.order == 1 else unreduced
     sizes = {"depth": explored.depth}
     if outcome.symmetry.order > 1:
         sizes["orbits"] = explored.distinct
-    if whole is not None and whole.complete:
-        sizes |= {"distinct": whole.distinct, "generated": whole.generated}
+    if full_search is not None and full_search.complete:
+        sizes |= {"distinct": full_search.distinct, "generated": full_search.generated}
     return sizes
 
 
@@ -398,7 +419,8 @@ def _actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
             if name not in spec.never_enabled:
                 text = "is never enabled: list it under never_enabled, or increase the bounds"
                 yield Finding(About.ACTION, name, Kind.IDLE, text, spec.place("bounds"))
-    is_inherited = outcome.method == SIZELESS and spec.document._is_shipped("never_enabled")  # and about other bounds
+    # A list inherited from a shipped spec is about that spec's bounds, so a check for all sizes ignores it.
+    is_inherited = outcome.method == SIZELESS and spec.document._is_shipped("never_enabled")
     if not is_inherited:
         for name in spec.never_enabled:
             yield from _declared(spec, outcome, name)
@@ -406,9 +428,9 @@ def _actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
 
 def _declared(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
     place = _listed_at(spec, "never_enabled", name)
-    taken = outcome.explored.steps_taken.get(name, 0)
-    if taken:
-        text = f"is listed under never_enabled, but is taken {count_text(taken, 'times')}"
+    times_taken = outcome.explored.steps_taken.get(name, 0)
+    if times_taken:
+        text = f"is listed under never_enabled, but is taken {count_text(times_taken, 'times')}"
         yield Finding(About.ACTION, name, Kind.NOT_IDLE, text, place)
     elif outcome.explored.complete or name in outcome.never_enabled:
         yield Finding(About.ACTION, name, Kind.PASSED, "is never enabled, as declared", place)
@@ -423,7 +445,9 @@ def _declared(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
 
 
 def _insists(spec: Spec) -> bool:
-    """Whether it asks for both `auto` and idle actions. If it inherits either, it only gets a notice."""
+    """Whether a user's spec sets both `method` and `never_enabled` itself. If it inherits either, it gets only a
+    notice.
+    """
     return spec._is_own("never_enabled") and spec._is_own("method") and not spec.section
 
 

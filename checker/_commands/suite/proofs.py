@@ -1,4 +1,8 @@
-"""The gate's judgement of the proof that a spec asks for under `[certify]`."""
+"""Runs the inductive proofs that a spec asks for under `[certify]`, as part of the gate (the CI check in `gate.py`).
+
+A spec may ask for a proof at fixed bounds, for all sizes, or both. The result is one finding, which passes only if
+every proof succeeds.
+"""
 
 from __future__ import annotations
 
@@ -46,42 +50,46 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
 def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
     from tidegauge.checker._decide.proofs.request import requested
 
-    subject, certify = requested(spec, all_sizes, {})
-    store = options.kept()
-    lifted: tuple[str, ...] = ()
+    proof_spec, certify = requested(spec, all_sizes, {})
+    cache = options.kept()
+    symbolic_bounds: tuple[str, ...] = ()
     if all_sizes and spec.proof:
-        lifted = lifted_bounds(subject, spec.proof.kept)  # the `kept` bounds stay fixed
-    mode = " ".join((_PROVED, options.symmetry, *lifted))
-    key = cheap_key(subject, mode)
-    # The staged protocol does not show what code does beyond its bounds.
-    content = b"" if all_sizes and subject.code else _content(subject)
-    how = "induction"
-    if not content or recall(store, key, bytes) != content:
+        symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)  # the `kept` bounds stay fixed
+    mode = " ".join((_PROVED, options.symmetry, *symbolic_bounds))
+    key = cheap_key(proof_spec, mode)
+    # A protocol's hash does not show what custom code does beyond its bounds, so such a proof is not cached.
+    content = b"" if all_sizes and proof_spec.code else _content(proof_spec)
+    method_text = "induction"
+    if not content or recall(cache, key, bytes) != content:
         try:
-            found = certify(subject, options, Stoppable(), diagnose=False)
+            certification = certify(proof_spec, options, Stoppable(), diagnose=False)
         except TidegaugeError as error:
             place = error.where or spec.place(CERTIFY)
             return Finding(About.SPEC, "proof", Kind.ERROR, readable(error.message), place), error.exit_code
-        if found.stopped is Stopped.INTERRUPTED:
+        if certification.stopped is Stopped.INTERRUPTED:
             raise KeyboardInterrupt
-        if not found.is_proved:
-            missing = listed([each.name for each in found.unproved] or ["the range of every value"])
-            why = (
-                f"run `tidegauge certify{' --all-sizes' if all_sizes else ''}` to see why {missing} could not be proved"
+        if not certification.is_proved:
+            unproved_names = listed([claim.name for claim in certification.unproved] or ["the range of every value"])
+            why = f"run `tidegauge certify{' --all-sizes' if all_sizes else ''}` to see why {unproved_names} could not be proved"
+            return unproved(
+                spec,
+                certification.stopped.text if certification.stopped else why,
+                sizes_text(proof_spec, symbolic_bounds),
             )
-            return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
-        if found._learned:  # which the induction checker confirms on every run
-            how = "induction with learned lemmas"
+        if certification._learned:  # not cached, since learned lemmas are proved again on every run
+            method_text = "induction with learned lemmas"
         elif content:
-            remember(store, key, content)
-    fact = f"proved by {how} ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
+            remember(cache, key, content)
+    fact = f"proved by {method_text} ({sizes_text(proof_spec, symbolic_bounds)}): {listed(proof_spec.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 
 
-def _content(subject: Spec) -> bytes:
-    """What a stored proof is about; empty if unknown. Custom code may load files that the key does not cover."""
+def _content(proof_spec: Spec) -> bytes:
+    """Return what a cached proof must match, or b"" if unknown. Custom code may load files that the key does not
+    cover.
+    """
     try:
-        return (content_of(subject.protocol()) if subject.code else _PROVED).encode()
+        return (content_of(proof_spec.protocol()) if proof_spec.code else _PROVED).encode()
     except TidegaugeError:  # `certify` reports it
         return b""
 

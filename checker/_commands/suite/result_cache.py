@@ -1,8 +1,8 @@
-"""Results kept between runs, for `gate`, `overview` and `assess`: what did not change need not be checked again.
+"""Caches results between runs of `gate` (the CI check), `overview` and `assess`. There are two kinds of key.
 
-The *cheap* key is made of everything that a result could depend on: the spec, its code, and every source of tidegauge.
-The *exact* one, for complete searches, has the content hash of the staged protocol and the engine's sources, without
-the Kafka protocol's: after an edit, only the specs whose protocol it changes are searched again.
+The cheap key hashes the spec, its code and every source file of tidegauge. It needs no staging (translating the model's
+Python into a protocol), but any edit changes it. The exact key, for complete searches, hashes the staged protocol and
+only the engine's sources. After an edit of the model, only the specs whose protocol has changed are searched again.
 """
 
 from __future__ import annotations
@@ -41,16 +41,19 @@ class Result:
 
     @property
     def is_complete(self) -> bool:
-        second = self.unreduced is None or self.unreduced.complete
-        return self.outcome.explored.complete and second and not self.outcome.reservations
+        """Whether the searches finished, with no further reason (`reservations`) to call the result inconclusive."""
+        is_unreduced_complete = self.unreduced is None or self.unreduced.complete
+        return self.outcome.explored.complete and is_unreduced_complete and not self.outcome.reservations
 
 
 def identity(spec: Spec) -> str:
     """What is checked, as text: names and numbers, whatever file they come from. Expectations are no part of it."""
-    what = [spec.name, spec.model_document(), spec.all_bounds(), spec.unbounded]
-    if runs := [each._run for each in spec.expect.values() if each._run]:  # which take the place of the search
-        what += [*runs, spec.never_enabled, spec.document.data.get("method", "")]
-    return json.dumps([*what, spec.invariants, spec.reachable, spec.exact_counts, spec.method], sort_keys=True)
+    parts = [spec.name, spec.model_document(), spec.all_bounds(), spec.unbounded]
+    if runs := [
+        expectation._run for expectation in spec.expect.values() if expectation._run
+    ]:  # which take the place of the search
+        parts += [*runs, spec.never_enabled, spec.document.data.get("method", "")]
+    return json.dumps([*parts, spec.invariants, spec.reachable, spec.exact_counts, spec.method], sort_keys=True)
 
 
 def cheap_key(spec: Spec, symmetry: str) -> str | None:
@@ -63,17 +66,18 @@ def cheap_key(spec: Spec, symmetry: str) -> str | None:
 
 
 def content_of(protocol: Protocol) -> str:
-    """What the result depends on of a staged protocol: what it means, and which of its actions are possible at these
-    bounds, as only those are found to be idle."""
-    possible = [action.name for action in protocol.actions if action.possible]
-    watched = with_situations(protocol)
-    names = {witness.expr: witness.name for witness in watched.witnesses}
+    """Hash a protocol with its reductions, the situations that its invariants are about, and the actions that are
+    possible at these bounds, since only those can be reported as never enabled.
+    """
+    possible_actions = [action.name for action in protocol.actions if action.possible]
+    instrumented_protocol = with_situations(protocol)
+    names = {witness.expr: witness.name for witness in instrumented_protocol.witnesses}
     situations = [
-        f"{invariant.name} {each.bound} {each.summary} {names.get(each.expr, each.expr.value)}"
+        f"{invariant.name} {situation.bound} {situation.summary} {names.get(situation.expr, situation.expr.value)}"
         for invariant in protocol.invariants
-        for each in invariant.situations
+        for situation in invariant.situations
     ]
-    return key_of(watched.content_hash, declarations_key(protocol), *possible, *situations)
+    return key_of(instrumented_protocol.content_hash, declarations_key(protocol), *possible_actions, *situations)
 
 
 def exact_key(spec: Spec, symmetry: str, content: str) -> str:
@@ -89,8 +93,8 @@ def _versions() -> str:
 def known(spec: Spec, symmetry: str, store: Cache) -> Result | None:
     """The result of an earlier run, if nothing at all has changed since. Stages nothing."""
     key = None if spec.code else cheap_key(spec, symmetry)
-    staged = _store.recall(store, key, str)
-    return None if staged is None else load(exact_key(spec, symmetry, staged), store)
+    content_hash = _store.recall(store, key, str)
+    return None if content_hash is None else load(exact_key(spec, symmetry, content_hash), store)
 
 
 def keep_content(key: str, content: str, store: Cache) -> None:
@@ -104,9 +108,10 @@ def load(key: str, store: Cache) -> Result | None:
 
 
 def keep(key: str, result: Result, store: Cache) -> None:
-    """Keep a result that is complete, and about the bounds that the key has. Recovery needs larger ones. Learned lemmas
-    are always proved again."""
-    if any(each.name == RECOVERABILITY for each in result.outcome.invariants):
+    """Store a result if it is complete and about the key's bounds. `Recoverability` (that the partition can
+    recover) needs larger bounds, and learned lemmas are always proved again, so results with either are not stored.
+    """
+    if any(invariant.name == RECOVERABILITY for invariant in result.outcome.invariants):
         return
     if result.is_complete and result.outcome._spec is None and not result.outcome._account.learned:
         remember(key, replace(result, outcome=replace(result.outcome.without_traces(), phases={}, _found=None)), store)
@@ -114,9 +119,9 @@ def keep(key: str, result: Result, store: Cache) -> None:
 
 def answer_key(spec: Spec, options: Options, *more: str, _with_code: bool = False) -> str | None:
     """The cheap key, with the options and all else that steers `auto`. None for a spec with custom code."""
-    chosen = [getattr(options, each.name) for each in fields(options) if each.name not in _RESOURCES]
-    steering = [spec.expect, spec.never_enabled, spec.counts is None, _stored_traces()]
-    return None if spec.code and not _with_code else cheap_key(spec, repr([chosen, steering, more]))
+    option_values = [getattr(options, option.name) for option in fields(options) if option.name not in _RESOURCES]
+    method_inputs = [spec.expect, spec.never_enabled, spec.counts is None, _stored_traces()]
+    return None if spec.code and not _with_code else cheap_key(spec, repr([option_values, method_inputs, more]))
 
 
 @cache

@@ -1,4 +1,4 @@
-"""One spec and what was found of it: a row of every overview."""
+"""One spec with the outcome of its check: a row in the tables of `compare`, of a sweep and of the HTML reports."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tidegauge.checker._core.trace.trace_file import crashes_used
 from tidegauge.checker.spec import Spec
 
 
-@dataclass(frozen=True)  # no slots: what it takes long to find out is kept
+@dataclass(frozen=True)  # no slots, since `cached_property` needs a `__dict__`
 class Row:
     """A spec, at the bounds it was checked with. `traces` are the texts of the trace files, by invariant; the outcome
     has none of its own, so a row can be handed to another process."""
@@ -29,4 +29,4 @@ class Row:
     @property
     def differs(self) -> bool:
         """Whether some invariant is not as the spec expects; nothing is expected of a spec that was changed."""
-        return any(surprise(self.spec, found) for found in self.outcome.invariants)
+        return any(surprise(self.spec, invariant) for invariant in self.outcome.invariants)

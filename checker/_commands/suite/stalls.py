@@ -1,4 +1,8 @@
-"""Under `--strict`, a look for a stuck state in each design whose spec does not select `Recoverability`."""
+"""Warns of stuck states (stalls) in users' designs, when the CI check runs as `tidegauge gate --strict`.
+
+A design can keep every invariant by doing nothing. The property `Recoverability`, that the partition can always
+recover, would show that. So each passing spec with custom code that does not select it gets a search for a stuck state.
+"""
 
 from __future__ import annotations
 
@@ -17,28 +21,34 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
 def with_stalls(gate: Gate, options: Options, observer: Observer, stopped: Callable[[], bool]) -> Gate:
-    """With a notice for each. It changes no exit code."""
+    """Add a notice to each spec in which a stuck state is found. The notice changes no exit code."""
     results = list(gate.specs)
-    designs = [(at, each.spec) for at, each in enumerate(results) if each.spec and not each.exit_code]
-    designs = [(at, spec) for at, spec in designs if _is_unasked(spec)]
+    designs = [
+        (index, spec_result.spec)
+        for index, spec_result in enumerate(results)
+        if spec_result.spec and not spec_result.exit_code
+    ]
+    designs = [(index, spec) for index, spec in designs if _is_unasked(spec)]
 
-    def done(position: int, result: WorkResult) -> None:
+    def receive_result(position: int, result: WorkResult) -> None:
         if result.value:
-            at, spec = designs[position]
+            index, spec = designs[position]
             line = f"{PROGRESS} = {json.dumps([*spec.document.data.get(PROGRESS, ()), RECOVERABILITY])}"
             text = f'{result.value} To see how, add {line}, and {RECOVERABILITY} = "holds" under [expect].'
             notice = Finding(About.SPEC, RECOVERABILITY, Kind.STUCK, text, spec.place(PROGRESS))
-            results[at] = replace(results[at], notices=(*results[at].notices, notice))
+            results[index] = replace(results[index], notices=(*results[index].notices, notice))
 
     if designs:
         observer.phase("looking for stuck states")
-        pieces = [(spec, options) for _, spec in designs]
-        side_by_side(_look, pieces, stopped, done, options.deadline or inf, options.processes)
+        tasks = [(spec, options) for _, spec in designs]
+        side_by_side(_look, tasks, stopped, receive_result, options.deadline or inf, options.processes)
     return replace(gate, specs=tuple(map(unless_saved, results)))
 
 
 def _is_unasked(spec: Spec) -> bool:
-    """A spec that expects a violation is known to be broken."""
+    """Whether a user's spec could select `Recoverability`, but does not. One that expects a violation is known to
+    be broken, and is skipped.
+    """
     if not spec.protocol_source.code or spec.section or not spec._is_hopeful:
         return False
     return RECOVERABILITY in spec.vocabulary()._on_request and RECOVERABILITY not in spec.document.data.get(
@@ -50,5 +60,5 @@ def _look(spec: Spec, options: Options) -> str:
     from tidegauge.checker._decide.methods.findings.stalls import stall_in, stall_text
     from tidegauge.checker._decide.plans.recovery import STALL_SEARCH
 
-    found = stall_in(spec, options, options.clock(Stoppable()), STALL_SEARCH)
-    return stall_text(found) if found else ""
+    stall = stall_in(spec, options, options.clock(Stoppable()), STALL_SEARCH)
+    return stall_text(stall) if stall else ""

@@ -1,4 +1,8 @@
-"""`check --stretch`: the properties that hold, checked again with each bound one larger."""
+"""Runs `check --stretch`: checks the properties that hold again, with one bound at a time raised by one.
+
+This shows whether a `holds` depends on small bounds. There is one `Stretch` for each bound, which says for each
+property whether it is now violated, still holds by proof or by search, or is unknown.
+"""
 
 from __future__ import annotations
 
@@ -37,22 +41,23 @@ class Stretch:
     bound: str
     changes: Mapping[str, int]
     spec: Spec
+    # by property
     found: Mapping[str, InvariantOutcome] = field(default_factory=dict)
     states: int = 0
     reasons: tuple[str, ...] = ()
 
     def result(self, name: str) -> str:
         """What became of a property that held."""
-        found = self.found[name]
-        if found.verdict is Verdict.HOLDS:
-            return PROVED if found.method == PROOF else SEARCHED
-        return CHANGED if found.verdict is Verdict.VIOLATED else UNKNOWN
+        invariant = self.found[name]
+        if invariant.verdict is Verdict.HOLDS:
+            return PROVED if invariant.method == PROOF else SEARCHED
+        return CHANGED if invariant.verdict is Verdict.VIOLATED else UNKNOWN
 
 
 def stretch(spec: Spec, outcome: Outcome, options: Options, observer: Observer) -> tuple[Stretch, ...]:
     """Each stretch of a spec whose check had this outcome; none if nothing holds. After Ctrl-C or the time limit, the
     rest is unknown."""
-    holding = [each for each in outcome.invariants if each.verdict is Verdict.HOLDS]
+    holding = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS]
     stretcher = _Stretcher(spec, holding, options, observer)
     stretcher.note(outcome)
     if not holding:
@@ -61,9 +66,12 @@ def stretch(spec: Spec, outcome: Outcome, options: Options, observer: Observer) 
 
 
 def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
-    """At the spec's bounds or any larger one."""
-    verdicts = {outcome.verdict, *(found.verdict for each in stretches for found in each.found.values())}
-    return next(each for each in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if each in verdicts)
+    """Return the worst verdict at the spec's bounds or at any larger ones."""
+    verdicts = {
+        outcome.verdict,
+        *(invariant.verdict for larger_check in stretches for invariant in larger_check.found.values()),
+    }
+    return next(verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts)
 
 
 def stretchable(spec: Spec) -> list[str]:
@@ -72,18 +80,20 @@ def stretchable(spec: Spec) -> list[str]:
 
 
 def raised(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:
-    """Each bound that is raised, with the changes of `Stretch`."""
-    used = spec.used_bounds()
+    """Yield each bound with the new values. A bound may have a partner, which is raised too if the two are equal."""
+    bounds = spec.used_bounds()
     partners = traits_of(spec.protocol_source).stretched_bounds()
     for bound in stretchable(spec):
         names = (bound, partners[bound])
-        yield bound, {name: used[bound] + 1 for name in names if used.get(name) == used[bound]}
+        yield bound, {name: bounds[bound] + 1 for name in names if bounds.get(name) == bounds[bound]}
 
 
 class _Stretcher:
     def __init__(self, spec: Spec, holding: Sequence[InvariantOutcome], options: Options, observer: Observer) -> None:
-        # The check at the spec's own bounds has looked for the witnesses and situations.
-        self._spec = replace(spec, reachable=(), queries=tuple(q for q in spec.queries if q.name not in spec.sought))
+        # The check at the spec's own bounds has already answered what is reachable.
+        self._spec = replace(
+            spec, reachable=(), queries=tuple(query for query in spec.queries if query.name not in spec.sought)
+        )
         self._options = replace(options, max_states=options.max_states or MOST_STATES)
         self._holding = holding
         self._observer = observer
@@ -91,39 +101,45 @@ class _Stretcher:
 
     def note(self, outcome: Outcome) -> None:
         if self._stopped is None:
-            self._stopped = next((each.stopped for each in outcome.reasons if each.stopped in _ENDS_ALL), None)
+            self._stopped = next((reason.stopped for reason in outcome.reasons if reason.stopped in _ENDS_ALL), None)
 
     def stretched(self, bound: str, changes: Mapping[str, int]) -> Stretch:
         """Liveness is checked apart, since it would cost the invariants their reductions."""
-        unknown = {each.name: InvariantOutcome(each.name, Verdict.INCONCLUSIVE) for each in self._holding}
+        unknown = {
+            invariant.name: InvariantOutcome(invariant.name, Verdict.INCONCLUSIVE) for invariant in self._holding
+        }
         spec = replace(self._spec, name=f"{self._spec.name}/{point_name(changes)}")
-        found = Stretch(bound, changes, spec, unknown)
+        larger_check = Stretch(bound, changes, spec, unknown)
         self._observer.spec(spec.name)
         for is_liveness in (False, True):
-            if names := [each.name for each in self._holding if each.is_about_runs is is_liveness]:
-                found = self._with(found, names)
-        return replace(found, reasons=tuple(dict.fromkeys(found.reasons)))
+            if names := [invariant.name for invariant in self._holding if invariant.is_about_runs is is_liveness]:
+                larger_check = self._with(larger_check, names)
+        return replace(larger_check, reasons=tuple(dict.fromkeys(larger_check.reasons)))
 
-    def _with(self, found: Stretch, names: Sequence[str]) -> Stretch:
+    def _with(self, larger_check: Stretch, names: Sequence[str]) -> Stretch:
         if self._stopped is not None:
-            return replace(found, reasons=(*found.reasons, f"Not checked: {self._stopped.text}."))
+            return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {self._stopped.text}."))
         try:
             with self._options.clock(self._observer).phase("staging"):
-                found = replace(found, spec=found.spec.changed(found.changes, invariants=names))
-            if found.spec.changed_features != self._spec.changed_features:  # its messages no longer fit
-                return replace(found, reasons=(*found.reasons, "Not checked: these bounds would need other rules."))
-            outcome = decided(found.spec, self._options, self._observer, STRETCH)
+                larger_check = replace(
+                    larger_check, spec=larger_check.spec.changed(larger_check.changes, invariants=names)
+                )
+            if larger_check.spec.changed_features != self._spec.changed_features:  # its messages no longer fit
+                return replace(
+                    larger_check, reasons=(*larger_check.reasons, "Not checked: these bounds would need other rules.")
+                )
+            outcome = decided(larger_check.spec, self._options, self._observer, STRETCH)
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
             self._stopped = stopped if stopped in _ENDS_ALL else None
-            return replace(found, reasons=(*found.reasons, f"Not checked: {stopped.text}."))
+            return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {stopped.text}."))
         except (ModelError, ModelFault, SpecError, UsageError) as error:  # the model does not reach that far
-            return replace(found, reasons=(*found.reasons, f"Not checked: {error.what}."))
+            return replace(larger_check, reasons=(*larger_check.reasons, f"Not checked: {error.what}."))
         self.note(outcome)
-        is_open = any(each.verdict is Verdict.INCONCLUSIVE for each in outcome.invariants)
+        is_undecided = any(invariant.verdict is Verdict.INCONCLUSIVE for invariant in outcome.invariants)
         return replace(
-            found,
-            found={**found.found, **{each.name: each for each in outcome.invariants}},
-            states=found.states + outcome.explored.distinct,
-            reasons=(*found.reasons, *(each.text for each in outcome.reasons if is_open)),
+            larger_check,
+            found={**larger_check.found, **{invariant.name: invariant for invariant in outcome.invariants}},
+            states=larger_check.states + outcome.explored.distinct,
+            reasons=(*larger_check.reasons, *(reason.text for reason in outcome.reasons if is_undecided)),
         )

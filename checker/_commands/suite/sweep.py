@@ -1,4 +1,7 @@
-"""One spec at several sizes (`[sweep]`), to find the first at which each invariant is violated."""
+"""Checks one spec at each of the sizes in its `[sweep]` table, for `tidegauge check`.
+
+The result shows the smallest sizes at which each invariant is violated, such as 3 replicas but not 2.
+"""
 
 from __future__ import annotations
 
@@ -23,13 +26,14 @@ class Sweep:
 
     @property
     def verdict(self) -> Verdict:
-        """Of all sizes together: violated if it is anywhere, holds if it does everywhere."""
+        """The worst verdict at any size."""
         verdicts = {row.outcome.verdict for row in self.rows}
-        return next(each for each in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if each in verdicts)
+        return next(
+            verdict for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if verdict in verdicts
+        )
 
     @property
     def exit_code(self) -> ExitCode:
-        """As of `check`."""
         return self.verdict.exit_code
 
     def point(self, row: Row) -> dict[str, int]:
@@ -41,19 +45,20 @@ class Sweep:
         return tuple(
             row
             for row in self.rows
-            for found in row.outcome.invariants
-            if (found.name, found.verdict) == (invariant, verdict)
+            for outcome in row.outcome.invariants
+            if (outcome.name, outcome.verdict) == (invariant, verdict)
         )
 
     def smallest(self, invariant: str) -> tuple[Row, ...]:
-        """The sizes that violate an invariant while nothing smaller does: of those that are swept, and with no bound
-        larger and one smaller. There may be several, because sizes such as (2, 3) and (3, 2) are not comparable."""
-        fallen = self.with_verdict(invariant, Verdict.VIOLATED)
-        points = [self.point(row) for row in fallen]
+        """Return the minimal sizes that violate an invariant. There may be several, because sizes such as (2, 3)
+        and (3, 2) are not comparable.
+        """
+        violating_rows = self.with_verdict(invariant, Verdict.VIOLATED)
+        points = [self.point(row) for row in violating_rows]
         return tuple(
             row
-            for row, point in zip(fallen, points, strict=True)
-            if not any(_is_below(other, point) for other in points)
+            for row, point in zip(violating_rows, points, strict=True)
+            if not any(_is_below(other_point, point) for other_point in points)
         )
 
 
@@ -62,5 +67,5 @@ def sweep(spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT) 
     return Sweep(spec, compare(spec.points(), options, observer).rows)
 
 
-def _is_below(one: Mapping[str, int], other: Mapping[str, int]) -> bool:
-    return one != other and all(one[name] <= other[name] for name in one)
+def _is_below(point: Mapping[str, int], other: Mapping[str, int]) -> bool:
+    return point != other and all(point[name] <= other[name] for name in point)

@@ -1,4 +1,9 @@
-"""Finished results that a gate reuses while no file of code has changed at all. This code is trusted."""
+"""Lets the gate (the CI check) reuse the result of an earlier `check` or `gate`, while no code has changed at all.
+
+A wrong hit would be a false pass, so a result is not stored if in doubt. A result that is valid whatever the spec
+expects, such as a complete search, is stored under a general key, which survives an edit of `[expect]`. Other results
+are stored only by a gate, under a key that includes the expectations.
+"""
 
 from __future__ import annotations
 
@@ -21,38 +26,53 @@ from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._sources import source_text
 
-#: Code may read or load files that the key lacks, as there is no sandbox. `READ` misses a load that memory has spared.
+#: Users' code may read inputs that the key lacks. `READ`, the log of loaded files, misses a load served from memory.
 _READS: Final = re.compile(rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]")
 
 
 def recalled(spec: Spec, options: Options) -> Result | None:
     """Return the result of an earlier check or gate, if it answers all that this gate asks."""
     for is_general in (True, False):
-        if kept := recall(options.kept(), _key(spec, options, is_general), Result):
-            shown = kept.outcome._spec
-            shown = shown and replace(shown, name=spec.name, document=spec.document, expect=spec.expect)
-            return replace(kept, outcome=replace(kept.outcome, _spec=shown, phases={}))
+        if cached_result := recall(options.kept(), _key(spec, options, is_general), Result):
+            checked_spec = cached_result.outcome._spec
+            checked_spec = checked_spec and replace(
+                checked_spec, name=spec.name, document=spec.document, expect=spec.expect
+            )
+            return replace(cached_result, outcome=replace(cached_result.outcome, _spec=checked_spec, phases={}))
     return None
 
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
     """Keep a gate's result, or the outcome of a check that has done all that a gate would."""
     if not by_gate and sizes_for(spec, options, GATE).is_sizeless and not outcome._is_sizeless:
+        # the gate would ask about all sizes, and this check did not
         return
-    # A check tests no claim. Outside `search`, expectations steer whether it searches, and for which actions.
-    is_tested = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
-    is_usual = spec._is_hopeful and (not outcome.explored.complete or len(spec.expect) == len(spec.invariants))
+    # `check` does not test `never_enabled`. Outside `search`, expectations steer whether and for what it searches.
+    has_tested_idle_actions = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
+    has_default_expectations = spec._is_hopeful and (
+        not outcome.explored.complete or len(spec.expect) == len(spec.invariants)
+    )
     is_general = outcome.method == SEARCH and outcome.explored.complete
-    is_general |= outcome.verdict is Verdict.HOLDS and is_usual and is_tested
-    is_general &= not any(each.method == QUICK for each in outcome.invariants)
-    is_counted = not spec.exact_counts or (by_gate and by_gate.is_complete)
-    is_unsure = {path for path, _ in READ.get()} - {*spec.code} or any(_READS.search(text) for _, text in READ.get())
-    if (is_general or by_gate) and is_counted and outcome._is_reusable and not (is_unsure or outcome._unseen):
+    is_general |= outcome.verdict is Verdict.HOLDS and has_default_expectations and has_tested_idle_actions
+    is_general &= not any(invariant.method == QUICK for invariant in outcome.invariants)
+    has_required_counts = not spec.exact_counts or (by_gate and by_gate.is_complete)
+    has_unkeyed_inputs = {path for path, _ in READ.get()} - {*spec.code} or any(
+        _READS.search(text) for _, text in READ.get()
+    )
+    if (
+        (is_general or by_gate)
+        and has_required_counts
+        and outcome._is_reusable
+        and not (has_unkeyed_inputs or outcome._unseen)
+    ):
         remember(options.kept(), _key(spec, options, is_general), by_gate or result_of(spec, outcome))
 
 
 def result_of(spec: Spec, outcome: Outcome) -> Result:
-    return Result(outcome.without_traces(), {e.name: render(e.trace, spec) for e in outcome.invariants if e.trace})
+    return Result(
+        outcome.without_traces(),
+        {invariant.name: render(invariant.trace, spec) for invariant in outcome.invariants if invariant.trace},
+    )
 
 
 def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
@@ -64,6 +84,8 @@ def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
     if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names
         spec = replace(spec, name=str(spec.path))
     if is_general:
-        spec = replace(spec, expect={name: each for name, each in spec.expect.items() if each._run})
+        spec = replace(
+            spec, expect={name: expectation for name, expectation in spec.expect.items() if expectation._run}
+        )
         options = replace(options, _needs_lengths=False)
     return answer_key(spec, options, repr((is_general, more)), _with_code=True)

@@ -1,4 +1,9 @@
-"""What only a gate looks for in custom code, such as what no spec uses. Specs often share a file."""
+"""Finds parts of users' code that no check covers, for the gate (the CI check in `gate.py`).
+
+Examples are an invariant that no spec selects, a handler that never runs, and a function that is defined twice. Specs
+often share a file, so `unused_by` first gives each spec its notices, and `without_used` then removes the notices about
+code that another spec uses.
+"""
 
 from __future__ import annotations
 
@@ -29,41 +34,44 @@ _KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     """Add the findings that only a gate asks for: ambiguous code, blocked actions, and those of `[certify]`."""
     traits = traits_of(spec.protocol_source)
-    found = [*outcome._about(spec).found]
+    findings = [*outcome._about(spec).found]
     if spec.proof:
-        subject = spec.at_proof_bounds()
-        for name, text in traits_of(subject.protocol_source).fallback_warnings().items():
+        proof_spec = spec.at_proof_bounds()
+        for name, text in traits_of(proof_spec.protocol_source).fallback_warnings().items():
             if name not in traits.fallback():
-                found.append(
+                findings.append(
                     Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", name, spec.place("certify"))
                 )
-        lifted: tuple[str, ...] = ()
+        symbolic_bounds: tuple[str, ...] = ()
         if spec.code and spec.proof.all_sizes:
-            lifted = lifted_bounds(subject, spec.proof.kept)
-        found += design_of(subject, outcome.explored.stopped, lifted).found
+            symbolic_bounds = lifted_bounds(proof_spec, spec.proof.kept)
+        findings += design_of(proof_spec, outcome.explored.stopped, symbolic_bounds).found
     if spec.code:
-        for at, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
+        for place, text, is_ambiguity in spec.window().protocol()._cautions:  # `window` makes every bound finite
             if is_ambiguity:
-                found.append(Caveat(CaveatKind.AMBIGUOUS, text, at.portable, at))
+                findings.append(Caveat(CaveatKind.AMBIGUOUS, text, place.portable, place))
     if outcome.explored.complete:
-        found += [Caveat(CaveatKind.RESTRICTED, "", name) for name in traits.restricted_actions()]
-    return replace(outcome, _found=Findings(tuple(dict.fromkeys(found))))
+        findings += [Caveat(CaveatKind.RESTRICTED, "", name) for name in traits.restricted_actions()]
+    return replace(outcome, _found=Findings(tuple(dict.fromkeys(findings))))
 
 
 def unused_by(spec: Spec) -> list[Finding]:
-    """The notices of a spec that is alone in its gate."""
+    """Return a notice for each part of the spec's code that this spec does not use."""
     parts = list(_parts(spec))
     return list(dict.fromkeys(notice for notice, _ in parts if (notice, True) not in parts))
 
 
 def without_used(results: Sequence[SpecResult], specs: Iterable[Spec | None]) -> tuple[SpecResult, ...]:
-    """Without those of these notices that one of the specs refutes."""
-    noticed = {_key(each) for one in results for each in one.notices if each.kind in _KINDS}
-    used: set[object] = set()
+    """Remove the notices about code that any of the specs uses."""
+    reported_keys = {_key(notice) for spec_result in results for notice in spec_result.notices if notice.kind in _KINDS}
+    used_keys: set[object] = set()
     for spec in specs:
-        if spec and noticed - used:  # looking may stage it
-            used |= {_key(notice) for notice, is_used in _parts(spec) if is_used}
-    return tuple(replace(one, notices=tuple(each for each in one.notices if _key(each) not in used)) for one in results)
+        if spec and reported_keys - used_keys:  # only while needed, since this may have to build the protocol
+            used_keys |= {_key(notice) for notice, is_used in _parts(spec) if is_used}
+    return tuple(
+        replace(spec_result, notices=tuple(notice for notice in spec_result.notices if _key(notice) not in used_keys))
+        for spec_result in results
+    )
 
 
 def _key(notice: Finding) -> object:
@@ -79,19 +87,19 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     if all(map(_is_shipped, spec.code)):
         return
     with suppress(TidegaugeError):  # which the spec's own check reports
-        known = spec.vocabulary()
-        for name, each in known.predicates.items():
-            if each.place and not each.place.is_ours and not _is_shipped(Path(each.place.file)):
+        vocabulary = spec.vocabulary()
+        for name, predicate in vocabulary.predicates.items():
+            if predicate.place and not predicate.place.is_ours and not _is_shipped(Path(predicate.place.file)):
                 key = "invariants"
-                if name in known.witnesses:
+                if name in vocabulary.witnesses:
                     key = "reachable"
-                elif name in known.progress:
+                elif name in vocabulary.progress:
                     key = "progress"
                 text = f"{name} is not checked, because no spec selects it. List it under {key}."
                 is_selected = name in (*spec.invariants, *spec.reachable, *spec.document.data.get(key, ()))
-                yield Finding(About.SPEC, name, Kind.UNSELECTED, text, each.place), is_selected
-        for sized in (spec, spec.at_proof_bounds()) if spec.proof else (spec,):
-            for (hook, place), runs in traits_of(sized.protocol_source).handlers().items():
+                yield Finding(About.SPEC, name, Kind.UNSELECTED, text, predicate.place), is_selected
+        for sized_spec in (spec, spec.at_proof_bounds()) if spec.proof else (spec,):
+            for (hook, place), runs in traits_of(sized_spec.protocol_source).handlers().items():
                 text = f"The handler of {hook} never runs, because no spec has that event."
                 text += " Add a spec whose features and bounds allow it, or remove the handler."
                 yield Finding(About.SPEC, hook, Kind.UNHANDLED, text, place), runs
@@ -101,50 +109,80 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
         with sized_for_proofs(), prints_aside():
             variables = [*_variables(spec.window())]
         yield from variables
-    for path in (each for each in spec.code if not _is_shipped(each)):
+    for path in (file for file in spec.code if not _is_shipped(file)):
         with suppress(SyntaxError, ValueError):
-            for lost, kind, why in _lost(ast.parse(source_text(path))):
-                text = f"{lost.name} is not checked: {why}."
-                place = SourceLocation(str(path), lost.lineno)
-                yield Finding(About.SPEC, f"def {lost.name}", kind, text, place), False
+            for function, kind, why in _lost(ast.parse(source_text(path))):
+                text = f"{function.name} is not checked: {why}."
+                place = SourceLocation(str(path), function.lineno)
+                yield Finding(About.SPEC, f"def {function.name}", kind, text, place), False
 
 
 def _variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
     """For each new variable that a step reads and `initial` does not assign, the notice and whether it can change."""
-    if (plain := traits_of(spec.protocol_source).without_code(spec.document)) is None:
+    if (shipped_source := traits_of(spec.protocol_source).without_code(spec.document)) is None:
         return
     design = spec.protocol_source.protocol()
-    shipped = {cell.path._variable for cell in plain.protocol().cells}
+    shipped_variables = {cell.path._variable for cell in shipped_source.protocol().cells}
     steps = [step for step in design.steps if step.action not in spec.never_enabled]
-    for name in dict.fromkeys(cell.path._variable for cell in design.cells if cell.path._variable not in shipped):
-        start = {e.number: ex.constant(e.domain.low, e.domain.sort) for e in design.cells if e.path._variable == name}
-        uses = (e for s in steps for e in (s.enabled, *(each.value for each in s.updates if each.cell not in start)))
-        if not start.keys() & design._initialised and any(
-            e.op is ex.Op.READ and e.value in start for e in ex.walk(uses)
+    for name in dict.fromkeys(
+        cell.path._variable for cell in design.cells if cell.path._variable not in shipped_variables
+    ):
+        default_values = {
+            cell.number: ex.constant(cell.domain.low, cell.domain.sort)
+            for cell in design.cells
+            if cell.path._variable == name
+        }
+        uses = (
+            expr
+            for step in steps
+            for expr in (step.enabled, *(update.value for update in step.updates if update.cell not in default_values))
+        )
+        if not default_values.keys() & design._initialised and any(
+            node.op is ex.Op.READ and node.value in default_values for node in ex.walk(uses)
         ):
-            sets = ((step, each) for step in steps for each in step.updates if each.cell in start)
-            changes = (ex.conjunction((s.enabled, ex.negate(ex.equal(e.value, start[e.cell])))) for s, e in sets)
+            assignments = ((step, update) for step in steps for update in step.updates if update.cell in default_values)
+            changes = (
+                ex.conjunction((step.enabled, ex.negate(ex.equal(update.value, default_values[update.cell]))))
+                for step, update in assignments
+            )
             text = f"{name} is read, but no step changes it. Change it, or assign it in the initial state."
             notice = Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0))
-            yield notice, substituted(ex.disjunction(changes), start) is not ex.FALSE
+            yield notice, substituted(ex.disjunction(changes), default_values) is not ex.FALSE
 
 
 def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
-    """Functions that nothing can call, each with the reason. Two of one name both count only if each is put to use."""
-    for scope in (each for each in ast.walk(tree) if isinstance(each, ast.Module | ast.FunctionDef)):
-        parts = ((*each.body, *each.orelse) if isinstance(each, ast.If) else (each,) for each in scope.body)
-        functions = [each for part in parts for each in part if isinstance(each, ast.FunctionDef)]
-        late = {node for each in functions for part in each.body for node in ast.walk(part)}
+    """Yield the functions that nothing can call, each with the reason. A name may be defined twice only if both
+    definitions are used, so the first needs an early use, before the second replaces it.
+    """
+    for scope in (node for node in ast.walk(tree) if isinstance(node, ast.Module | ast.FunctionDef)):
+        parts = ((*node.body, *node.orelse) if isinstance(node, ast.If) else (node,) for node in scope.body)
+        functions = [node for part in parts for node in part if isinstance(node, ast.FunctionDef)]
+        nodes_in_bodies = {node for function in functions for part in function.body for node in ast.walk(part)}
         reads = [node for node in ast.walk(scope) if isinstance(node, ast.Name)]
         is_inner = scope is not tree
-        for one in (e for e in functions if e.name != "_" and "overload" not in map(ast.unparse, e.decorator_list)):
-            uses = {each for each in reads if each.id == one.name}
-            again = next(
-                (e for e in functions if e.name == one.name and e.lineno > one.lineno and e in scope.body), None
+        for function in (
+            candidate
+            for candidate in functions
+            if candidate.name != "_" and "overload" not in map(ast.unparse, candidate.decorator_list)
+        ):
+            uses = {read for read in reads if read.id == function.name}
+            redefinition = next(
+                (
+                    candidate
+                    for candidate in functions
+                    if candidate.name == function.name
+                    and candidate.lineno > function.lineno
+                    and candidate in scope.body
+                ),
+                None,
             )
-            early = {each for each in uses - late if again and one.lineno < each.lineno <= again.lineno}
-            if again and (not early or (is_inner and early == uses)):
-                dropped, other = (again, one) if early else (one, again)
+            early_uses = {
+                use
+                for use in uses - nodes_in_bodies
+                if redefinition and function.lineno < use.lineno <= redefinition.lineno
+            }
+            if redefinition and (not early_uses or (is_inner and early_uses == uses)):
+                dropped, other = (redefinition, function) if early_uses else (function, redefinition)
                 yield dropped, Kind.MISNAMED, f"line {other.lineno} defines it too. Merge the two, or rename one"
-            elif not (uses or one.decorator_list) and isinstance(scope, ast.FunctionDef):
-                yield one, Kind.UNUSED, f"{scope.name} neither uses nor returns it"
+            elif not (uses or function.decorator_list) and isinstance(scope, ast.FunctionDef):
+                yield function, Kind.UNUSED, f"{scope.name} neither uses nor returns it"

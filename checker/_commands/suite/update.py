@@ -1,8 +1,8 @@
-"""Writes results into the specs in place of their expectations; comments and layout stay as they are.
+"""Rewrites the expectations in spec files to match the results, for `tidegauge gate --update`.
 
-Values are replaced, each in the file that says it: an expectation that comes from an extended spec is changed there.
-What the spec has left open is added below its own `[expect]`. Nothing is written until the whole of a new text has been
-read back and says exactly what it should.
+Comments and layout stay as they are. A value is replaced in the file that states it, which may be a spec that this one
+extends. A missing expectation is added below the spec's own `[expect]`. Each new text is parsed again, and must differ
+in exactly the intended values, before the caller gets it to write.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation, SpecError
 from tidegauge.model.text_files import encoding_of
 
-#: What can be accepted. Whatever is inconclusive, a witness that is not reached and an action that is never enabled
-#: are no facts about the spec as it is meant.
+#: The findings that an update accepts. An inconclusive result, an unreached condition or an action that is never
+#: enabled shows that the spec does not test what it should, and needs a person.
 ACCEPTED: Final = (Kind.VIOLATED, Kind.HOLDS, Kind.LENGTH, Kind.COUNTS, Kind.OPEN)
 
 
@@ -70,38 +70,46 @@ def rewritten(specs: Sequence[SpecResult]) -> list[Rewritten]:
 
 def accepted(judged: SpecResult) -> SpecResult:
     """The same findings once the spec expects them."""
-    notices = tuple(each for each in judged.notices if each not in acceptable(judged))
-    findings = (replace(e, kind=Kind.PASSED, expected="") if e in acceptable(judged) else e for e in judged.findings)
+    notices = tuple(finding for finding in judged.notices if finding not in acceptable(judged))
+    findings = (
+        replace(finding, kind=Kind.PASSED, expected="") if finding in acceptable(judged) else finding
+        for finding in judged.findings
+    )
     return replace(judged, findings=tuple(findings), notices=notices)
 
 
 def acceptable(judged: SpecResult) -> list[Finding]:
-    outdated = (each for each in judged.notices if each.about is About.COUNT)
-    exact = (each for each in judged.findings if not (judged.outcome and judged.outcome._is_sampled(each.name)))
-    return [*(each for each in exact if each.kind in ACCEPTED), *outdated]
+    """Return the findings to write into the spec. A sampled trace may not be a shortest one, so its length is left
+    out.
+    """
+    outdated = (finding for finding in judged.notices if finding.about is About.COUNT)
+    exact = (
+        finding for finding in judged.findings if not (judged.outcome and judged.outcome._is_sampled(finding.name))
+    )
+    return [*(finding for finding in exact if finding.kind in ACCEPTED), *outdated]
 
 
-def _edits(judged: SpecResult) -> Iterator[Edit]:
-    if judged.spec is None or judged.outcome is None:
+def _edits(spec_result: SpecResult) -> Iterator[Edit]:
+    if spec_result.spec is None or spec_result.outcome is None:
         return
-    outcomes = {found.name: found for found in judged.outcome.invariants}
-    for finding in acceptable(judged):
+    outcomes = {invariant.name: invariant for invariant in spec_result.outcome.invariants}
+    for finding in acceptable(spec_result):
         if finding.about is About.INVARIANT:
-            found = outcomes[finding.name]
-            steps = found.steps if found.verdict is Verdict.VIOLATED else None
-            yield from _edit(judged, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
+            invariant = outcomes[finding.name]
+            steps = invariant.steps if invariant.verdict is Verdict.VIOLATED else None
+            yield from _edit(spec_result, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
         else:
-            yield from _edit(judged, (EXPECT, COUNTS, finding.name), judged.counted[finding.name])
+            yield from _edit(spec_result, (EXPECT, COUNTS, finding.name), spec_result.counted[finding.name])
 
 
-def _edit(judged: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
-    if judged.spec is None or judged.spec.path is None:
+def _edit(spec_result: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
+    if spec_result.spec is None or spec_result.spec.path is None:
         return
-    document = judged.spec.document
-    if judged.spec.path.suffix.lower() == ".py":  # a machine without a spec
+    document = spec_result.spec.document
+    if spec_result.spec.path.suffix.lower() == ".py":  # a protocol in Python without a TOML file
         return
     old = _value(document.data, path) if path in document.lines else None  # else it is a default
-    place = SourceLocation(str(judged.spec.path), 0) if old is None else document.lines.get(path)
+    place = SourceLocation(str(spec_result.spec.path), 0) if old is None else document.lines.get(path)
     if place is not None:
         yield Edit(os.path.realpath(place.file), path, old, value, place)
 
@@ -114,47 +122,47 @@ _HEAD: Final = re.compile(rf"^[ \t]*\[[ \t]*{EXPECT}[ \t]*\][^\n]*\n", re.MULTIL
 
 def _rewritten(file: str, edits: Sequence[Edit]) -> Rewritten:
     path = Path(edits[0].place.file)
-    saved, mark, encoding = _decoded(Path(file), edits[0].place)
-    old = re.sub(r"\r(?!\n)", "\n", saved)  # TOML has no bare CR
-    data = tomllib.loads(old)
-    spans = value_spans(old)
+    saved_text, byte_order_mark, encoding = _decoded(Path(file), edits[0].place)
+    old_text = re.sub(r"\r(?!\n)", "\n", saved_text)  # TOML has no bare CR
+    data = tomllib.loads(old_text)
+    spans = value_spans(old_text)
     changes: dict[tuple[int, int], str] = {}
     for edit in edits:
         if _value(data, edit.path) != edit.old:
             raise SpecError("this line changed while the spec was checked", where=edit.place, instead="Run it again")
         if edit.old is None:
             continue
-        span, text = _change(edit, spans, old)
+        span, text = _change(edit, spans, old_text)
         if changes.setdefault(span, text) != text:
             what = f"two specs inherit {edit.path[-1]} from this line but have different results"
             raise SpecError(what, where=edit.place, instead="Give one of them an expectation of its own")
-    new = old
+    new_text = old_text
     for (start, end), text in sorted(changes.items(), reverse=True):
-        new = f"{new[:start]}{text}{new[end:]}"
-    new = _with_new_lines(new, [edit for edit in edits if edit.old is None])
-    _require_exact(data, edits, new)
-    newline = "\r" if "\r" in saved and "\n" not in saved else "\n"
-    return Rewritten(path, old, new, mark + new.replace("\n", newline).encode(encoding))
+        new_text = f"{new_text[:start]}{text}{new_text[end:]}"
+    new_text = _with_new_lines(new_text, [edit for edit in edits if edit.old is None])
+    _require_exact(data, edits, new_text)
+    newline = "\r" if "\r" in saved_text and "\n" not in saved_text else "\n"
+    return Rewritten(path, old_text, new_text, byte_order_mark + new_text.replace("\n", newline).encode(encoding))
 
 
 def _with_new_lines(text: str, edits: Sequence[Edit]) -> str:
-    """With a line for each expectation that is not there yet: below `[expect]`, or in one at the end of the file."""
+    """Add a line for each new expectation below `[expect]`. If there is no such table, append one."""
     if not edits:
         return text
-    end = "\r\n" if "\r\n" in text else "\n"
-    added = "".join(f"{edit.path[-1]} = {_toml(edit.value, '')}{end}" for edit in edits)
-    head = _HEAD.search(text)
-    if head is None:
-        return f"{text.rstrip()}{end}{end}[{EXPECT}]{end}{added}"
-    return f"{text[: head.end()]}{added}{text[head.end() :]}"
+    newline = "\r\n" if "\r\n" in text else "\n"
+    added = "".join(f"{edit.path[-1]} = {_toml(edit.value, '')}{newline}" for edit in edits)
+    header = _HEAD.search(text)
+    if header is None:
+        return f"{text.rstrip()}{newline}{newline}[{EXPECT}]{newline}{added}"
+    return f"{text[: header.end()]}{added}{text[header.end() :]}"
 
 
 def _decoded(path: Path, place: SourceLocation) -> tuple[str, bytes, str]:
     """The text with its line ends as they are, the byte order mark and the encoding."""
     try:
         content = read_once(path)
-        mark, encoding = encoding_of(content)
-        return content[len(mark) :].decode(encoding), mark, encoding
+        byte_order_mark, encoding = encoding_of(content)
+        return content[len(byte_order_mark) :].decode(encoding), byte_order_mark, encoding
     except (OSError, UnicodeDecodeError) as error:
         reason = error.strerror if isinstance(error, OSError) else None
         raise SpecError(f"the spec can no longer be read: {reason or error}", where=place) from error
@@ -168,24 +176,24 @@ def _value(data: Any, path: KeyPath) -> Any:
 
 def _change(edit: Edit, spans: dict[KeyPath, tuple[int, int]], text: str) -> tuple[tuple[int, int], str]:
     """The part of the text that holds the value, and what takes its place."""
-    steps = (*edit.path, VIOLATED)
+    length_path = (*edit.path, VIOLATED)
     if edit.path in spans:
         start, end = spans[edit.path]
-        if steps in spans and isinstance(edit.value, dict):  # the number alone, in the layout that is there
-            return spans[steps], str(edit.value[VIOLATED])
+        if length_path in spans and isinstance(edit.value, dict):  # the number alone, in the layout that is there
+            return spans[length_path], str(edit.value[VIOLATED])
         return (start, end), _toml(edit.value, text[start:end])
-    if steps in spans and isinstance(edit.value, dict):
-        return spans[steps], str(edit.value[VIOLATED])
+    if length_path in spans and isinstance(edit.value, dict):
+        return spans[length_path], str(edit.value[VIOLATED])
     what = f"{edit.path[-1]} is written in a form that --update cannot edit"
     raise SpecError(what, where=edit.place, instead=f"Write {edit.path[-1]} = {_toml(edit.value, '')} by hand")
 
 
-def _toml(value: Any, like: str) -> str:
+def _toml(value: Any, old_text: str) -> str:
     """A value as TOML; a number has underscores if the one before had some."""
     if isinstance(value, dict):
         return f"{{ {VIOLATED} = {value[VIOLATED]} }}"
     if isinstance(value, int):
-        return f"{value:_}" if "_" in like else str(value)
+        return f"{value:_}" if "_" in old_text else str(value)
     return f'"{value}"'
 
 
@@ -201,7 +209,6 @@ def _require_exact(data: dict[str, Any], edits: Sequence[Edit], new: str) -> Non
 
 
 def _parsed(text: str) -> dict[str, Any] | None:
-    """None for what is no TOML any more."""
     try:
         return tomllib.loads(text)
     except tomllib.TOMLDecodeError:

@@ -1,4 +1,8 @@
-"""A log as a row of blocks, with lines across it such as the high watermark."""
+"""Draws one replica's log in SVG, for both the compact picture and the panels.
+
+Each record (a cell) is a block, and each mark, such as the high watermark, is a line between blocks. What the step has
+added is highlighted, and what it has removed is struck out. Lengths are in pixels.
+"""
 
 from __future__ import annotations
 
@@ -9,36 +13,39 @@ from tidegauge.checker._explain.frames import DrawnLane, Timeline
 from tidegauge.checker._explain.record_history import identity
 from tidegauge.model.language.drawing import CellText
 
-CELL = 46  # more if a block's text needs it
+CELL = 46  # the least width of a block
 CELL_HEIGHT = 20
+# the width of a bold character, as a fraction of the font size
 BOLD_DIGIT = 0.66
 
 
 def cell_width(timeline: Timeline) -> int:
-    cells = (cell for frame in timeline.frames for drawn in frame.lanes for cell in drawn.track)
+    cells = (cell for frame in timeline.frames for drawn_lane in frame.lanes for cell in drawn_lane.track)
     return max([CELL, *(round(len(f"{identity(cell)} {cell.mark}") * 11 * BOLD_DIGIT) + 10 for cell in cells)])
 
 
-def track(drawn: DrawnLane, left: int, top: int, width: int) -> Iterator[str]:
-    cells = drawn.lane.cells or ()
+def track(drawn_lane: DrawnLane, left: int, top: int, width: int) -> Iterator[str]:
+    cells = drawn_lane.lane.cells or ()
     for position, cell in enumerate(cells):
-        yield from _cell(cell, left + position * width, top, width, position in drawn.fresh_cells)
-    for position, cell in enumerate(drawn.dropped, start=len(cells)):
+        yield from _cell(cell, left + position * width, top, width, position in drawn_lane.fresh_cells)
+    for position, cell in enumerate(drawn_lane.dropped, start=len(cells)):
         yield from _dropped(cell, left + position * width, top, width)
-    for row, mark in enumerate(drawn.lane.marks):  # the first line is solid, further ones are dotted
-        look = f'stroke="{mark_colour(drawn, row)}" stroke-width="2.5"' + (' stroke-dasharray="2 3"' if row else "")
-        yield f'<path d="M{left + mark.offset * width} {top - 1}v{CELL_HEIGHT + 2}" {look}/>'
+    for mark_index, mark in enumerate(drawn_lane.lane.marks):  # the first line is solid, further ones are dotted
+        attributes = f'stroke="{mark_colour(drawn_lane, mark_index)}" stroke-width="2.5"' + (
+            ' stroke-dasharray="2 3"' if mark_index else ""
+        )
+        yield f'<path d="M{left + mark.offset * width} {top - 1}v{CELL_HEIGHT + 2}" {attributes}/>'
 
 
-def mark_colour(drawn: DrawnLane, row: int) -> str:
-    if row in drawn.moved_marks:
+def mark_colour(drawn_lane: DrawnLane, mark_index: int) -> str:
+    if mark_index in drawn_lane.moved_marks:
         return NEW
-    return FAINT if row else INK
+    return FAINT if mark_index else INK
 
 
-def _cell(cell: CellText, x: int, y: int, width: int, is_fresh: bool) -> Iterator[str]:
+def _cell(cell: CellText, x: int, y: int, width: int, is_new: bool) -> Iterator[str]:
     fill = COLOURS[cell.colour % len(COLOURS)] if cell.note else UNCOLOURED
-    stroke, thickness = (NEW, 2.5) if is_fresh else (OUTLINE, 1)
+    stroke, thickness = (NEW, 2.5) if is_new else (OUTLINE, 1)
     yield _box(x, y, width, f'fill="{fill}" stroke="{stroke}" stroke-width="{thickness}"')
     yield label(x + width // 2 - (5 if cell.mark else 0), y + 14, identity(cell), 11, INK, "bold", "middle")
     if cell.mark:
@@ -53,5 +60,5 @@ def _dropped(cell: CellText, x: int, y: int, width: int) -> Iterator[str]:
     yield f'<path d="M{start}L{end}" stroke="{BAD}" stroke-width="1.5"/>'
 
 
-def _box(x: int, y: int, width: int, look: str) -> str:
-    return f'<rect x="{x + 2}" y="{y}" width="{width - 4}" height="{CELL_HEIGHT}" rx="4" {look}/>'
+def _box(x: int, y: int, width: int, attributes: str) -> str:
+    return f'<rect x="{x + 2}" y="{y}" width="{width - 4}" height="{CELL_HEIGHT}" rx="4" {attributes}/>'

@@ -1,4 +1,9 @@
-"""A trace for a slide: the space-time diagram, with each participant's state at the cause and the end."""
+"""Draws the default SVG picture of a trace, sized for a slide. `svg.py` calls it.
+
+The picture is a space-time diagram, with a vertical line for each participant and an arrow for each message. To save
+room, the participants' states appear only at the end, at the step where things went wrong (`turning_step`), and at the
+start if a log is not empty. The `Timeline` has a frame for each state, and a frame has a lane for each participant.
+"""
 
 from __future__ import annotations
 
@@ -33,9 +38,9 @@ _DIFF: Final = {"- ": BAD, "+ ": GOOD}
 
 
 def compact(timeline: Timeline, diagram: Diagram) -> str:
-    """With the largest text at which it fits a slide."""
+    """Return the picture with the largest font at which it fits a slide, or with size 13 if it fits at none."""
     pages = [_Picture(timeline, diagram, size).page() for size in (14, 13, 12, 11)]
-    page = next((each for each in pages if each.height <= SLIDE_HEIGHT), pages[1])
+    page = next((candidate for candidate in pages if candidate.height <= SLIDE_HEIGHT), pages[1])
     sentences = " ".join(frame.sentence for frame in timeline.frames)
     return document((page.width + 2 * EDGE, page.height), timeline.heading, sentences, [page.at(EDGE, 0)])
 
@@ -65,15 +70,16 @@ class _Picture:
     def __init__(self, timeline: Timeline, diagram: Diagram, size: int) -> None:
         self._timeline = timeline
         self._diagram = diagram
+        # a sentence about the initial state
         if timeline._opening:
             note = Note(diagram.participants[:1], timeline._opening)
             self._diagram = replace(diagram, rows=((note, *diagram.rows[0]), *diagram.rows[1:]))
         self._cell = blocks.cell_width(timeline)
         count = len(diagram.participants)
         gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell + 24, 144)
-        left = max(224, gap // 2 + 30)
-        right = max(SLIDE_WIDTH - 2 * EDGE - left - gap * (count - 1), left)
-        self._spacing = Spacing(gap, left, right, size, padding=size - 10, is_compact=True)
+        left_margin = max(224, gap // 2 + 30)
+        right_margin = max(SLIDE_WIDTH - 2 * EDGE - left_margin - gap * (count - 1), left_margin)
+        self._spacing = Spacing(gap, left_margin, right_margin, size, padding=size - 10, is_compact=True)
         self._size = size
         self._small = max(11, size - 2)
         self._width = self._spacing.width(count)
@@ -84,16 +90,19 @@ class _Picture:
         page.write(timeline.heading, self._size + 5, bold=True)
         if timeline.cause and timeline.cause.steps and timeline.ending:
             page.write(f"{timeline.cause.heading}.", self._size + 2, WARNING, bold=True)
-        about = (timeline.title, timeline.source and f"Source: {timeline.source}")
-        page.write(" ".join(f"{each}." for each in about if each), self._size, FAINT)
+        subtitles = (timeline.title, timeline.source and f"Source: {timeline.source}")
+        page.write(" ".join(f"{subtitle}." for subtitle in subtitles if subtitle), self._size, FAINT)
         steps = sorted({timeline.turning_step or len(timeline.frames) - 1, len(timeline.frames) - 1})
-        if any(each.lane.cells for each in timeline.frames[0].lanes):  # no step says where these records come from
+        if any(drawn.lane.cells for drawn in timeline.frames[0].lanes):  # no step says where these records come from
             steps = [0, *steps]
         states = {step: self._state(timeline.frames[step]) for step in steps}
-        below = {step: each.height for step, each in states.items()}
-        drawing = SpaceTime(self._diagram, timeline, spacing=self._spacing, below=below)
+        state_heights = {step: state.height for step, state in states.items()}
+        drawing = SpaceTime(self._diagram, timeline, spacing=self._spacing, below=state_heights)
         page.elements += [f'<g transform="translate(0 {page.height})">', *drawing.elements()]
-        page.elements += [*(each.at(0, drawing.tops[n + 1] - each.height) for n, each in states.items()), "</g>"]
+        page.elements += [
+            *(state.at(0, drawing.tops[step + 1] - state.height) for step, state in states.items()),
+            "</g>",
+        ]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._size + 2, BAD, bold=True)
         if timeline.reason and timeline.ending and not timeline.cause:
@@ -107,44 +116,50 @@ class _Picture:
     def _legend(self, steps: list[int]) -> Iterator[str]:
         timeline = self._timeline
         flights = self._diagram.flights
-        shown = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
-        yield from (f"{sign}: {meaning}" for sign, meaning in (*shown.marks, *shown.signs) if sign != meaning)
-        used = {
+        shown_timeline = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
+        yield from (
+            f"{sign}: {meaning}" for sign, meaning in (*shown_timeline.marks, *shown_timeline.signs) if sign != meaning
+        )
+        entries = {
             "orange outline or text: just changed": True,
-            "dashed arrow: response": any(each.message.is_answer for each in flights),
-            "LATE: overtaken": any(each.is_late and not each.is_lost for each in flights),
-            "○: still in flight": any(each.ended is None for each in flights),
-            "×: lost or never applied": any(each.is_lost for each in flights),
-            "dotted line: down": any(each.lane.dimmed for frame in timeline.frames[:-1] for each in frame.lanes),
+            "dashed arrow: response": any(flight.message.is_answer for flight in flights),
+            "LATE: overtaken": any(flight.is_late and not flight.is_lost for flight in flights),
+            "○: still in flight": any(flight.ended is None for flight in flights),
+            "×: lost or never applied": any(flight.is_lost for flight in flights),
+            "dotted line: down": any(drawn.lane.dimmed for frame in timeline.frames[:-1] for drawn in frame.lanes),
             "red bar: repeats forever": timeline.is_repeated(len(timeline.frames) - 1),
         }
-        yield from (text for text, is_used in used.items() if is_used)
+        yield from (text for text, is_used in entries.items() if is_used)
 
     def _state(self, frame: Frame) -> _Column:
         """A card on each participant's line, and below them whatever belongs to no participant."""
         timeline = self._timeline
         state = _Column(self._width)
-        rest = _Column(self._width - 12, 3)
-        places = {name.casefold(): place for place, name in enumerate(self._diagram.participants)}
-        for drawn in (each for each in frame.lanes if each.lane.name not in self._diagram.networks):
-            if (place := places.get(drawn.lane.name.casefold())) is None:
-                self._fill(rest, drawn, is_named=True)
+        shared_card = _Column(self._width - 12, 3)
+        columns = {name.casefold(): column for column, name in enumerate(self._diagram.participants)}
+        for drawn in (drawn for drawn in frame.lanes if drawn.lane.name not in self._diagram.networks):
+            if (column := columns.get(drawn.lane.name.casefold())) is None:
+                self._fill(shared_card, drawn, is_named=True)
             elif (card := self._fill(_Column(self._spacing.gap - 6, 4), drawn)).elements:
-                is_bad = frame is timeline.frames[-1] and drawn.lane.name in self._diagram.losses
-                state.elements.append(card.at(self._spacing.x(place) - card.width // 2, 0, BAD if is_bad else FAINT))
+                has_lost_data = frame is timeline.frames[-1] and drawn.lane.name in self._diagram.losses
+                state.elements.append(
+                    card.at(self._spacing.x(column) - card.width // 2, 0, BAD if has_lost_data else FAINT)
+                )
                 state.height = max(state.height, card.height + 7)
         if frame.number == timeline.turning_step:
             cause = timeline.cause
-            rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
+            shared_card.write(
+                f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause)
+            )
             prose = []
             if cause:
                 prose = [text for text in cause.sentences if "require(" not in text or cause.is_in_words]
             for text in prose if cause and cause.steps else [" ".join(prose)]:
                 depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF else 0
-                rest.write(text, self._size, _DIFF.get(text[:2], INK), left=6 + 5 * depth)
-        if rest.elements:
-            state.elements.append(rest.at(6, state.height, RULE))
-            state.height += rest.height + 7
+                shared_card.write(text, self._size, _DIFF.get(text[:2], INK), left=6 + 5 * depth)
+        if shared_card.elements:
+            state.elements.append(shared_card.at(6, state.height, RULE))
+            state.height += shared_card.height + 7
         return state
 
     def _fill(self, card: _Column, drawn: DrawnLane, is_named: bool = False) -> _Column:
@@ -152,12 +167,12 @@ class _Picture:
         words = [badge.text for badge in lane.badges]
         if lane.cells is not None:
             card.elements += blocks.track(drawn, 8, card.height, self._cell)
-            left = 16 + self._cell * max([drawn.width, *(mark.offset for mark in lane.marks)])
+            marks_x = 16 + self._cell * max([drawn.width, *(mark.offset for mark in lane.marks)])
             marks = [f"{mark.label} {mark.offset}" for mark in lane.marks]
             if not lane.cells:
                 marks.insert(0, "empty")
-            if left + 6.5 * len(", ".join(marks)) < card.width:
-                card.elements.append(label(left, card.height + 14, ", ".join(marks), 11))
+            if marks_x + 6.5 * len(", ".join(marks)) < card.width:
+                card.elements.append(label(marks_x, card.height + 14, ", ".join(marks), 11))
             else:
                 words = marks + words
             card.height += blocks.CELL_HEIGHT + 2

@@ -1,4 +1,4 @@
-"""What pictures say in short: the outcome of a trace, and what a step changed."""
+"""Shortens what the SVG and HTML pictures say about a trace. A `Timeline` is the trace prepared for drawing."""
 
 from __future__ import annotations
 
@@ -9,25 +9,28 @@ from tidegauge.checker._explain.frames import Timeline
 
 
 def outcome(timeline: Timeline) -> str:
-    """What is wrong at the end, without the names of variables. Empty for a witness."""
+    """Say what is wrong at the end, such as which replicas lack a record. Return "" if nothing is violated."""
     losses = timeline._space_time.losses if timeline._space_time else {}
     if timeline.ending or not timeline.reason:
         return timeline.ending
     if not losses:
         case = timeline.reason.bindings_text and f" for {timeline.reason.bindings_text}"
         return f"{timeline.predicate} fails{case}."
-    first, *others = losses.values()
-    if set(others) == {first} and first.startswith("lacks "):
-        return f"{listed(list(losses))} lack {first.removeprefix('lacks ')}."
+    first_loss, *other_losses = losses.values()
+    if set(other_losses) == {first_loss} and first_loss.startswith("lacks "):
+        return f"{listed(list(losses))} lack {first_loss.removeprefix('lacks ')}."
     return " ".join(f"{name} {text}." for name, text in losses.items())
 
 
 def only_changes(timeline: Timeline) -> Timeline:
-    """With `Messages`, panels would grow with every step. Arrows show the messages, and panels the new values."""
+    """Keep only the changed values in each frame after the first, if the protocol has a `Messages` variable.
+
+    The panels would otherwise grow with every step, and the arrows already show the messages.
+    """
     if not (diagram := timeline._space_time) or not diagram.networks:
         return timeline
     frames = [timeline.frames[0]]
     for frame in timeline.frames[1:]:
-        lanes = tuple(replace(each, lane=replace(each.lane, facts=each.fresh_facts)) for each in frame.lanes)
+        lanes = tuple(replace(drawn, lane=replace(drawn.lane, facts=drawn.fresh_facts)) for drawn in frame.lanes)
         frames.append(replace(frame, lanes=lanes))
     return replace(timeline, frames=tuple(frames))
