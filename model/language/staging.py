@@ -142,27 +142,20 @@ def protocol(
 ) -> Protocol:
     """Stage a protocol. Raises `ModelError`, with the line, for whatever is not well formed.
 
-    `variables` name the state; everything starts with its lowest value (false, none, empty, the low end of a range)
-    unless `initial(state, …)` assigns something else; its parameters, if any, give several initial states.
-    In states that one of the `terminal` conditions allows, nothing needs to be possible any more.
-    `domains` are the names that annotations of parameters may use beside those their module defines.
-    `draws_state(snapshot)` gives the lanes that pictures of a state consist of (`tidegauge.model.language.drawing`).
-    One that `goes_on` never stops while some step changes anything, fair or not.
-    `lemmas` are helper invariants for proofs; they are staged when `Protocol.lemmas` is first read.
-    `reductions` shrink large searches once they are proved: with the lemmas listed among them, else with `lemmas`.
-    `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
+    Variables start at their lowest value (false, none, empty, the low end of a range) unless `initial(state, …)`
+    assigns them. Its parameters give several initial states. A `terminal` state is no deadlock. With `goes_on`, no run
+    stops while any step, fair or not, changes the state. `domains` has further names for annotations. `draws_state`
+    draws a state (see `drawing`). `lemmas` are helper invariants, staged on first use. `reductions` shrink searches
+    once they are proved, with the lemmas listed among them or else with `lemmas`. `meanings` explain variables in
+    `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
-    # A caller that wants the model with unknown bounds sets `UNSTAGED`, and gets the functions as they are.
-    if build_symbolic_form := UNSTAGED.get():
+    if build_symbolic_form := UNSTAGED.get():  # set by a caller that wants the model with unknown bounds
         properties = {"invariants": invariants, "lemmas": lemmas, "witnesses": witnesses}
         return cast("Protocol", build_symbolic_form(variables, initial, actions, properties, domains, mechanisms))
     variables = listable(variables, MOST_LEAVES)
     stage = _new_stage(variables, domains or {}, mechanisms or {}, _only)
     actions = [*actions, *network_actions(variables)]
-    invariants = list(invariants)
-    witnesses = list(witnesses)
-    progress = list(progress)
-    terminal = list(terminal)
+    invariants, witnesses, progress, terminal = (list(group) for group in (invariants, witnesses, progress, terminal))
     terms, lemmas = terms_and_lemmas(list(lemmas))
     _stage_actions(stage, actions)
     staged_protocol = Protocol(

@@ -142,7 +142,7 @@ def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> obje
     if match := re.fullmatch(r"(\w+)\.(\w+)", name):
         messages = _named(match[1], function, domains)
         return messages._kinds.get(match[2]) if isinstance(messages, Messages) else None
-    for candidate in (function, inspect.unwrap(function)):  # a wrapper has the annotations of what it wraps
+    for candidate in (function, inspect.unwrap(function)):  # a wrapper copies the annotations
         for scope in (inspect.getclosurevars(candidate).nonlocals, candidate.__globals__):
             if name in scope:
                 return cast(object, scope[name])

@@ -78,7 +78,9 @@ class Kind:
 
     @property
     def faults(self) -> list[str]:
-        faults = ["lose"] if self.is_lossy else []
+        faults = []
+        if self.is_lossy:
+            faults.append("lose")
         if self.is_duplicating:
             faults.append("duplicate")
         return faults
@@ -124,7 +126,7 @@ class Kind:
         return [slot.codes for slot in self.slots(codes) for _ in range(slot.copies)]
 
     def packed(self, messages: list[tuple[int, ...]], name: str) -> Iterator[int]:
-        """Encode messages as a table, the inverse of `unpack`. Raise `ValueError` if they do not fit."""
+        """Encode messages as a table, the inverse of `unpacked`. Raise `ValueError` if they do not fit."""
         for key in self.every_key():
             address = key[: len(self.address)]
             payloads = [message[len(address) :] for message in messages if message[: len(address)] == address]

@@ -89,13 +89,13 @@ class _DictUses(ast.NodeTransformer):
 
         node = self.generic_visit(node)
         match node:
-            case ast.Compare(left, [ast.In() | ast.NotIn() as relation], [items]):
+            case ast.Compare(key, [ast.In() | ast.NotIn() as relation], [items]):
                 # `k in d.keys()` would find absent keys, so its warning becomes an error.
                 for name in (
                     child for child in ast.walk(items) if isinstance(child, ast.Name) and child.id == "<whole>"
                 ):
                     name.id = "<refused>"
-                return call(type(relation).__name__, left, items)
+                return call(type(relation).__name__, key, items)
             case ast.comprehension():
                 node.iter = call("whole", node.iter)
             case ast.Attribute(attr="keys" | "values" | "items" | "get"):

@@ -9,6 +9,20 @@ After a loop, each value is that of the last turn (iteration) that assigned it. 
 It sets `end` to k + 1 for the largest k that passes the test, and leaves `end` alone if there is none. That works only
 if no turn reads what an earlier turn assigned. `_plain/flow` calls `run_turns` for a user's `for` statement in a proof
 for all sizes. The `Draft` holds the state as a term, with the guard and the error checks so far.
+
+A first turn suggests the parts of the state that the loop assigns. A second begins with an unknown in each part,
+and stands for every turn, for these reasons:
+
+1. A part is the same place in every turn. Its keys are terms over the state before the loop, without the loop's
+   variable: `replicas[leader].positions` is a part, but `replicas[each].positions` is cut to `replicas`.
+2. The second turn assigns nothing outside the parts. By induction no turn does, so each begins in the state before
+   the loop, with some values in the parts.
+3. A read through another key, such as `replicas[each].positions`, is a choice on whether the keys are equal. So it
+   mentions the unknown of every part that it may reach.
+4. If a turn changes a map or a set only at its own number, no earlier turn has changed it there. Reading it there
+   gives the value from before the loop.
+
+The loop is accepted only if no unknown is left in its guards, its checks and the values that it assigns.
 """
 
 from __future__ import annotations
@@ -26,22 +40,9 @@ from tidegauge.model.language.domains import Map, Record, Set
 
 
 def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
-    """Runs the body for each number in `over`, which starts at 0 and is not empty. Returns False, with no effect, if a
-    turn may read what an earlier one assigned.
+    """Run the body for each number in `over`, which starts at 0 and is not empty.
 
-    A first turn suggests the *parts* of the state that the loop assigns. A second begins with an unknown in each part,
-    and stands for every turn, for these reasons:
-
-    1. A part is the same place in every turn. Its keys are terms over the state before the loop, without the loop's
-       variable: `replicas[leader].positions` is a part, but `replicas[each].positions` is cut to `replicas`.
-    2. The second turn assigns nothing outside the parts. By induction no turn does, so each begins in the state before
-       the loop, with some values in the parts.
-    3. A read through another key, such as `replicas[each].positions`, is a choice on whether the keys are equal. So it
-       mentions the unknown of every part that it may reach.
-    4. If a turn changes a map or a set only at its own number, no earlier turn has changed it there. Reading it there
-       gives the value from before the loop.
-
-    The loop is accepted only if no unknown is left in its guards, its checks and the values that it assigns.
+    Return False, with no effect, if a turn may read what an earlier turn assigned.
     """
     loop = draft.opened(over, None)
     restore = draft._saved()

@@ -92,63 +92,61 @@ class _Liveness:
         self._names = {name, "__" + name.partition("__")[2]}  # in a class, `__n` is stored as `_Class__n`
         self.live_after: set[ast.With] = set()
 
-    def before(self, node: Any, is_live_after: bool, exits: _Exits) -> bool:
+    def before(self, node: Any, live_out: bool, exits: _Exits) -> bool:
         """Whether the name is live before a node, or a list of them, given whether it is live after."""
         live = partial(self.before, exits=exits)
         match node:
             case list():
                 for child in reversed(node):
-                    is_live_after = live(child, is_live_after) or (exits.raised and isinstance(child, ast.stmt))
-                return is_live_after
+                    live_out = live(child, live_out) or (exits.raised and isinstance(child, ast.stmt))
+                return live_out
             case ast.Name(id=name, ctx=context) if name in self._names:
-                return is_live_after if isinstance(context, ast.Del) else isinstance(context, ast.Load)
+                return live_out if isinstance(context, ast.Del) else isinstance(context, ast.Load)
             case (
                 ast.Call(ast.Attribute(text, "format"), [], [ast.keyword(None, names)])
                 | ast.Call(ast.Attribute(text, "format_map"), [names])
                 | ast.BinOp(text, ast.Mod(), names)
             ) if ast.unparse(names) in ("locals()", "vars()"):
-                return self._is_in_template or live(text, is_live_after)
+                return self._is_in_template or live(text, live_out)
             case ast.Call(ast.Name("locals" | "vars"), []) | ast.Call(
                 ast.Name("eval" | "exec"), [_] | [_, ast.Constant(None), *_]
             ):
                 return True
             case ast.Dict(keys, values):
-                return live([*map(list, zip(keys, values, strict=True))], is_live_after)
+                return live([*map(list, zip(keys, values, strict=True))], live_out)
             case ast.Assign(targets, value):
-                return live([value, targets], is_live_after)
+                return live([value, targets], live_out)
             case ast.AnnAssign(target, _, value) | ast.NamedExpr(target, value):
-                return live([value, target], is_live_after) if value else is_live_after
+                return live([value, target], live_out) if value else live_out
             case ast.AugAssign(ast.Name(id=name)) if name in self._names:
                 return True
             case ast.If(test, then, otherwise) | ast.IfExp(test, then, otherwise):
-                return self._before_test(test, live(then, is_live_after), live(otherwise, is_live_after), exits)
+                return self._before_test(test, live(then, live_out), live(otherwise, live_out), exits)
             case ast.BoolOp():
-                return self._before_test(node, is_live_after, is_live_after, exits)
+                return self._before_test(node, live_out, live_out, exits)
             case ast.Compare(head, _, [_, _, *_] as rest) | ast.Assert(head, rest):
-                return live(head, is_live_after | live(rest, is_live_after))
+                return live(head, live_out | live(rest, live_out))
             case ast.Match(subject, cases):
-                live_in_cases = [live(child, is_live_after) for child in cases]
+                live_in_cases = [live(child, live_out) for child in cases]
                 last_pattern = cases[-1].pattern
                 has_catch_all = isinstance(last_pattern, ast.MatchAs) and not (last_pattern.pattern or cases[-1].guard)
-                return live(subject, any(live_in_cases) or (is_live_after and not has_catch_all))
+                return live(subject, any(live_in_cases) or (live_out and not has_catch_all))
             case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
-                is_live_after = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
+                live_out = exits[(ast.Raise, ast.Return, ast.Break, ast.Continue).index(type(node))]
             case ast.For() | ast.While() | ast.With() | ast.Try() | ast.TryStar():
-                return self._before_compound(node, is_live_after, exits)
+                return self._before_compound(node, live_out, exits)
             case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
-                return live(node.generators[0].iter, is_live_after or self.is_captured(node))
+                return live(node.generators[0].iter, live_out or self.is_captured(node))
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.Lambda():
-                is_live_after = (is_live_after and getattr(node, "name", "") not in self._names) or self.is_captured(
-                    node
-                )
-                return live([getattr(node, "decorator_list", None), node.args], is_live_after)
+                live_out = (live_out and getattr(node, "name", "") not in self._names) or self.is_captured(node)
+                return live([getattr(node, "decorator_list", None), node.args], live_out)
             case ast.alias(name, alias):
-                return is_live_after and (alias or name) not in self._names
+                return live_out and (alias or name) not in self._names
             case ast.ClassDef():
-                return is_live_after or any(live(child, False) for child in ast.iter_child_nodes(node))
+                return live_out or any(live(child, False) for child in ast.iter_child_nodes(node))
             case ast.MatchAs(name=bound_name) | ast.MatchStar(name=bound_name) | ast.ExceptHandler(name=bound_name):
-                return bound_name not in self._names and live(list(ast.iter_child_nodes(node)), is_live_after)
-        return is_live_after if node is None else live(list(ast.iter_child_nodes(node)), is_live_after)
+                return bound_name not in self._names and live(list(ast.iter_child_nodes(node)), live_out)
+        return live_out if node is None else live(list(ast.iter_child_nodes(node)), live_out)
 
     def _before_test(self, node: Any, if_true: bool, if_false: bool, exits: _Exits) -> bool:
         match node:
@@ -162,25 +160,25 @@ class _Liveness:
                 return self._before_test(head, *branches, exits)
         return self.before(node, if_true or if_false, exits)
 
-    def _before_compound(self, node: Any, is_live_after: bool, exits: _Exits) -> bool:
+    def _before_compound(self, node: Any, live_out: bool, exits: _Exits) -> bool:
         if isinstance(node, ast.With):  # which may swallow an exception
-            self.live_after |= {node} if is_live_after or exits.raised else set()
-            live_in_with = self.before(node.body, is_live_after, exits._replace(raised=is_live_after or exits.raised))
+            self.live_after |= {node} if live_out or exits.raised else set()
+            live_in_with = self.before(node.body, live_out, exits._replace(raised=live_out or exits.raised))
             return self.before(node.items, live_in_with, exits)
         if isinstance(node, ast.Try | ast.TryStar):
-            is_live_after, *live_before_finally = (
-                self.before(node.finalbody, is_live, exits) for is_live in (is_live_after, *exits)
+            live_out, *live_before_finally = (
+                self.before(node.finalbody, is_live, exits) for is_live in (live_out, *exits)
             )
             exits = _Exits(*live_before_finally)
-            live_in_handlers = [self.before(handler, is_live_after, exits) for handler in node.handlers]
-            is_live_after = self.before(node.orelse, is_live_after, exits)
-            return self.before(node.body, is_live_after, exits._replace(raised=exits.raised or any(live_in_handlers)))
+            live_in_handlers = [self.before(handler, live_out, exits) for handler in node.handlers]
+            live_out = self.before(node.orelse, live_out, exits)
+            return self.before(node.body, live_out, exits._replace(raised=exits.raised or any(live_in_handlers)))
         iterable, target, test = (getattr(node, field, None) for field in ("iter", "target", "test"))
         live_at_head = False
-        live_at_end = self.before(node.orelse, is_live_after, exits)
+        live_at_end = self.before(node.orelse, live_out, exits)
         for _ in range(2):  # the second pass knows what the next turn reads
             live_in_body = self.before(
-                [target, node.body], live_at_head, exits._replace(broken=is_live_after, continued=live_at_head)
+                [target, node.body], live_at_head, exits._replace(broken=live_out, continued=live_at_head)
             )
             live_at_head = self._before_test(test, live_in_body, live_at_end, exits)
         return self.before(iterable, live_at_head, exits)
