@@ -124,9 +124,9 @@ def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[s
             where=definition(function),
             instead="Take a scalar or a Set for each part",
         )
-    annotation_text = "nothing" if annotation is inspect.Parameter.empty else repr(annotation)
+    hint_text = "nothing" if annotation is inspect.Parameter.empty else repr(annotation)
     raise ModelError(
-        f"the parameter {parameter.name!r} of {function.__name__} is annotated with {annotation_text}, which is not a domain",
+        f"the parameter {parameter.name!r} of {function.__name__} is annotated with {hint_text}, which is not a domain",
         where=definition(inspect.unwrap(function)),
         instead=nearest(str(annotation), domains) if domains else _NAME_A_DOMAIN,
     )
