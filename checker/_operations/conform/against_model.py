@@ -68,7 +68,8 @@ class Outcome:
     @property
     def is_at_risk(self) -> bool:
         """Whether a record was acknowledged, then a broker lost power, and then another leader was elected."""
-        leader, has_lost_power = self.run.initial["controller"]["leader"], False
+        leader = self.run.initial["controller"]["leader"]
+        has_lost_power = False
         for step in self.run.steps[: self.length]:
             has_lost_power |= step.event.event == "power-loss" and bool(step.state["acknowledged"])
             if (new := step.state["controller"]["leader"]) not in (leader, NOBODY):
@@ -82,7 +83,8 @@ class Outcome:
         """The variables in which the model's nearest state differs from Kafka's, such as `("quorum", "isr")`."""
         if self.stuck is None:
             return []
-        model, kafka = self.stuck.nearest, self.stuck.observation.compared
+        model = self.stuck.nearest
+        kafka = self.stuck.observation.compared
         paths = (path for path, value in kafka.items() if model.get(path, value) != value)
         return list(dict.fromkeys(path[: {"quorum": 2, "replicas": 3}.get(path[0], 1)] for path in paths))
 
@@ -100,7 +102,8 @@ class Model:
     cluster."""
 
     def __init__(self, spec: Spec) -> None:
-        self.name, self.has_assumption = spec.name, spec.all_features().get("assumption", "none") != "none"
+        self.name = spec.name
+        self.has_assumption = spec.all_features().get("assumption", "none") != "none"
         if self.has_assumption:  # without the guards, a step outside the assumption is no gap
             spec = spec.changed(features={"assumption": "watched"})
         source = spec.protocol_source
@@ -142,7 +145,9 @@ class Model:
 
     def _end(self, run: Replay, replicas: int, largest: int) -> tuple[int, int, Reason | None]:
         """How many events can be compared, the most records or leader epochs in these, and why the rest cannot."""
-        records, size, first = 0, 0, extra_epochs(replicas) + 1
+        records = 0
+        size = 0
+        first = extra_epochs(replicas) + 1
         for length, step in enumerate(run.steps):
             kind = step.event.event
             records += kind == "write" and step.error == "NONE"
@@ -167,7 +172,8 @@ class Model:
             used = {name: count for name, count in counts.items() if name not in self._source.rules.unused_bounds}
             # A setting that can change starts at its highest value, and the model's first step lowers it.
             bounds = Bounds(replicas, min_insync=2 if "set-min-isr" in self.outside else 3, **used)
-            self._follower, self.bounds = Follower(self._staged(bounds)), bounds
+            self._follower = Follower(self._staged(bounds))
+            self.bounds = bounds
         return self._follower
 
     def _staged(self, bounds: Bounds) -> Protocol:
@@ -291,7 +297,9 @@ def _count(comparison: Comparison, outcome: Outcome, shortest: Outcome | None) -
 def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
     """A run on which the model is stuck in the same way, and from which no event or adjacent pair can be removed.
     The attempts search little, so that run may not have the gap after all: then it is the shortest known to have it."""
-    kind, best, proved = outcome.kind, outcome, outcome
+    kind = outcome.kind
+    best = outcome
+    proved = outcome
 
     def events() -> list[Event]:
         assert best.stuck is not None
@@ -303,7 +311,8 @@ def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
         if len(response["steps"]) < len(events()):
             tried = comparison.model.compare(replay_of(response), _STATES_FOR_AN_ATTEMPT)
             if tried.kind == kind:
-                best, proved = tried, tried if tried.gap else proved
+                best = tried
+                proved = tried if tried.gap else proved
 
     before = None
     while before != events():

@@ -53,7 +53,8 @@ class Replication:
     def compare(self, ask: Ask, observer: Observer = SILENT, enough: int = ENOUGH) -> Comparison:
         """Explore every state and move of Kafka's brokers, but not past a difference. Stops at `enough` differences."""
         starts = [self._start(number, ask) for number in range(len(self._protocol.initial))]
-        walked, partings = Walked(starts), list[Parting]()
+        walked = Walked(starts)
+        partings = list[Parting]()
         for first in starts:
             if self._likeness.is_like(first.state, first.real):
                 walked.add(first, self._moves(first))
@@ -99,7 +100,8 @@ class Replication:
     def replay(self, difference: Difference, ask: Ask) -> list[Difference]:
         """Repeat the moves of a stored difference, and return the difference if it remains."""
         number = difference.question["start"]
-        node, way = self._start(number, ask), list[tuple[Node, Edge]]()
+        node = self._start(number, ask)
+        way = list[tuple[Node, Edge]]()
         if not self._likeness.is_like(node.state, node.real):
             return [self._difference(number, way, (node, START, node.real))]
         for name in (*(each["move"] for each, _ in difference.before), difference.question["move"]):
@@ -175,7 +177,8 @@ class Replication:
         first; each lists the parts in which it differs from Kafka's."""
         node, name, answer = parting
         move = self._moves(node).get(name, Move(self._beginning(node.state)[-1], (node.state,)))
-        allowed, parted = [path[-1] for path in self._paths(_outcomes(node, move))], list[list[str]]()
+        allowed = [path[-1] for path in self._paths(_outcomes(node, move))]
+        parted = list[list[str]]()
         if "error" not in answer:
             allowed.sort(key=lambda state: sum(map(len, self._likeness.differing(state, answer))))
             parted = self._likeness.differing(allowed[0], answer)
@@ -202,13 +205,15 @@ class Replication:
         sentences = []
         for before, after in pairwise((state, *path)):
             step = next((step for step, reached in self._steps(before) if reached == after), None)
-            sentences += [] if step is None else [sentence(self._protocol, step, before, after)]
+            if step is not None:
+                sentences.append(sentence(self._protocol, step, before, after))
         return sentences
 
     def _beyond(self, reached: Set[State]) -> tuple[tuple[str, int], ...]:
         """The model's states that Kafka never reached, counted by the first hidden step enabled in each."""
         found = dict.fromkeys(self._protocol.initial)
-        waiting, beyond = deque(found), Counter[str]()
+        waiting = deque(found)
+        beyond = Counter[str]()
         while waiting:
             state = waiting.popleft()
             steps = self._steps(state)
@@ -246,11 +251,14 @@ def _outcomes(node: Node, move: Move) -> list[State]:
     may_stand_still = False
     if move.command is not None and move.command["do"] != "replay":
         own = node.real[move.command["broker"]]
-        cache, leader = own["epoch_cache"], own["leader"]
+        cache = own["epoch_cache"]
+        leader = own["leader"]
         is_retired = leader == NOBODY or node.real[leader]["leader"] == NOBODY
         is_ahead = move.command["do"] == "fetch" and bool(cache) and cache[-1][1] >= len(own["log"])
         may_stand_still = is_retired or is_ahead
-    return [*move.outcomes, *([node.state] if may_stand_still else [])]
+    if may_stand_still:
+        return [*move.outcomes, node.state]
+    return [*move.outcomes]
 
 
 def _text(value: Any) -> str:

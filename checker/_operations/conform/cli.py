@@ -104,7 +104,8 @@ def _refuse_options(context: click.Context) -> None:
     """Before the name of a command below, options are about a comparison that is not made."""
     for parameter in context.command.params:
         if context.get_parameter_source(str(parameter.name)) is ParameterSource.COMMANDLINE:
-            option, name = parameter.opts[-1], context.invoked_subcommand
+            option = parameter.opts[-1]
+            name = context.invoked_subcommand
             raise click.UsageError(f"{option} has no effect before {name}; put options after the subcommand")
 
 
@@ -191,7 +192,8 @@ def _fuzz_command(
         observer.phase("preparing Kafka's classes")
         with fuzzing.cluster(version, patch, walks) as ask:
             fuzzing.fuzz(ask, search, walks, observer)
-    seconds, stored = time.perf_counter() - started, dict[str, Path]()
+    seconds = time.perf_counter() - started
+    stored = dict[str, Path]()
     try:
         for finding in search.findings.values():
             path = output / f"fuzz-{version}-{seed}-{finding.name}.json"
@@ -211,12 +213,14 @@ def _fuzz_against(
     json_file: str | None,
     quiet: bool,
 ) -> ExitCode:
-    started, version = time.perf_counter(), comparison.version
+    started = time.perf_counter()
+    version = comparison.version
     with live_progress(quiet) as observer:
         observer.phase("preparing Kafka's classes")
         with fuzzing.cluster(version, patch) as ask:
             against_model.compare_walks(ask, comparison, walks, observer)
-    seconds, stored = time.perf_counter() - started, dict[str, Path]()
+    seconds = time.perf_counter() - started
+    stored = dict[str, Path]()
     try:
         for kind, gap in comparison.shortest_runs():
             path = output / f"gap-{version}-{comparison.seed}-{kind}.json"

@@ -78,13 +78,15 @@ def _commands(
 def _as_leader(
     likeness: Likeness, state: State, leader: int, outcomes: Collection[str]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
-    name, bounds = NAMES[leader], likeness.bounds
+    name = NAMES[leader]
+    bounds = likeness.bounds
     record = likeness.value(state, "next_record")
     if record < bounds.records and likeness.value(state, "replicas", name, "log", "length") < bounds.log_size:
         yield f"write {name}", {"do": "write", "broker": leader, "record": record}
     yield f"shrink {name}", {"do": "shrink", "broker": leader}
     if f"replay {name}" in outcomes:
-        epoch, isr = likeness.value(state, "quorum", "leader_epoch"), likeness.members(state, "quorum", "isr")
+        epoch = likeness.value(state, "quorum", "leader_epoch")
+        isr = likeness.members(state, "quorum", "isr")
         yield f"replay {name}", _replay(leader, leader, epoch, isr)
         if isr == likeness.members(state, "replicas", name, "proposal", "isr"):
             yield f"answer {name}", {"do": "answer", "broker": leader}

@@ -45,4 +45,6 @@ class Comparison:
 
 def differing(question: Question, kafka: Any, model: Sequence[Any]) -> list[Difference]:
     """The difference, if there is one."""
-    return [] if [kafka] == list(model) else [Difference(question, kafka, tuple(model))]
+    if [kafka] == list(model):
+        return []
+    return [Difference(question, kafka, tuple(model))]

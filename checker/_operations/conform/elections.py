@@ -132,12 +132,14 @@ class Elections:
     def explore(self, ask: Ask) -> Explored:
         """Explore breadth-first from new partitions, but not past a difference."""
         came_by: _CameBy = dict.fromkeys(new_partitions())
-        level, changes = list(came_by), 0
+        level = list(came_by)
+        changes = 0
         differences: list[Difference] = []
         while level:
             cases = [(partition, event) for partition in level for event in self.events(partition)]
             answers = ask([self.question(*case) for case in cases])
-            changes, level = changes + len(cases), []
+            changes = changes + len(cases)
+            level = []
             for (partition, event), answer in zip(cases, answers, strict=True):
                 if found := self.differing(partition, event, answer):
                     before = tuple(self._way_to(partition, came_by))
@@ -183,8 +185,12 @@ def _has_a_choice(event: Event) -> bool:
 def _after(partition: Partition, event: Event, answer: Any) -> Partition:
     """Kafka's resulting partition, and the fenced brokers, which only the full controller reports."""
     kind, brokers = event
-    fenced = set(partition.fenced) | set(brokers if kind == "fence" else ())
-    left = answer.get("fenced", sorted(fenced - set(brokers if kind == "unfence" else ())))
+    fenced = set(partition.fenced)
+    if kind == "fence":
+        fenced.update(brokers)
+    elif kind == "unfence":
+        fenced.difference_update(brokers)
+    left = answer.get("fenced", sorted(fenced))
     return Partition(answer["leader"], tuple(answer["isr"]), tuple(answer["elr"]), answer["last_leader"], tuple(left))
 
 

@@ -41,14 +41,16 @@ class EpochCaches:
     """The caches of `epochs` epochs with start offsets up to `log_size`, and the model's answers."""
 
     def __init__(self, epochs: int = 5, log_size: int = 6) -> None:
-        self._epochs, self._offsets = range(epochs), range(log_size + 1)
+        self._epochs = range(epochs)
+        self._offsets = range(log_size + 1)
         self._protocol = _protocol(epochs, log_size)
         self._steps: Final = {step.action: step for step in self._protocol.steps}
 
     def compare(self, ask: Ask) -> Comparison:
         """Ask Kafka every question and compare the answers."""
         differences: list[Difference] = []
-        caches, asked = list(self.caches()), 0
+        caches = list(self.caches())
+        asked = 0
         for cache in caches:
             questions = list(self.questions(cache))
             asked += len(questions)
@@ -89,7 +91,8 @@ class EpochCaches:
 
 
 def _protocol(epochs: int, log_size: int) -> Protocol:
-    offset, any_epoch = Range(0, log_size), Range(-1, epochs)
+    offset = Range(0, log_size)
+    any_epoch = Range(-1, epochs)
     return protocol(
         "epoch cache",
         variables={

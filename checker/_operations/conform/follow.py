@@ -68,7 +68,8 @@ class _Target(NamedTuple):
         if (state ^ after) & self.fixed:
             return False
         for mask, wanted, is_ordered in self.moving:
-            old, new = state & mask, after & mask
+            old = state & mask
+            new = after & mask
             if not (old <= new <= wanted or wanted <= new <= old if is_ordered else new in (old, wanted)):
                 return False
         return True
@@ -82,12 +83,15 @@ class _Actions:
     """The successor function of each action, compiled when it is first needed. Most events need only one or two."""
 
     def __init__(self, protocol: Protocol, packing: Packing) -> None:
-        self._protocol, self._packing, self._size = protocol, packing, packing.words * WORD_BITS // 8
+        self._protocol = protocol
+        self._packing = packing
+        self._size = packing.words * WORD_BITS // 8
         self.steps: dict[str, list[Step]] = {}
         for step in protocol.steps:
             self.steps.setdefault(step.action, []).append(step)
         most = max(map(len, self.steps.values()))
-        self._after, self._numbers = ctypes.create_string_buffer(self._size * most), (ctypes.c_uint16 * most)()
+        self._after = ctypes.create_string_buffer(self._size * most)
+        self._numbers = (ctypes.c_uint16 * most)()
         self._bytes = memoryview(self._after)
         self._compiled: dict[str, tuple[Any, NativeProtocol]] = {}
 
@@ -111,8 +115,10 @@ class Follower:
     """Follows runs with one protocol."""
 
     def __init__(self, protocol: Protocol) -> None:
-        self.protocol, packing = protocol, Packing(protocol)
-        self._actions, self._bits = _Actions(protocol, packing), packing.words * WORD_BITS
+        self.protocol = protocol
+        packing = Packing(protocol)
+        self._actions = _Actions(protocol, packing)
+        self._bits = packing.words * WORD_BITS
         #: By path: the first bit, the mask, the lowest value, and whether the values are ordered.
         self._cells: dict[tuple[str, ...], tuple[int, int, int, bool]] = {}
         for cell, at in zip(protocol.cells, packing.positions, strict=True):
@@ -202,7 +208,8 @@ class Follower:
 
     def _reach(self, states: Sequence[_State], target: _Target, *, is_free: bool) -> Iterator[_State]:
         """All states on the way to the target, nearest first: by its likely steps, or by any if the search is free."""
-        reached, seen = list(states), set(states)
+        reached = list(states)
+        seen = set(states)
         yield from states
         for state in reached:
             for after in self._successors(state, None if is_free else target.observation.events):
@@ -221,7 +228,8 @@ class Follower:
             return known
         if len(cached) >= _MOST_CACHED:
             cached.clear()
-        actions, likely = self._actions, None if events is None else self._likely_steps(events)
+        actions = self._actions
+        likely = None if events is None else self._likely_steps(events)
         found = cached[state] = [
             actions.successor(index)
             for action in (actions.steps if likely is None else likely)
@@ -238,7 +246,8 @@ class Follower:
             def is_likely(step: Step) -> bool:
                 return "fetch" not in events[0].event or self.protocol.arguments(step).get("follower", own) == own
 
-            steps, names = self._actions.steps, " ".join(ACTIONS.get(event.event, "") for event in events).split()
+            steps = self._actions.steps
+            names = " ".join(ACTIONS.get(event.event, "") for event in events).split()
             self._likely[events] = {
                 name: frozenset(step.number for step in steps[name] if is_likely(step))
                 for name in names
@@ -253,7 +262,8 @@ class Follower:
         packed = list(map(self._packed, before))
         mask, value = _joined(packed)
         for observation in observations:
-            changing, moving = 0, []
+            changing = 0
+            moving = []
             pairs = () if observation.parts is before else enumerate(observation.parts)
             changes = [at for at, part in pairs if part is not before[at] and part != before[at]]
             for at in changes:

@@ -64,12 +64,15 @@ def running(program: str, jars: Path, patch: Path | None = None) -> Iterator[Ask
 def running_program(
     program: str, jars: Path, patch: Path | None, *, is_long: bool, libraries: Sequence[Path] = ()
 ) -> Iterator[Ask]:
-    first = [str(class_path_entry(patch, jars.name))] if patch else []
+    first = []
+    if patch:
+        first.append(str(class_path_entry(patch, jars.name)))
     javac, java = (tool(name, "a JDK, version 17 or later") for name in ("javac", "java"))
     with temporary_folder("tidegauge-", _folder_in_memory()) as space:
         folder = str(space.folder)
         classes = os.pathsep.join([*first, f"{jars.absolute()}/*", *(str(each.absolute()) for each in libraries)])
-        source, minor = _COMMON.parent / f"{program}.java", jars.name.rpartition(".")[0]
+        source = _COMMON.parent / f"{program}.java"
+        minor = jars.name.rpartition(".")[0]
         others = (path for each in _SOURCES.get(program, ()) for path in _COMMON.parent.glob(each.format(minor=minor)))
         command = [javac, "-proc:none", "-d", folder, "-cp", classes, *sorted(map(str, {source, _COMMON, *others}))]
         status, output = run_guarded(command, space, jvm_environment())

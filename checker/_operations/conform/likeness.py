@@ -30,7 +30,8 @@ class Likeness:
     """Reads the variables of a state."""
 
     def __init__(self, protocol: Protocol, bounds: Bounds) -> None:
-        self.protocol, self.bounds = protocol, bounds
+        self.protocol = protocol
+        self.bounds = bounds
         self._cells = {cell.path.names: cell.number for cell in protocol.cells}
 
     def value(self, state: State, *path: str) -> int:

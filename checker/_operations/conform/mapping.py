@@ -79,7 +79,8 @@ def extra_epochs(replicas: int) -> int:
 
 def observations(run: Replay, replicas: int, *, delays_responses: bool) -> Iterator[Observation]:
     """One for the start and one for each event; a fetch and its response count as one if the model cannot part them."""
-    reader, moves = _Reader(replicas), Moves(run, extra_epochs(replicas))
+    reader = _Reader(replicas)
+    moves = Moves(run, extra_epochs(replicas))
     start = Event("start")
     yield Observation((start,), 0, reader.read(run.initial, start), moves.at_start(), moves.after(0))
     events: list[Event] = []
@@ -93,7 +94,8 @@ def observations(run: Replay, replicas: int, *, delays_responses: bool) -> Itera
                 continue
         last = moves.after(length) if len(events) == 1 else [*moves.after(length - 1), *moves.after(length)]
         yield Observation(tuple(events), length, reader.read(step.state, events[0]), first, last)
-        events, first = [], []
+        events = []
+        first = []
 
 
 _LOG_OF: Final = itemgetter("log", "log_start", "status", "failed_directory")
@@ -108,7 +110,8 @@ class _Reader:
     """Reads the states of one run, in order. Most events change little, so it reads again only what has changed."""
 
     def __init__(self, replicas: int) -> None:
-        self.names, self.extra = BROKERS[:replicas], extra_epochs(replicas)
+        self.names = BROKERS[:replicas]
+        self.extra = extra_epochs(replicas)
         self.offsets: dict[int, int] = {}
         self.last: Mapping[str, Any] = {"controller": None, "brokers": [{}] * replicas, "acknowledged": None}
         #: The controller; each broker's log, status and pending expansion; the acknowledgements.
@@ -118,9 +121,12 @@ class _Reader:
     def read(self, state: Mapping[str, Any], event: Event) -> list[Values]:
         if state is self.last and not self.has_new_expansion:
             return self.parts
-        parts, last, controller = list(self.parts), self.last, state["controller"]
+        parts = list(self.parts)
+        last = self.last
+        controller = state["controller"]
         is_decided = controller is not last["controller"]
-        is_all_due, self.has_new_expansion = is_decided or self.has_new_expansion, False
+        is_all_due = is_decided or self.has_new_expansion
+        self.has_new_expansion = False
         if is_decided:
             parts[0] = self._controller(controller)
         for number, was, broker in zip(range(len(self.names)), last["brokers"], state["brokers"], strict=False):
@@ -135,7 +141,8 @@ class _Reader:
             parts[-1] = {
                 ("acknowledged", f"m{each}"): self.offsets.get(each, unknown) for each in state["acknowledged"]
             }
-        self.parts, self.last = parts, state
+        self.parts = parts
+        self.last = state
         return parts
 
     def _controller(self, controller: Mapping[str, Any]) -> Values:
@@ -182,10 +189,12 @@ class _Reader:
     def _expansion(self, number: int, state: Mapping[str, Any], event: Event) -> Values:
         """A model may omit requests that cannot succeed. So it must have an expansion only from the fetch that makes
         a valid one, and must have none while the current leader has none."""
-        replica, controller = state["brokers"][number]["replica"] or {}, state["controller"]
+        replica = state["brokers"][number]["replica"] or {}
+        controller = state["controller"]
         if "isr" not in replica or replica["partition_epoch"] != controller["partition_epoch"]:
             return {}
-        before, proposal = self.last["brokers"][number].get("replica") or {}, replica["proposal"] or ()
+        before = self.last["brokers"][number].get("replica") or {}
+        proposal = replica["proposal"] or ()
         values: Values = {}
         for other, name in enumerate(self.names):
             path = ("replicas", self.names[number], "proposal", "isr", name)

@@ -96,7 +96,8 @@ class Moves:
     """For the events of one run, in order. The model's leader epochs are `offset` above Kafka's."""
 
     def __init__(self, run: Replay, offset: int) -> None:
-        self.steps, self.offset = run.steps, offset
+        self.steps = run.steps
+        self.offset = offset
         self.states = [run.initial, *(step.state for step in run.steps)]
         #: By leader epoch, the first partition epoch and the ISR of each record that the model's leader has not read.
         self.unread: dict[int, list[tuple[int, Any]]] = defaultdict(list)
@@ -117,7 +118,9 @@ class Moves:
 
     def before(self, number: int) -> Iterator[Move]:
         """The moves for that event, which are made before any search."""
-        step, old, new = self.steps[number - 1], self.states[number - 1], self.states[number]
+        step = self.steps[number - 1]
+        old = self.states[number - 1]
+        new = self.states[number]
         yield from self._of_event(step, number, old["brokers"][step.event.broker], new["brokers"][step.event.broker])
         if new is old:
             return
@@ -133,13 +136,17 @@ class Moves:
 
     def after(self, number: int) -> list[Move]:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
-        old, new = self.states[max(0, number - 1)]["controller"], self.states[number]["controller"]
+        old = self.states[max(0, number - 1)]["controller"]
+        new = self.states[number]["controller"]
         is_changed = old["partition_epoch"] != new["partition_epoch"] and old["leader_epoch"] == new["leader_epoch"]
-        changes = [_move("change_partition_otherwise")] if is_changed else []
+        changes = []
+        if is_changed:
+            changes.append(_move("change_partition_otherwise"))
         return [*changes, *self.delays.get(number, ())]
 
     def _of_event(self, step: Step, number: int, was: _Json, now: _Json) -> Iterator[Move]:
-        own, kind = step.event.broker, step.event.event
+        own = step.event.broker
+        kind = step.event.event
         retry = _move("retry_alter_partition", own)
         match kind:
             case "fetch-request" | "fetch-wakeup" | "late-fetch" if number in self.arrivals:
@@ -147,7 +154,8 @@ class Moves:
             case "fetch-request" | "fetch-wakeup" if step.error == "NONE":
                 yield from self._of_fetch(kind, number, own, was["replica"])
             case "fetch-response" if step.error == "NONE":
-                link, count = (own, was["replica"]["leader"]), log_end(now) - log_end(was)
+                link = (own, was["replica"]["leader"])
+                count = log_end(now) - log_end(was)
                 yield from [_move("receive_one_of_several fetch_record_if_matching", *link)] * (count - 1)
                 if count > 0:
                     yield _move("receive_record fetch_record_if_matching", *link)
@@ -210,7 +218,8 @@ class Moves:
             yield _move("fetch_unanswered", *link)
 
     def _of_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
-        epoch, own = new["leader_epoch"], step.event.broker
+        epoch = new["leader_epoch"]
+        own = step.event.broker
         if epoch == old["leader_epoch"] and new["partition_epoch"] != old["partition_epoch"]:
             records = self.unread[epoch]
             if not records or records[-1][1] != new["isr"]:
@@ -233,7 +242,8 @@ class Moves:
             yield _move("become_leader", own, epoch) if "isr" in now else _move("follow", own, now["leader"], epoch)
 
     def _of_leader(self, step: Step, own: int, was: _Json, now: _Json) -> Iterator[Move]:
-        records, is_response = self.unread[now["leader_epoch"]], step.event.event == "alter-response"
+        records = self.unread[now["leader_epoch"]]
+        is_response = step.event.event == "alter-response"
         while records and records[0][0] <= now["partition_epoch"]:
             del records[0]
             yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", own)
@@ -271,7 +281,8 @@ class Moves:
         """For each fetch that a leader recorded after its follower had given it up: the last event after which the
         follower could have sent it, the event of its arrival, the follower and the leader."""
         for number, step in enumerate(self.steps, start=1):
-            kind, follower = step.event.event, step.event.broker
+            kind = step.event.event
+            follower = step.event.broker
             if kind not in ("late-fetch", "fetch-request") or step.state is self.states[number - 1]:
                 continue
             before = self.states[number - 1]["brokers"]

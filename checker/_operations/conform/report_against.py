@@ -168,7 +168,8 @@ def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
 
 def _differences(outcome: Outcome) -> Iterator[dict[str, str]]:
     assert outcome.stuck is not None
-    kafka, model = outcome.stuck.observation.compared, outcome.stuck.nearest
+    kafka = outcome.stuck.observation.compared
+    model = outcome.stuck.nearest
     extra = extra_epochs(sum(path[:2] == ("quorum", "isr") for path in kafka))
     for variable in outcome.differences:
         name = _VARIABLES.get(variable[-1], variable[-1].replace("_", " "))

@@ -29,7 +29,8 @@ def _lanes(version: str, difference: Difference) -> Iterator[Line]:
     rows: list[list[Piece]] = [[faint(head) for head in heads]]
     sides = (difference.question["at"], difference.model[0], difference.kafka)
     for number, brokers in enumerate(zip(*sides, strict=True)):
-        name, parted = NAMES[number], difference.question["parted"][number]
+        name = NAMES[number]
+        parted = difference.question["parted"][number]
         for field, (parts, describe) in _FIELDS.items():
             before, model, kafka = map(describe, brokers)
             if not before == model == kafka:
@@ -88,7 +89,9 @@ _FIELDS: Final[dict[str, tuple[tuple[str, ...], Callable[[Mapping[str, Any]], st
 
 def _command_sentences(command: Question | None) -> list[str]:
     """Sentences for a command that has no step in the model."""
-    return [f"{_sentence(command)}, which changes nothing."] if command else []
+    if not command:
+        return []
+    return [f"{_sentence(command)}, which changes nothing."]
 
 
 def _sentence(command: Question) -> str:

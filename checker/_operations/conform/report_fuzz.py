@@ -100,7 +100,8 @@ def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
 
 def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width: int) -> Iterator[Line]:
     """How much was tried, then each cause. Only new ones are shown step by step."""
-    findings, walks = _ordered(search), count_text(search.walks, "walks")
+    findings = _ordered(search)
+    walks = count_text(search.walks, "walks")
     if findings:
         new = sum(standing(each.violation.cause, search.version)[0] == "new" for each in findings)
         failed = f"{sum(each.walks for each in findings):,} of {walks}"

@@ -53,7 +53,8 @@ def compare(
 
 def ask_again(version: str, differences: Sequence[Difference], patch: Path | None = None) -> tuple[Difference, ...]:
     """The stored differences that remain."""
-    jars, left = kafka_jars(version), list[Difference]()
+    jars = kafka_jars(version)
+    left = list[Difference]()
     for program in dict.fromkeys(map(_program, differences)):
         again = _brokers_again if program == PROGRAM else _questions_again
         with running(program, jars, patch) as ask:

@@ -92,7 +92,8 @@ def replay(ask: Ask, events: Sequence[Event]) -> Replay:
 
 def replay_of(response: Mapping[str, Any]) -> Replay:
     """Recorder.java reports no skipped events, and of each state only what has changed."""
-    steps, state = [], response["initial"]
+    steps = []
+    state = response["initial"]
     for each in response["steps"]:
         if changed := each["state"]:
             brokers = zip(state["brokers"], changed.get("brokers", state["brokers"]), strict=True)
@@ -115,7 +116,8 @@ def run_document(version: str, run: Replay) -> dict[str, Any]:
 def stored_run(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Event, ...]]:
     """The version and the events of the document in `path`. Raises `TraceError` if it is damaged."""
     where = SourceLocation(str(path), 0)
-    version, events = document.get("kafka"), document.get("events")
+    version = document.get("kafka")
+    events = document.get("events")
     if not isinstance(version, str):
         raise TraceError("the run names no release", where=where, instead='Add "kafka": "4.3.1"')
     if not isinstance(events, list) or not 0 < len(events) <= MOST_EVENTS:

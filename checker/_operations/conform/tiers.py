@@ -13,7 +13,8 @@ from tidegauge.model.kafka._optional.storage import remote_segments
 from tidegauge.model.language import Bool, Map, Option, Protocol, Range, action, apply, protocol
 
 PROGRAM: Final = "Tiers"
-EPOCHS, LOG_SIZE = 4, 4
+EPOCHS = 4
+LOG_SIZE = 4
 
 
 @action
@@ -30,7 +31,8 @@ def lineage(state: Any) -> None:
 
 def compare(ask: Ask) -> tuple[Comparison, ...]:
     """Ask Kafka and the model every question."""
-    caches, bounds = list(EpochCaches(EPOCHS, LOG_SIZE).caches()), f"{EPOCHS} epochs, offsets 0 to {LOG_SIZE}"
+    caches = list(EpochCaches(EPOCHS, LOG_SIZE).caches())
+    bounds = f"{EPOCHS} epochs, offsets 0 to {LOG_SIZE}"
     filled = [each for each in caches if each]  # Kafka runs the lineage test for each cached epoch
     trims = [
         {"program": PROGRAM, "ask": "trim", "cache": each, "offset": start}

@@ -59,7 +59,8 @@ def compare(ask: Ask) -> Comparison:
 
 def questions() -> Iterator[Question]:
     """-1 is undefined. Only a position that awaits validation gets a response."""
-    epochs, offsets = range(-1, EPOCHS), range(-1, LOG_SIZE + 1)
+    epochs = range(-1, EPOCHS)
+    offsets = range(-1, LOG_SIZE + 1)
     for reset, offset, epoch, known in product(("earliest", "latest", "none"), offsets[1:], epochs, epochs):
         given = {"program": PROGRAM, "reset": reset, "offset": offset, "epoch": epoch, "leader_epoch": known}
         yield from ({**given, "event": event} for event in ("assignment", "new_leader", "new_leader_during_reset"))
@@ -81,7 +82,8 @@ def answer(question: Question) -> dict[str, Any]:
 
 @cache
 def _protocol(policy: str) -> Protocol:
-    epoch, offset = Option(Range(0, EPOCHS - 1)), Range(-1, LOG_SIZE)
+    epoch = Option(Range(0, EPOCHS - 1))
+    offset = Range(-1, LOG_SIZE)
     return protocol(
         "validation",
         variables={

@@ -54,7 +54,8 @@ class Walked:
 
     def add(self, node: Node, moves: dict[str, Move]) -> None:
         """Add a node whose moves are new."""
-        self.edges[node], self.untried[node] = [], moves
+        self.edges[node] = []
+        self.untried[node] = moves
         self._waiting.append(node)
 
     def connect(self, node: Node, edge: Edge) -> None:
@@ -63,7 +64,8 @@ class Walked:
         self.moves += 1
         distance = self._distance[node] + 1
         if distance < self._distance.get(edge.end, distance + 1):
-            self._distance[edge.end], self._came_by[edge.end] = distance, (node, edge)
+            self._distance[edge.end] = distance
+            self._came_by[edge.end] = (node, edge)
 
     def next_untried(self) -> Node | None:
         """The first node found that has an untried move."""

@@ -38,7 +38,8 @@ def document(version: str, classes: Path | None, found: Enumeration) -> dict[str
 def lines(version: str, found: Enumeration, width: int) -> list[Line]:
     rows = []
     for breach in found.breaches.values():
-        crash, states = breach["crash"].replace("-", " "), count_text(breach["states"], "states")
+        crash = breach["crash"].replace("-", " ")
+        states = count_text(breach["states"], "states")
         rows += wrapped(f"{_KINDS[breach['kind']]} after a {crash} ({states})", width)
         rows += [row for label, text in _example(breach) for row in labelled(label, text, width)]
         rows.append(BLANK)
@@ -53,7 +54,8 @@ def lines(version: str, found: Enumeration, width: int) -> list[Line]:
 
 
 def _example(breach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    before, after = breach["before"], breach["recovered"]
+    before = breach["before"]
+    after = breach["recovered"]
     yield "Shortest", ", ".join(breach["operations"]) + (" (interrupted)" if breach["interrupts"] else "")
     yield "In memory", f"log {_entries(enumerate(before['records']))}, high watermark {before['high_watermark']}"
     segments = (

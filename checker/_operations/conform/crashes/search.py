@@ -68,5 +68,6 @@ def enumerate_crashes(ask: Ask, depth: int, observer: Observer = SILENT) -> Enum
                     found.add(operations, response)
                     longer.extend((*operations, each) for each in response["next"] if length < depth)
                 observer.done(start + len(batch), len(level), "sequences")
-            level, found.completed = longer, length
+            level = longer
+            found.completed = length
     return found

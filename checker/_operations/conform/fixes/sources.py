@@ -29,7 +29,8 @@ def fetched(jars: Path, artifact: str) -> Path:
             try:
                 status, output = run_guarded([*command, f"-DoutputDirectory={space.folder}"], space, timeout=PATIENCE)
             except subprocess.TimeoutExpired:
-                status, output = 1, f"It has not finished after {PATIENCE} seconds"
+                status = 1
+                output = f"It has not finished after {PATIENCE} seconds"
             if status:
                 why = "Its repository lacks it" if "Unable to find artifact" in output else reason_for_failure(output)
                 instead = "Check the mirrors in Maven's settings.xml"
