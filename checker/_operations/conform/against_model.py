@@ -1,4 +1,10 @@
-"""Walks over Kafka's classes that a spec's model must follow, and the shortest run for each kind of gap."""
+"""Checks that a spec's model can do whatever Kafka's real classes do, for `conform fuzz --against` and `conform
+replay`.
+
+A Java harness, which is reached through the function `ask`, takes random walks of events and records Kafka's state
+after each event. `Follower` then searches for steps of the model through the same states. If there are none, the model
+has a gap, and its verdicts may not apply to Kafka. The run is then shrunk to a short example.
+"""
 
 from __future__ import annotations
 
@@ -41,9 +47,12 @@ Reason = Literal["bounds", "search-limit", "left-out", "exception"]
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """The model followed the first `length` events of `run`. It did not follow the next if there is a `gap`, and was
-    not compared further if the run was `cut_short`. Either may say where it was `stuck`. If the last of them
-    `breaks` a clause of the spec's assumption, the run ends there."""
+    """The result of comparing one run, of which the model followed the first `length` events.
+
+    `stuck` has the state of Kafka that the model did not reach. That is a `gap`, unless `cut_short` says why the
+    comparison gave up. `breaks` names the clause of the spec's assumption (a condition on how the cluster is operated)
+    that the last followed event broke. The comparison ends at such an event.
+    """
 
     run: Replay
     length: int
@@ -72,10 +81,10 @@ class Outcome:
         has_lost_power = False
         for step in self.run.steps[: self.length]:
             has_lost_power |= step.event.event == "power-loss" and bool(step.state["acknowledged"])
-            if (new := step.state["controller"]["leader"]) not in (leader, NOBODY):
+            if (new_leader := step.state["controller"]["leader"]) not in (leader, NOBODY):
                 if has_lost_power:
                     return True
-                leader = new
+                leader = new_leader
         return False
 
     @property
@@ -118,26 +127,27 @@ class Model:
         self._follower: Follower | None = None
 
     def compare(self, run: Replay, most_states: int | None = None, largest: int = SIZES[-1]) -> Outcome:
-        """As far as the spec's features and the `largest` bounds go."""
+        """Compare the run until an event is outside the spec's features, or exceeds `largest` records or epochs."""
         replicas = self._replicas([run])
         length, size, reason = self._end(run, replicas, largest)
         follower = self._sized(replicas, size)
         delays_responses = "delayed-fetch-response" not in self.outside
-        seen = observations(replace(run, steps=run.steps[:length]), replicas, delays_responses=delays_responses)
-        stuck = follower.follow(seen, most_states or STATES_FOR_A_RUN)
+        kafka_states = observations(replace(run, steps=run.steps[:length]), replicas, delays_responses=delays_responses)
+        stuck = follower.follow(kafka_states, most_states or STATES_FOR_A_RUN)
         if isinstance(stuck, Broken):
             return Outcome(run, stuck.observation.length, breaks=stuck.clause)
         if stuck:
-            followed = max(0, stuck.observation.length - len(stuck.observation.events))
-            return Outcome(run, followed, stuck, None if stuck.is_proved else "search-limit")
+            followed_length = max(0, stuck.observation.length - len(stuck.observation.events))
+            return Outcome(run, followed_length, stuck, None if stuck.is_proved else "search-limit")
         return Outcome(run, length, None, reason)
 
     def prepare(self, runs: Sequence[Replay], largest: int) -> None:
-        """Stage the model once for all these runs, instead of again for each that is larger."""
+        """Stage (compile) the model once for all these runs, instead of again for each larger run."""
         replicas = self._replicas(runs)
         self._sized(replicas, max(self._end(run, replicas, largest)[1] for run in runs))
 
     def _replicas(self, runs: Sequence[Replay]) -> int:
+        """Return 4 once any run has needed the extra broker of a reassignment, and otherwise 3."""
         if self.bounds and self.bounds.replicas == 4:
             return 4
         steps = (step for run in runs for step in run.steps)
@@ -147,37 +157,46 @@ class Model:
         """How many events can be compared, the most records or leader epochs in these, and why the rest cannot."""
         records = 0
         size = 0
-        first = extra_epochs(replicas) + 1
+        initial_epochs = extra_epochs(replicas) + 1
         for length, step in enumerate(run.steps):
             kind = step.event.event
             records += kind == "write" and step.error == "NONE"
-            needed = max(size, records, step.state["controller"]["leader_epoch"] + first)
-            if needed > largest:
+            needed_size = max(size, records, step.state["controller"]["leader_epoch"] + initial_epochs)
+            if needed_size > largest:
                 return length, size, "bounds"
             # Recorder.java adds these two to avoid a case, and by themselves they change nothing.
             if kind in self.outside and kind not in ("fetch-disconnect", "checkpoint"):
                 return length, size, "left-out"
-            size = needed
+            size = needed_size
         if run.violation and run.violation.exception:
             return len(run.steps) - 1, size, "exception"
         return len(run.steps), size, None
 
-    def _sized(self, replicas: int, needed: int) -> Follower:
+    def _sized(self, replicas: int, needed_size: int) -> Follower:
         """Larger bounds change no verdict, so the largest protocol so far serves all smaller runs."""
-        old = self.bounds
-        if self._follower is None or old is None or old.replicas < replicas or old.records < needed:
-            size = next(size for size in SIZES if size >= max(needed, old.records if old else 0))
+        old_bounds = self.bounds
+        if (
+            self._follower is None
+            or old_bounds is None
+            or old_bounds.replicas < replicas
+            or old_bounds.records < needed_size
+        ):
+            size = next(size for size in SIZES if size >= max(needed_size, old_bounds.records if old_bounds else 0))
             counts = dict.fromkeys(("log_size", "records", "epochs"), size)
             counts |= dict.fromkeys(("crashes", "losses"), LARGEST_BOUND)
-            used = {name: count for name, count in counts.items() if name not in self._source.rules.unused_bounds}
+            used_bounds = {
+                name: count for name, count in counts.items() if name not in self._source.rules.unused_bounds
+            }
             # A setting that can change starts at its highest value, and the model's first step lowers it.
-            bounds = Bounds(replicas, min_insync=2 if "set-min-isr" in self.outside else 3, **used)
+            bounds = Bounds(replicas, min_insync=2 if "set-min-isr" in self.outside else 3, **used_bounds)
             self._follower = Follower(self._staged(bounds))
             self.bounds = bounds
         return self._follower
 
     def _staged(self, bounds: Bounds) -> Protocol:
-        """Without its properties, which can take longer to stage than the actions. Custom code may need them."""
+        """Leave out the properties, which can take longer to stage than the actions. Custom code may need them
+        staged.
+        """
         if self._source.code:
             with sized_for_proofs():  # no states are stored, so their size is no concern
                 return replace(self._source, size=bounds, initial=None).protocol().selecting((), ())
@@ -228,7 +247,14 @@ class Comparison:
     def shortest_runs(self) -> list[tuple[str, Gap]]:
         """The gaps by kind, shortest first, and then the other kinds that are undecided."""
         runs = (self.undecided | self.gaps).items()
-        return sorted(runs, key=lambda each: (each[0] not in self.gaps, each[1].shortest.length, each[0]))
+        return sorted(
+            runs,
+            key=lambda kind_and_gap: (
+                kind_and_gap[0] not in self.gaps,
+                kind_and_gap[1].shortest.length,
+                kind_and_gap[0],
+            ),
+        )
 
     @property
     def left_out(self) -> list[str]:
@@ -238,11 +264,11 @@ class Comparison:
 
 
 def outcomes(ask: Ask, comparison: Comparison, walks: int) -> Iterator[Outcome]:
-    """Of the comparison's next walks, up to that many in all. It does not record them."""
+    """Yield the outcomes of the next walks, up to `walks` in all, without recording them in `comparison`."""
     request = {"do": "record-walk", "seed": comparison.seed, "left_out": comparison.left_out}
     request |= {"careful": True} if comparison.is_careful else {}
-    for first in range(comparison.walks, walks, _BATCH):
-        numbers = range(first, min(walks, first + _BATCH))
+    for first_walk in range(comparison.walks, walks, _BATCH):
+        numbers = range(first_walk, min(walks, first_walk + _BATCH))
         runs = list(map(replay_of, ask([{**request, "number": number} for number in numbers])))
         comparison.model.prepare(runs, _SIZE_FOR_WALKS)
         for run in runs:
@@ -251,13 +277,13 @@ def outcomes(ask: Ask, comparison: Comparison, walks: int) -> Iterator[Outcome]:
 
 def compare_walks(ask: Ask, comparison: Comparison, walks: int, observer: Observer = SILENT) -> None:
     """Take that many walks and record them in `comparison`. Ctrl-C ends it early and keeps what was found."""
-    shrunk = Counter[str]()
+    shrinks_by_kind = Counter[str]()
     try:
         observer.phase("walking")
         for outcome in outcomes(ask, comparison, walks):
             shortest = _up_to_gap(outcome) if outcome.gap else None
-            if outcome.stuck and shrunk[outcome.kind] < _SHRUNK_OF_A_KIND:
-                shrunk[outcome.kind] += 1
+            if outcome.stuck and shrinks_by_kind[outcome.kind] < _SHRUNK_OF_A_KIND:
+                shrinks_by_kind[outcome.kind] += 1
                 shortest = shrink(ask, comparison, outcome)
             _count(comparison, outcome, shortest)
             observer.done(comparison.walks, walks, "walks")
@@ -276,7 +302,7 @@ def _count(comparison: Comparison, outcome: Outcome, shortest: Outcome | None) -
     comparison.walks += 1
     if shortest and shortest.stuck:
         gap = (comparison.gaps if shortest.gap else comparison.undecided).setdefault(shortest.kind, Gap(shortest))
-        gap.shortest = min(gap.shortest, shortest, key=lambda each: each.length)
+        gap.shortest = min(gap.shortest, shortest, key=lambda candidate: candidate.length)
         gap.walks += bool(outcome.gap)
     if outcome.cut_short:
         comparison.cut_short[outcome.cut_short] += 1
@@ -295,50 +321,59 @@ def _count(comparison: Comparison, outcome: Outcome, shortest: Outcome | None) -
 
 
 def shrink(ask: Ask, comparison: Comparison, outcome: Outcome) -> Outcome:
-    """A run on which the model is stuck in the same way, and from which no event or adjacent pair can be removed.
-    The attempts search little, so that run may not have the gap after all: then it is the shortest known to have it."""
+    """Remove events for as long as the model stays stuck in the same way, as in delta debugging.
+
+    Each attempt gets only a small search, so the final run may turn out to have no gap. In that case, return the
+    shortest run whose gap was proved.
+    """
     kind = outcome.kind
     best = outcome
-    proved = outcome
+    best_with_gap = outcome
 
     def events() -> list[Event]:
         assert best.stuck is not None
         return [step.event for step in best.run.steps[: best.stuck.observation.length]]
 
-    def attempt(fewer: list[Event]) -> None:
-        nonlocal best, proved
-        (response,) = ask([{"do": "record", "left_out": comparison.left_out, "events": list(map(asdict, fewer))}])
+    def attempt(fewer_events: list[Event]) -> None:
+        nonlocal best, best_with_gap
+        (response,) = ask(
+            [{"do": "record", "left_out": comparison.left_out, "events": list(map(asdict, fewer_events))}]
+        )
         if len(response["steps"]) < len(events()):
-            tried = comparison.model.compare(replay_of(response), _STATES_FOR_AN_ATTEMPT)
-            if tried.kind == kind:
-                best = tried
-                proved = tried if tried.gap else proved
+            trial_outcome = comparison.model.compare(replay_of(response), _STATES_FOR_AN_ATTEMPT)
+            if trial_outcome.kind == kind:
+                best = trial_outcome
+                best_with_gap = trial_outcome if trial_outcome.gap else best_with_gap
 
-    before = None
-    while before != events():
-        before = events()
-        for name in dict.fromkeys(event.event for event in before):
+    previous_events = None
+    while previous_events != events():
+        previous_events = events()
+        for name in dict.fromkeys(event.event for event in previous_events):
             attempt([event for event in events() if event.event != name])
         for span in (64, 32, 16, 8, 4, 2, 1):
             for start in reversed(range(0, len(events()) - span, span if span > 2 else 1)):
                 attempt(events()[:start] + events()[start + span :])
     shortest = comparison.model.compare(_up_to_gap(best).run)
-    if proved.gap and not (shortest.gap and shortest.kind == kind):
-        return _up_to_gap(proved)
+    if best_with_gap.gap and not (shortest.gap and shortest.kind == kind):
+        return _up_to_gap(best_with_gap)
     return _up_to_gap(shortest) if shortest.stuck else shortest
 
 
 def left_out_cases(ask: Ask, model: Model, outcome: Outcome) -> list[str]:
-    """The cases outside the spec that a stored run has before the model is stuck. Only walks avoid them."""
+    """Return the cases outside the spec, such as a delayed response, that a stored run has before the model is stuck.
+
+    Only walks avoid such cases. The run has a case if Kafka's states change when the harness is told to avoid that
+    case.
+    """
     if outcome.stuck is None:
         return []
     steps = _up_to_gap(outcome).run.steps
     cases = [name for name in model.outside if name not in KINDS]
     request = {"do": "record", "events": [asdict(step.event) for step in steps]}
-    avoiding = map(replay_of, ask([{**request, "left_out": [case]} for case in cases]))
+    runs_avoiding_case = map(replay_of, ask([{**request, "left_out": [case]} for case in cases]))
     states = [step.state for step in steps]
     return [
         case
-        for case, run in zip(cases, avoiding, strict=True)
+        for case, run in zip(cases, runs_avoiding_case, strict=True)
         if [step.state for step in run.steps[: len(steps)]] != states
     ]

@@ -1,8 +1,10 @@
 """Compares every step of Kafka's Partition, UnifiedLog and AbstractFetcherThread within bounds with the model.
 
-The model's controller fences, elects and alters the ISR, and Kafka's brokers receive its changes. After each command
-they must match a state that the model reaches by the same step, followed by steps that brokers take by themselves.
-`likeness` defines a match.
+In this part of `tidegauge conform`, the model's controller fences, elects and alters the ISR, and Kafka's brokers
+receive its changes through `ask`. After each move (a command for a broker, or a step of the controller) they must match
+a state that the model reaches by the same step, followed by hidden steps: those that brokers take by themselves, such
+as advancing the high watermark. `Likeness` decides what matches. A `Node` pairs the model's `state` with Kafka's
+brokers, which are its field `real`.
 """
 
 from __future__ import annotations
@@ -53,67 +55,67 @@ class Replication:
     def compare(self, ask: Ask, observer: Observer = SILENT, enough: int = ENOUGH) -> Comparison:
         """Explore every state and move of Kafka's brokers, but not past a difference. Stops at `enough` differences."""
         starts = [self._start(number, ask) for number in range(len(self._protocol.initial))]
-        walked = Walked(starts)
-        partings = list[Parting]()
-        for first in starts:
-            if self._likeness.is_like(first.state, first.real):
-                walked.add(first, self._moves(first))
+        graph = Walked(starts)
+        mismatches = list[Parting]()
+        for start_node in starts:
+            if self._likeness.is_like(start_node.state, start_node.real):
+                graph.add(start_node, self._moves(start_node))
             else:
-                partings.append((first, START, first.real))
-        began = time.monotonic()
-        while len(partings) < enough and (node := walked.next_untried()):
-            observer.progress(_progress(walked, node, time.monotonic() - began))
-            self._lead_to(node, walked, ask)
-            partings += self._walk(node, walked, ask)
-        return self._comparison(starts, walked, partings)
+                mismatches.append((start_node, START, start_node.real))
+        start_time = time.monotonic()
+        while len(mismatches) < enough and (node := graph.next_untried()):
+            observer.progress(_progress(graph, node, time.monotonic() - start_time))
+            self._lead_to(node, graph, ask)
+            mismatches += self._walk(node, graph, ask)
+        return self._comparison(starts, graph, mismatches)
 
-    def _walk(self, node: Node, walked: Walked, ask: Ask) -> Iterator[Parting]:
+    def _walk(self, node: Node, graph: Walked, ask: Ask) -> Iterator[Parting]:
         """Continue from that node while an untried move is nearby and Kafka matches the model."""
-        while (way := walked.way_onwards(node)) is not None:
-            node = self._go(node, way, ask)
-            name, move = walked.untried[node].popitem()
+        while (route := graph.way_onwards(node)) is not None:
+            node = self._go(node, route, ask)
+            name, move = graph.untried[node].popitem()
             answer = _answer(node, move, ask)
             path = self._explained(node, move, answer)
             if path is None:
                 yield node, name, answer
                 return
             end = Node(path[-1], _text(answer))
-            if end not in walked.edges:
-                walked.add(end, self._moves(end))
-            walked.connect(node, Edge(name, move.command, path, end))
+            if end not in graph.edges:
+                graph.add(end, self._moves(end))
+            graph.connect(node, Edge(name, move.command, path, end))
             node = end
 
-    def _lead_to(self, node: Node, walked: Walked, ask: Ask) -> None:
+    def _lead_to(self, node: Node, graph: Walked, ask: Ask) -> None:
         """Bring new Kafka brokers to that node."""
-        way = walked.way_to(node)
-        first = way[0][0] if way else node
-        ask(self._beginning(first.state))
-        self._go(first, [edge for _, edge in way], ask)
+        route = graph.way_to(node)
+        start_node = route[0][0] if route else node
+        ask(self._beginning(start_node.state))
+        self._go(start_node, [edge for _, edge in route], ask)
 
-    def _go(self, node: Node, way: list[Edge], ask: Ask) -> Node:
+    def _go(self, node: Node, route: list[Edge], ask: Ask) -> Node:
         """Repeat moves. Kafka's brokers must reach the same states as before."""
-        commands = [edge.command for edge in way if edge.command is not None]
-        end = way[-1].end if way else node
+        commands = [edge.command for edge in route if edge.command is not None]
+        end = route[-1].end if route else node
         assert not commands or _text(ask(commands)[-1]) == end.brokers, "Kafka's brokers behaved differently on replay"
         return end
 
     def replay(self, difference: Difference, ask: Ask) -> list[Difference]:
         """Repeat the moves of a stored difference, and return the difference if it remains."""
-        number = difference.question["start"]
-        node = self._start(number, ask)
-        way = list[tuple[Node, Edge]]()
+        start_number = difference.question["start"]
+        node = self._start(start_number, ask)
+        route = list[tuple[Node, Edge]]()
         if not self._likeness.is_like(node.state, node.real):
-            return [self._difference(number, way, (node, START, node.real))]
-        for name in (*(each["move"] for each, _ in difference.before), difference.question["move"]):
+            return [self._difference(start_number, route, (node, START, node.real))]
+        for name in (*(question["move"] for question, _ in difference.before), difference.question["move"]):
             move = self._moves(node).get(name)
             if move is None:  # Kafka took another path that the model allows
                 return []
             answer = _answer(node, move, ask)
             path = self._explained(node, move, answer)
             if path is None:
-                return [self._difference(number, way, (node, name, answer))]
+                return [self._difference(start_number, route, (node, name, answer))]
             edge = Edge(name, move.command, path, Node(path[-1], _text(answer)))
-            way.append((node, edge))
+            route.append((node, edge))
             node = edge.end
         return []
 
@@ -157,31 +159,31 @@ class Replication:
 
     # Results
 
-    def _comparison(self, starts: list[Node], walked: Walked, partings: list[Parting]) -> Comparison:
+    def _comparison(self, starts: list[Node], graph: Walked, mismatches: list[Parting]) -> Comparison:
         differences = []
-        for parting in partings:
-            way = walked.way_to(parting[0])
-            differences.append(self._difference(starts.index(way[0][0] if way else parting[0]), way, parting))
+        for mismatch in mismatches:
+            route = graph.way_to(mismatch[0])
+            differences.append(self._difference(starts.index(route[0][0] if route else mismatch[0]), route, mismatch))
         return Comparison(
             "brokers",
             bounds_text(self.bounds),
-            len(walked.edges),
+            len(graph.edges),
             "states",
-            len(partings) + walked.moves,
+            len(mismatches) + graph.moves,
             tuple(sorted(differences, key=lambda difference: len(difference.before))),
-            () if partings else self._beyond({node.state for node in walked.edges}),
+            () if mismatches else self._beyond({node.state for node in graph.edges}),
         )
 
-    def _difference(self, number: int, way: list[tuple[Node, Edge]], parting: Parting) -> Difference:
+    def _difference(self, number: int, route: list[tuple[Node, Edge]], mismatch: Parting) -> Difference:
         """The moves from that initial state, and both sides' results of the last one. The model's closest result comes
         first; each lists the parts in which it differs from Kafka's."""
-        node, name, answer = parting
+        node, name, answer = mismatch
         move = self._moves(node).get(name, Move(self._beginning(node.state)[-1], (node.state,)))
-        allowed = [path[-1] for path in self._paths(_outcomes(node, move))]
-        parted = list[list[str]]()
+        model_states = [path[-1] for path in self._paths(_outcomes(node, move))]
+        differing_fields = list[list[str]]()
         if "error" not in answer:
-            allowed.sort(key=lambda state: sum(map(len, self._likeness.differing(state, answer))))
-            parted = self._likeness.differing(allowed[0], answer)
+            model_states.sort(key=lambda state: sum(map(len, self._likeness.differing(state, answer))))
+            differing_fields = self._likeness.differing(model_states[0], answer)
         question = {
             "program": PROGRAM,
             "bounds": asdict(self.bounds),
@@ -189,16 +191,16 @@ class Replication:
             "move": name,
             "command": move.command,
             "at": node.real,
-            "parted": parted,
+            "parted": differing_fields,
         }
         before = (
             (
                 {"move": edge.name, "command": edge.command, "told": self._sentences(start.state, edge.path)},
                 edge.end.real,
             )
-            for start, edge in way
+            for start, edge in route
         )
-        return Difference(question, answer, tuple(map(self._likeness.brokers, allowed)), tuple(before))
+        return Difference(question, answer, tuple(map(self._likeness.brokers, model_states)), tuple(before))
 
     def _sentences(self, state: State, path: Path) -> list[str]:
         """A sentence for each step of the model."""
@@ -211,24 +213,24 @@ class Replication:
 
     def _beyond(self, reached: Set[State]) -> tuple[tuple[str, int], ...]:
         """The model's states that Kafka never reached, counted by the first hidden step enabled in each."""
-        found = dict.fromkeys(self._protocol.initial)
-        waiting = deque(found)
-        beyond = Counter[str]()
+        visited_states = dict.fromkeys(self._protocol.initial)
+        waiting = deque(visited_states)
+        count_by_action = Counter[str]()
         while waiting:
             state = waiting.popleft()
             steps = self._steps(state)
-            new = {after: None for _, after in steps if after not in found}
-            found.update(new)
-            waiting.extend(new)
+            new_states = {after: None for _, after in steps if after not in visited_states}
+            visited_states.update(new_states)
+            waiting.extend(new_states)
             if state not in reached:
-                beyond[next((step.action for step, _ in steps if step.action in HIDDEN), "")] += 1
-        return tuple(sorted(beyond.items(), reverse=True))
+                count_by_action[next((step.action for step, _ in steps if step.action in HIDDEN), "")] += 1
+        return tuple(sorted(count_by_action.items(), reverse=True))
 
 
-def _progress(walked: Walked, node: Node, elapsed: float) -> Progress:
-    rate = len(walked.edges) / max(elapsed, 0.001)
+def _progress(graph: Walked, node: Node, elapsed: float) -> Progress:
+    rate = len(graph.edges) / max(elapsed, 0.001)
     return Progress(
-        walked.distance(node), len(walked.edges), walked.moves, walked.waiting, rate, resident_memory(), elapsed
+        graph.distance(node), len(graph.edges), graph.moves, graph.waiting, rate, resident_memory(), elapsed
     )
 
 
@@ -250,12 +252,12 @@ def _outcomes(node: Node, move: Move) -> list[State]:
     or its leader has learned that the partition has no leader; or it follows and still has to forget an epoch."""
     may_stand_still = False
     if move.command is not None and move.command["do"] != "replay":
-        own = node.real[move.command["broker"]]
-        cache = own["epoch_cache"]
-        leader = own["leader"]
-        is_retired = leader == NOBODY or node.real[leader]["leader"] == NOBODY
-        is_ahead = move.command["do"] == "fetch" and bool(cache) and cache[-1][1] >= len(own["log"])
-        may_stand_still = is_retired or is_ahead
+        broker = node.real[move.command["broker"]]
+        cache = broker["epoch_cache"]
+        leader = broker["leader"]
+        is_leaderless = leader == NOBODY or node.real[leader]["leader"] == NOBODY
+        has_empty_epoch = move.command["do"] == "fetch" and bool(cache) and cache[-1][1] >= len(broker["log"])
+        may_stand_still = is_leaderless or has_empty_epoch
     if may_stand_still:
         return [*move.outcomes, node.state]
     return [*move.outcomes]

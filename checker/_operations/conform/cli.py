@@ -1,4 +1,8 @@
-"""`tidegauge conform`."""
+"""Defines `tidegauge conform` and its subcommands, which test Kafka's real classes in a JVM.
+
+The commands save what they find for `conform replay`, or print it. A gap is a run of Kafka that the model cannot
+follow. `ask` is the function that sends requests to the running Java program.
+"""
 
 from __future__ import annotations
 
@@ -80,17 +84,17 @@ def command(
         _refuse_options(context)
         return ExitCode.PASSED
     require_writable(output, json_file)
-    started = time.perf_counter()
+    start_time = time.perf_counter()
     with live_progress(quiet) as observer:
         comparisons = compare(version, dataclasses.replace(QUICK, epochs=epochs), patch, observer)
     differences = [difference for comparison in comparisons for difference in comparison.differences]
-    stored = output / f"conform-{version}.json" if differences else None
-    if stored:
-        write_text(stored, json_text(difference_document(version, differences)))
-    seconds = time.perf_counter() - started
+    saved_path = output / f"conform-{version}.json" if differences else None
+    if saved_path:
+        write_text(saved_path, json_text(difference_document(version, differences)))
+    seconds = time.perf_counter() - start_time
     emit(
-        lambda width: conform_lines(version, comparisons, stored, seconds, width),
-        conform_document(version, comparisons, stored),
+        lambda width: conform_lines(version, comparisons, saved_path, seconds, width),
+        conform_document(version, comparisons, saved_path),
         json_file,
         quiet,
     )
@@ -101,7 +105,7 @@ command.add_command(fixes_command)
 
 
 def _refuse_options(context: click.Context) -> None:
-    """Before the name of a command below, options are about a comparison that is not made."""
+    """Reject options that precede a subcommand, since they would be silently ignored."""
     for parameter in context.command.params:
         if context.get_parameter_source(str(parameter.name)) is ParameterSource.COMMANDLINE:
             option = parameter.opts[-1]
@@ -128,10 +132,10 @@ def _crashes_command(version: str, depth: int, patch: Path | None, json_file: st
     with live_progress(quiet) as observer:
         observer.phase("preparing Kafka's classes")
         with storage(version, patch) as ask:
-            found = enumerate_crashes(ask, depth, observer)
-    report = functools.partial(report_crashes.lines, f"{version} with {patch}" if patch else version, found)
-    emit(report, report_crashes.document(version, patch, found), json_file, quiet)
-    return report_crashes.exit_code(found)
+            enumeration = enumerate_crashes(ask, depth, observer)
+    report = functools.partial(report_crashes.lines, f"{version} with {patch}" if patch else version, enumeration)
+    emit(report, report_crashes.document(version, patch, enumeration), json_file, quiet)
+    return report_crashes.exit_code(enumeration)
 
 
 @command.command("fuzz")
@@ -187,21 +191,21 @@ def _fuzz_command(
         return _fuzz_against(comparison, walks, patch, output, json_file, quiet)
     if careful:
         raise UsageError("--careful needs a spec", instead="Add --against current/kafka-fixed")
-    started = time.perf_counter()
+    start_time = time.perf_counter()
     with live_progress(quiet) as observer:
         observer.phase("preparing Kafka's classes")
         with fuzzing.cluster(version, patch, walks) as ask:
             fuzzing.fuzz(ask, search, walks, observer)
-    seconds = time.perf_counter() - started
-    stored = dict[str, Path]()
+    seconds = time.perf_counter() - start_time
+    saved_paths = dict[str, Path]()
     try:
         for finding in search.findings.values():
             path = output / f"fuzz-{version}-{seed}-{finding.name}.json"
             write_text(path, json_text(run_files.run_document(version, finding.run)))
-            stored[finding.name] = path
+            saved_paths[finding.name] = path
     finally:  # a long search is reported even if its runs cannot be saved
-        report = functools.partial(report_fuzz.fuzz_lines, search, stored, seconds)
-        emit(report, report_fuzz.fuzz_document(search, stored), json_file, quiet)
+        report = functools.partial(report_fuzz.fuzz_lines, search, saved_paths, seconds)
+        emit(report, report_fuzz.fuzz_document(search, saved_paths), json_file, quiet)
     return report_fuzz.exit_code(search)
 
 
@@ -213,23 +217,23 @@ def _fuzz_against(
     json_file: str | None,
     quiet: bool,
 ) -> ExitCode:
-    started = time.perf_counter()
+    start_time = time.perf_counter()
     version = comparison.version
     with live_progress(quiet) as observer:
         observer.phase("preparing Kafka's classes")
         with fuzzing.cluster(version, patch) as ask:
             against_model.compare_walks(ask, comparison, walks, observer)
-    seconds = time.perf_counter() - started
-    stored = dict[str, Path]()
+    seconds = time.perf_counter() - start_time
+    saved_paths = dict[str, Path]()
     try:
         for kind, gap in comparison.shortest_runs():
             path = output / f"gap-{version}-{comparison.seed}-{kind}.json"
             document = {**run_files.run_document(version, gap.shortest.run), "against": comparison.model.name}
             write_text(path, json_text(document))
-            stored[kind] = path
+            saved_paths[kind] = path
     finally:
-        report = functools.partial(report_against.comparison_lines, comparison, stored, seconds)
-        emit(report, report_against.comparison_document(comparison, stored), json_file, quiet)
+        report = functools.partial(report_against.comparison_lines, comparison, saved_paths, seconds)
+        emit(report, report_against.comparison_document(comparison, saved_paths), json_file, quiet)
     return report_against.exit_code(comparison)
 
 
@@ -246,15 +250,15 @@ def replay(file: Path, version: str | None, against: str | None, patch: Path | N
     """
     document = read_document(file, difference_file.SCHEMA, "record of differences", run_files.SCHEMA)
     if document["schema"] == run_files.SCHEMA:
-        stored, events = run_files.stored_run(document, file)
-        return _replay_run(version or stored, events, _model_for(file, document.get("against"), against), patch)
+        stored_version, events = run_files.stored_run(document, file)
+        return _replay_run(version or stored_version, events, _model_for(file, document.get("against"), against), patch)
     if against is not None:
         raise UsageError(f"{file} is not a run of conform fuzz", instead="Leave out --against")
-    stored, differences = stored_differences(document, file)
-    left = ask_again(version or stored, differences, patch)
+    stored_version, differences = stored_differences(document, file)
+    remaining_differences = ask_again(version or stored_version, differences, patch)
     console = Console()
-    console.show(replay_lines(version or stored, len(differences), left, console.width))
-    return ExitCode.FAILED if left else ExitCode.PASSED
+    console.show(replay_lines(version or stored_version, len(differences), remaining_differences, console.width))
+    return ExitCode.FAILED if remaining_differences else ExitCode.PASSED
 
 
 def _model_for(file: Path, stored: object, given: str | None) -> against_model.Model | None:

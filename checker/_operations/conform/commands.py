@@ -1,4 +1,9 @@
-"""The commands for Kafka's brokers, and the steps of the model that each may correspond to."""
+"""Lists the commands that Kafka's brokers can be given next, each with the states to which it may lead in the model.
+
+`brokers.Replication` tries them all. A command and a step of the model are paired by a name, such as "fetch B". To
+replay is to apply a record of the controller, which the model calls `quorum`. `likeness` reads the model's variables,
+and `real` is the state of Kafka's brokers.
+"""
 
 from __future__ import annotations
 
@@ -27,17 +32,18 @@ def moves(likeness: Likeness, state: State, real: Brokers, steps: Sequence[tuple
     """By name, the controller's steps and every command for a broker. A command without a step of the model must change
     nothing. `steps` are the model's enabled steps."""
     outcomes: dict[str, list[State]] = {}
-    found: dict[str, Move] = {}
+    moves_by_name: dict[str, Move] = {}
     for step, after in steps:
         if name := _of_broker(step):
             outcomes.setdefault(name, []).append(after)
         elif step.action not in HIDDEN:
-            found[step_text(likeness.protocol, step)] = Move(None, (after,))
+            moves_by_name[step_text(likeness.protocol, step)] = Move(None, (after,))
     fenced = likeness.members(state, "quorum", "fenced")
     for name, command in _commands(likeness, state, real, outcomes):
-        after_replay = outcomes.get(name.replace("answer", "replay"), [state])
-        found[name] = Move({**command, "fenced": fenced}, tuple(after_replay))
-    return found
+        # An AlterPartition response ("answer") corresponds to the same step as replaying the record.
+        model_states = outcomes.get(name.replace("answer", "replay"), [state])
+        moves_by_name[name] = Move({**command, "fenced": fenced}, tuple(model_states))
+    return moves_by_name
 
 
 def _of_broker(step: Step) -> str:
@@ -97,7 +103,9 @@ def _replay(broker: int, leader: int, epoch: int, isr: list[int]) -> dict[str, A
 
 
 def start(replicas: int, min_insync: int, leader: int) -> list[Question]:
-    """New brokers, all of which have replayed the first leader's epoch."""
-    begin = {"do": "start", "replicas": replicas, "min_insync": min_insync}
-    everybody = list(range(replicas))
-    return [{**each, "fenced": ()} for each in (begin, *(_replay(one, leader, 0, everybody) for one in everybody))]
+    """Return the commands that create new brokers and tell each broker of the first leader."""
+    reset = {"do": "start", "replicas": replicas, "min_insync": min_insync}
+    brokers = list(range(replicas))
+    return [
+        {**command, "fenced": ()} for command in (reset, *(_replay(broker, leader, 0, brokers) for broker in brokers))
+    ]

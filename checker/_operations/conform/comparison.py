@@ -1,4 +1,8 @@
-"""The result of comparing Kafka's classes with the model, and the questions on which they differ."""
+"""The types that all parts of `tidegauge conform` share.
+
+Each part gives the same input (a question) to Kafka's Java classes and to the model, such as "truncate this epoch cache
+to offset 2". It returns a `Comparison`, which has a `Difference` for each question on which the answers disagree.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +48,7 @@ class Comparison:
 
 
 def differing(question: Question, kafka: Any, model: Sequence[Any]) -> list[Difference]:
-    """The difference, if there is one."""
+    """Return a list with one difference, or an empty list if Kafka's answer is the model's only answer."""
     if [kafka] == list(model):
         return []
     return [Difference(question, kafka, tuple(model))]

@@ -19,14 +19,14 @@ RULES: Final = {"clean": "leaves-isr", "unclean": "leaves-isr", "last-known": "a
 
 
 def compare(ask: Ask) -> Comparison:
-    """Every rule with every min.insync.replicas."""
+    """Compare under every election rule and min.insync.replicas. `ask` sends questions to the Java program."""
     settings = product(RULES, range(1, len(REPLICAS) + 1))
     bounds = f"{len(REPLICAS)} brokers, min.insync.replicas 1 to {len(REPLICAS)}, {len(RULES)} rules"
     return combined("controller", bounds, [Controller(rule, min_insync).explore(ask) for rule, min_insync in settings])
 
 
 class Controller(Elections):
-    """One rule of election and one min.insync.replicas."""
+    """Explores the real controller breadth-first, under one election rule and one min.insync.replicas."""
 
     program: ClassVar[str] = "Controllers"
 
@@ -38,14 +38,14 @@ class Controller(Elections):
         from stale metadata, or with members that are fenced or have a newer broker epoch."""
         active = [broker for broker in REPLICAS if broker not in partition.fenced]
         for size in range(1, len(active) + 1):
-            yield from (("fence", silent) for silent in combinations(active, size))
+            yield from (("fence", timed_out_brokers) for timed_out_brokers in combinations(active, size))
         for broker in REPLICAS:
             yield from ((event, (broker,)) for event in ("unfence", "register", "register-cleanly"))
         yield from (("prefer", ()), ("elect-by-hand", ()))
         if partition.leader != NOBODY:
-            asked = [isr for isr in subsets(REPLICAS) if partition.leader in isr and isr != partition.isr]
-            yield from product(("alter", "alter-outdated"), asked)
-            yield from (("alter-with-earlier-life", isr) for isr in asked if len(isr) > 1)
+            proposed_isrs = [isr for isr in subsets(REPLICAS) if partition.leader in isr and isr != partition.isr]
+            yield from product(("alter", "alter-outdated"), proposed_isrs)
+            yield from (("alter-with-earlier-life", isr) for isr in proposed_isrs if len(isr) > 1)
 
     def answers(self, partition: Partition, event: Event) -> list[Any]:
         """The model's possible next states of the partition and the brokers."""

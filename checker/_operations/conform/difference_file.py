@@ -1,4 +1,4 @@
-"""Differences between Kafka and the model as a JSON file (schema `tidegauge/differences/1`), for replay."""
+"""Saves the inputs on which Kafka and the model disagree as JSON, and reads them back for `conform replay`."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ SCHEMA: Final = "tidegauge/differences/1"
 
 
 def difference_document(version: str, differences: Sequence[Difference]) -> dict[str, Any]:
-    """What is stored: Kafka's version, and each question with the answers."""
-    return {"schema": SCHEMA, "kafka": version, "differences": [asdict(each) for each in differences]}
+    """Return the file's content: Kafka's version, and each input (`question`) with the answers of both sides."""
+    return {"schema": SCHEMA, "kafka": version, "differences": [asdict(difference) for difference in differences]}
 
 
 def load_differences(path: Path) -> tuple[str, tuple[Difference, ...]]:
@@ -32,5 +32,5 @@ def stored_differences(document: Mapping[str, Any], path: Path) -> tuple[str, tu
 
 
 def _difference(stored: Mapping[str, Any]) -> Difference:
-    before = tuple((question, answer) for question, answer in stored["before"])
-    return Difference(dict(stored["question"]), stored["kafka"], tuple(stored["model"]), before)
+    earlier_steps = tuple((question, answer) for question, answer in stored["before"])
+    return Difference(dict(stored["question"]), stored["kafka"], tuple(stored["model"]), earlier_steps)

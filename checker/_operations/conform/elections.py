@@ -1,7 +1,8 @@
 """Compares every partition state of Kafka's PartitionChangeBuilder, under every next event, with the model.
 
-Kafka's partitions are explored breadth-first from new ones. The model's answers are steps of `tidegauge.model.kafka`,
-evaluated in a state that has the same partition.
+In this part of `tidegauge conform`, Kafka's partitions are explored breadth-first from new partitions. `ask` sends the
+Java program questions, each a partition and an event. The model's answers come from its steps, evaluated in a state
+that has the same partition. A state is a tuple of integers (cells), and its `quorum` is the controller.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from tidegauge.model.language.protocol import State, Step
 
 REPLICAS: Final = (0, 1, 2)
 
-#: Who may lead once the ISR is empty; the last two are with eligible leader replicas.
+#: The election rules, each with its rule for a restarted broker. The last two use eligible leader replicas.
 RULES: Final = {
     "clean": "leaves-isr",
     "unclean": "leaves-isr",
@@ -59,16 +60,16 @@ _CameBy: TypeAlias = "dict[Partition, tuple[Partition, Event, Any] | None]"
 
 
 def compare(ask: Ask) -> Comparison:
-    """Every rule with every min.insync.replicas."""
+    """Compare under every election rule with every min.insync.replicas."""
     settings = product(RULES, range(1, len(REPLICAS) + 1))
     bounds = f"{len(REPLICAS)} replicas, min.insync.replicas 1 to {len(REPLICAS)}, {len(RULES)} rules"
     return combined("elections", bounds, [Elections(rule, min_insync).explore(ask) for rule, min_insync in settings])
 
 
 def combined(name: str, bounds: str, explored: Sequence[Explored]) -> Comparison:
-    """What was explored under several settings."""
-    partitions, changes = (sum(getattr(each, name) for each in explored) for name in ("partitions", "changes"))
-    differences = [difference for each in explored for difference in each.differences]
+    """Sum up the explorations under several settings, with the shortest differences first."""
+    partitions, changes = (sum(getattr(run, name) for run in explored) for name in ("partitions", "changes"))
+    differences = [difference for run in explored for difference in run.differences]
     differences.sort(key=lambda difference: len(difference.before))
     return Comparison(name, bounds, partitions, "partitions", changes, tuple(differences))
 
@@ -131,8 +132,8 @@ class Elections:
 
     def explore(self, ask: Ask) -> Explored:
         """Explore breadth-first from new partitions, but not past a difference."""
-        came_by: _CameBy = dict.fromkeys(new_partitions())
-        level = list(came_by)
+        predecessors: _CameBy = dict.fromkeys(new_partitions())
+        level = list(predecessors)
         changes = 0
         differences: list[Difference] = []
         while level:
@@ -141,13 +142,13 @@ class Elections:
             changes = changes + len(cases)
             level = []
             for (partition, event), answer in zip(cases, answers, strict=True):
-                if found := self.differing(partition, event, answer):
-                    before = tuple(self._way_to(partition, came_by))
-                    differences += (replace(difference, before=before) for difference in found)
-                elif (after := _after(partition, event, answer)) not in came_by:
-                    came_by[after] = partition, event, answer
+                if new_differences := self.differing(partition, event, answer):
+                    before = tuple(self._way_to(partition, predecessors))
+                    differences += (replace(difference, before=before) for difference in new_differences)
+                elif (after := _after(partition, event, answer)) not in predecessors:
+                    predecessors[after] = partition, event, answer
                     level.append(after)
-        return Explored(len(came_by), changes, tuple(differences))
+        return Explored(len(predecessors), changes, tuple(differences))
 
     def differing(self, partition: Partition, event: Event, answer: Any) -> list[Difference]:
         """The difference, if there is one."""
@@ -156,19 +157,19 @@ class Elections:
             return []
         return [Difference(self.question(partition, event), answer, tuple(allowed))]
 
-    def _way_to(self, partition: Partition, came_by: _CameBy) -> list[tuple[Question, Any]]:
-        way = []
-        while came := came_by[partition]:
-            partition, event, answer = came
-            way.append((self.question(partition, event), answer))
-        return way[::-1]
+    def _way_to(self, partition: Partition, predecessors: _CameBy) -> list[tuple[Question, Any]]:
+        path = []
+        while predecessor := predecessors[partition]:
+            partition, event, answer = predecessor
+            path.append((self.question(partition, event), answer))
+        return path[::-1]
 
     def events(self, partition: Partition) -> Iterator[Event]:
         """The possible next events."""
         return events(partition)
 
     def question(self, partition: Partition, event: Event) -> Question:
-        """As the Java program reads it."""
+        """Return the case in the form that the Java program reads."""
         return {**self._settings, **asdict(partition), "event": event[0], "brokers": event[1]}
 
     def answers(self, partition: Partition, event: Event) -> list[Any]:
@@ -190,12 +191,14 @@ def _after(partition: Partition, event: Event, answer: Any) -> Partition:
         fenced.update(brokers)
     elif kind == "unfence":
         fenced.difference_update(brokers)
-    left = answer.get("fenced", sorted(fenced))
-    return Partition(answer["leader"], tuple(answer["isr"]), tuple(answer["elr"]), answer["last_leader"], tuple(left))
+    still_fenced = answer.get("fenced", sorted(fenced))
+    return Partition(
+        answer["leader"], tuple(answer["isr"]), tuple(answer["elr"]), answer["last_leader"], tuple(still_fenced)
+    )
 
 
 class _Model:
-    """The staged protocol, asked for the steps that one event may be."""
+    """Finds the partitions to which an event can lead in the model. Without an enabled step, nothing changes."""
 
     def __init__(self, protocol: Protocol) -> None:
         self._protocol = protocol
@@ -211,8 +214,10 @@ class _Model:
             orders = [self._in_turn(state, ACTIONS[kind], order) for order in permutations(brokers)]
             after = [reached for order in orders for reached in order]
         else:
-            about = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}.get(kind, brokers)
-            after = [reached for one in about for reached in self._steps_from(state, ACTIONS.get(kind, ()), one)]
+            actors = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}.get(
+                kind, brokers
+            )
+            after = [reached for actor in actors for reached in self._steps_from(state, ACTIONS.get(kind, ()), actor)]
         answers = [self._answer(reached, with_fenced) for reached in after or [state]]
         return [answer for number, answer in enumerate(answers) if answer not in answers[:number]]
 
@@ -230,22 +235,22 @@ class _Model:
         """Brokers are up unless they register, and the leader has asked for the ISR that the event says."""
         kind, brokers = event
         state = list(self._protocol.initial[0])
-        view: dict[tuple[str, ...], int] = {
+        value_by_path: dict[tuple[str, ...], int] = {
             ("quorum", "leader"): partition.leader,
             ("quorum", "last_leader"): partition.last_leader,
         }
         for broker, name in enumerate(NAMES):
-            view["quorum", "isr", name] = broker in partition.isr
-            view["quorum", "eligible", name] = broker in partition.elr
-            view["quorum", "fenced", name] = broker in partition.fenced
-            view["replicas", name, "leader"] = partition.leader
-            view["replicas", name, "up"] = not (kind.startswith("register") and broker in brokers)
-            view["replicas", name, "clean"] = kind == "register-cleanly" and broker in brokers
+            value_by_path["quorum", "isr", name] = broker in partition.isr
+            value_by_path["quorum", "eligible", name] = broker in partition.elr
+            value_by_path["quorum", "fenced", name] = broker in partition.fenced
+            value_by_path["replicas", name, "leader"] = partition.leader
+            value_by_path["replicas", name, "up"] = not (kind.startswith("register") and broker in brokers)
+            value_by_path["replicas", name, "clean"] = kind == "register-cleanly" and broker in brokers
             if kind == "alter":
                 leader = NAMES[partition.leader]
-                view["replicas", leader, "proposal", "isr", name] = broker in brokers
-                view["replicas", leader, "proposal", "stands"] = True
-        for path, value in view.items():
+                value_by_path["replicas", leader, "proposal", "isr", name] = broker in brokers
+                value_by_path["replicas", leader, "proposal", "stands"] = True
+        for path, value in value_by_path.items():
             if path in self._cells:
                 state[self._cells[path]] = int(value)
         return tuple(state)

@@ -1,7 +1,8 @@
 """Compares Kafka's LeaderEpochFileCache with the model, for every cache and operation within bounds.
 
-The model's answers come from `tidegauge.model.kafka.epoch_cache`, staged once as a protocol whose variables are a cache
-and the arguments, and evaluated for each question.
+This is a part of `tidegauge conform`. A question is a cache with one operation, and `ask` gets Kafka's answers. The
+model's functions are wrapped in a tiny protocol whose variables are the cache, the arguments and the answer, so that a
+question takes one step.
 """
 
 from __future__ import annotations
@@ -50,17 +51,17 @@ class EpochCaches:
         """Ask Kafka every question and compare the answers."""
         differences: list[Difference] = []
         caches = list(self.caches())
-        asked = 0
+        question_count = 0
         for cache in caches:
             questions = list(self.questions(cache))
-            asked += len(questions)
-            for question, kafka in zip(questions, ask(questions), strict=True):
-                differences += differing(question, kafka, [self.answer(question)])
+            question_count += len(questions)
+            for question, kafka_answer in zip(questions, ask(questions), strict=True):
+                differences += differing(question, kafka_answer, [self.answer(question)])
         bounds = f"{len(self._epochs)} epochs, offsets 0 to {self._offsets[-1]}"
-        return Comparison("epoch caches", bounds, len(caches), "caches", asked, tuple(differences))
+        return Comparison("epoch caches", bounds, len(caches), "caches", question_count, tuple(differences))
 
     def caches(self) -> Iterator[Entries]:
-        """Epochs and start offsets both ascend."""
+        """Yield every cache in which the epochs and their start offsets both ascend."""
         for size in range(len(self._epochs) + 1):
             for epochs in combinations(self._epochs, size):
                 yield from (tuple(zip(epochs, starts, strict=True)) for starts in combinations(self._offsets, size))
@@ -77,6 +78,7 @@ class EpochCaches:
     def answer(self, question: Question) -> list[Any]:
         """The model's answer, in the form of Kafka's: a cache, or an epoch and its end offset."""
         starts = dict(question["cache"])
+        # A state lists the protocol's variables in order, with -1 for no value. The last two receive the answer.
         before = (
             *(starts.get(epoch, -1) for epoch in self._epochs),
             question.get("epoch", -1),

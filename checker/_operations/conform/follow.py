@@ -1,8 +1,12 @@
-"""Decides whether the model has a run that passes through Kafka's observed states, in order.
+"""Decides whether the model has a run that passes through Kafka's observed states, in order (trace validation).
 
-Each event may take any number of the model's steps. They must leave alone the compared values that the event leaves
-alone, and move the others only towards their new values. All other variables are free. A gap is reported only when a
-search over all actions, from the start of the run, finds no such run; `moves` merely finds one sooner.
+`against_model` calls this for each recorded run. An event of Kafka may take any number of the model's steps. They must
+leave alone the compared values that the event leaves alone, and move the others only towards their new values. All
+other variables are free.
+
+Three attempts are made, cheapest first: the observation's moves (hand-written guesses of the steps), a search over the
+likely actions in the table `ACTIONS`, and a free search over all actions. A gap in the model is reported only when a
+free search from the start of the run fails.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply
 from tidegauge.model.language.protocol import Protocol, Step
 
-#: A packed state as one number, so that a mask compares many cells at once.
+#: A packed state as one number, so that a mask compares many cells (integer variables) at once.
 _State: TypeAlias = int
 
 #: How many of the states that a search finds for an observation are carried on to the next.
@@ -65,12 +69,13 @@ class _Target(NamedTuple):
         return [state for state in states if state & self.mask == self.value]
 
     def allows(self, state: _State, after: _State) -> bool:
+        """Return whether a step keeps the fixed cells, and moves the changing cells only towards the target."""
         if (state ^ after) & self.fixed:
             return False
-        for mask, wanted, is_ordered in self.moving:
+        for mask, goal, is_ordered in self.moving:
             old = state & mask
             new = after & mask
-            if not (old <= new <= wanted or wanted <= new <= old if is_ordered else new in (old, wanted)):
+            if not (old <= new <= goal or goal <= new <= old if is_ordered else new in (old, goal)):
                 return False
         return True
 
@@ -89,9 +94,9 @@ class _Actions:
         self.steps: dict[str, list[Step]] = {}
         for step in protocol.steps:
             self.steps.setdefault(step.action, []).append(step)
-        most = max(map(len, self.steps.values()))
-        self._after = ctypes.create_string_buffer(self._size * most)
-        self._numbers = (ctypes.c_uint16 * most)()
+        max_steps = max(map(len, self.steps.values()))
+        self._after = ctypes.create_string_buffer(self._size * max_steps)
+        self._numbers = (ctypes.c_uint16 * max_steps)()
         self._bytes = memoryview(self._after)
         self._compiled: dict[str, tuple[Any, NativeProtocol]] = {}
 
@@ -103,7 +108,9 @@ class _Actions:
             self._compiled[action] = EXPAND(native.expand), native
         count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._after, self._numbers)
         if count < 0:  # the evaluator raises the model's error
-            words = [state >> at * WORD_BITS & (1 << WORD_BITS) - 1 for at in range(self._packing.words)]
+            words = [
+                state >> word_index * WORD_BITS & (1 << WORD_BITS) - 1 for word_index in range(self._packing.words)
+            ]
             apply(self._protocol, self._protocol.steps[-count - 1], self._packing.unpack(words))
         return self._numbers[:count]
 
@@ -121,9 +128,14 @@ class Follower:
         self._bits = packing.words * WORD_BITS
         #: By path: the first bit, the mask, the lowest value, and whether the values are ordered.
         self._cells: dict[tuple[str, ...], tuple[int, int, int, bool]] = {}
-        for cell, at in zip(protocol.cells, packing.positions, strict=True):
-            word = at.word * WORD_BITS
-            self._cells[cell.path.names] = (word + at.shift, at.mask << word, cell.domain.low, cell.domain.sort == INT)
+        for cell, position in zip(protocol.cells, packing.positions, strict=True):
+            word = position.word * WORD_BITS
+            self._cells[cell.path.names] = (
+                word + position.shift,
+                position.mask << word,
+                cell.domain.low,
+                cell.domain.sort == INT,
+            )
         paths = list(self._cells)
         self._initial = [self._packed(dict(zip(paths, state, strict=True)))[1] for state in protocol.initial]
         for path, value in CONSTANTS.items():
@@ -139,48 +151,50 @@ class Follower:
         mask, value = self._packed(first.compared)
         start = min(self._initial, key=lambda state: ((state ^ value) & mask).bit_count())
         targets: list[_Target] = []
-        kept = [[start]]  # before each target
+        start_states = [[start]]  # before each target
         for target in self._targets(start, (first, *others)):
             targets.append(target)
-            if not (found := self._guess(kept[-1], target)):
+            if not (matches := self._guess(start_states[-1], target)):
                 try:
                     self._left = most_states
-                    reached = self._search(targets, kept)
+                    reached = self._search(targets, start_states)
                 except _LimitError:
-                    return Stuck(target.observation, self._nearest(kept[-1], target), is_proved=False)
+                    return Stuck(target.observation, self._nearest(start_states[-1], target), is_proved=False)
                 # The last ones have taken most steps, such as a fetch whose offset will count later.
-                if not (found := target.matching(reached)[::-1]):
+                if not (matches := target.matching(reached)[::-1]):
                     return Stuck(target.observation, self._nearest(reached, target), is_proved=True)
-                found = sorted(found, key=self._broken)[:_KEPT]
+                matches = sorted(matches, key=self._broken)[:_KEPT]
             for move in target.observation.last_moves:
-                found = [next(iter(target.matching([self._moved(state, move, target)])), state) for state in found]
-            kept.append([state for state in found if not self._broken(state)])
-            if not kept[-1]:
-                return Broken(target.observation, list(CLAUSES)[self._broken(found[0]) - 1])
+                matches = [next(iter(target.matching([self._moved(state, move, target)])), state) for state in matches]
+            start_states.append([state for state in matches if not self._broken(state)])
+            if not start_states[-1]:
+                return Broken(target.observation, list(CLAUSES)[self._broken(matches[0]) - 1])
         return None
 
     def _broken(self, state: _State) -> int:
-        """The number of the clause that a watched model has broken, or 0."""
+        """Return the number of the clause of the spec's assumption that the state records as broken, or 0."""
         shift, mask, *_ = self._cells.get(("broken",), (0, 0))
         return (state & mask) >> shift
 
     def _guess(self, states: Sequence[_State], target: _Target) -> list[_State]:
         """Each state after the observation's moves, and the fewest likely steps that then match the target."""
-        found = []
+        matches = []
         for start in states:
             state = start
             for move in target.observation.moves:
                 state = self._moved(state, move, target)
             if state & target.mask == target.value:
-                found.append(state)
+                matches.append(state)
                 continue
             self._left = math.inf
             for origin in dict.fromkeys((state, start)):
                 reached = self._reach([origin], target, is_free=False)
-                if (match := next((each for each in reached if target.matching([each])), None)) is not None:
-                    found.append(match)
+                if (
+                    match := next((candidate for candidate in reached if target.matching([candidate])), None)
+                ) is not None:
+                    matches.append(match)
                     break
-        return found
+        return matches
 
     def _moved(self, state: _State, move: Move, target: _Target) -> _State:
         for step in move:
@@ -192,19 +206,22 @@ class Follower:
         return state
 
     def _search(self, targets: Sequence[_Target], kept: Sequence[list[_State]]) -> list[_State]:
-        """The states reached for the last target, if none are dropped from ever earlier events on: a step that was
-        needed may no longer be possible. The table's actions are cheaper, so they go further back."""
-        back = 1
+        """Search again from ever earlier events, dropping no state, and return the states reached for the last target.
+
+        A needed step may have been possible only earlier. Searching the likely actions is cheaper, so it goes further
+        back.
+        """
+        lookback = 1
         while True:
             for is_free in (False, True):
-                first = max(0, len(targets) - (back if is_free else 9 * back))
-                found = reached = kept[first]
-                for target in targets[first:]:
-                    reached = list(self._reach(found, target, is_free=is_free))
-                    found = target.matching(reached)
-                if found or (is_free and not first):
+                first_index = max(0, len(targets) - (lookback if is_free else 9 * lookback))
+                matches = reached = kept[first_index]
+                for target in targets[first_index:]:
+                    reached = list(self._reach(matches, target, is_free=is_free))
+                    matches = target.matching(reached)
+                if matches or (is_free and not first_index):
                     return reached
-            back *= 3
+            lookback *= 3
 
     def _reach(self, states: Sequence[_State], target: _Target, *, is_free: bool) -> Iterator[_State]:
         """All states on the way to the target, nearest first: by its likely steps, or by any if the search is free."""
@@ -222,29 +239,29 @@ class Follower:
                 raise _LimitError
 
     def _successors(self, state: _State, events: tuple[Event, ...] | None) -> list[_State]:
-        """By the likely steps for these events, or else by any."""
+        """Return the successors by the likely steps for `events`, or by all steps if `events` is None."""
         cached = self._cached[events]
-        if (known := cached.get(state)) is not None:
-            return known
+        if (cached_successors := cached.get(state)) is not None:
+            return cached_successors
         if len(cached) >= _MOST_CACHED:
             cached.clear()
         actions = self._actions
         likely = None if events is None else self._likely_steps(events)
-        found = cached[state] = [
+        successors = cached[state] = [
             actions.successor(index)
             for action in (actions.steps if likely is None else likely)
             for index, number in enumerate(actions.enabled(action, state))
             if likely is None or number in likely[action]
         ]
-        return found
+        return successors
 
     def _likely_steps(self, events: tuple[Event, ...]) -> dict[str, frozenset[int]]:
         """The steps of the table's actions. Those of a fetch concern only its follower."""
         if events not in self._likely:
-            own = BROKERS[events[0].broker]
+            broker = BROKERS[events[0].broker]
 
             def is_likely(step: Step) -> bool:
-                return "fetch" not in events[0].event or self.protocol.arguments(step).get("follower", own) == own
+                return "fetch" not in events[0].event or self.protocol.arguments(step).get("follower", broker) == broker
 
             steps = self._actions.steps
             names = " ".join(ACTIONS.get(event.event, "") for event in events).split()
@@ -257,22 +274,22 @@ class Follower:
 
     def _targets(self, start: _State, observations: Sequence[Observation]) -> Iterator[_Target]:
         """Only the parts that have changed are packed again."""
-        first = observations[0].parts
-        before: Sequence[Values] = [self._values(start, part) for part in first]
+        initial_parts = observations[0].parts
+        before: Sequence[Values] = [self._values(start, part) for part in initial_parts]
         packed = list(map(self._packed, before))
         mask, value = _joined(packed)
         for observation in observations:
             changing = 0
             moving = []
             pairs = () if observation.parts is before else enumerate(observation.parts)
-            changes = [at for at, part in pairs if part is not before[at] and part != before[at]]
-            for at in changes:
-                packed[at] = self._packed(observation.parts[at])
-                for path, _ in observation.parts[at].items() - before[at].items():
+            changes = [index for index, part in pairs if part is not before[index] and part != before[index]]
+            for index in changes:
+                packed[index] = self._packed(observation.parts[index])
+                for path, _ in observation.parts[index].items() - before[index].items():
                     if cell := self._cells.get(path):
                         changing |= cell[1]
-                        if path in before[at]:
-                            moving.append((cell[1], packed[at][1] & cell[1], cell[3]))
+                        if path in before[index]:
+                            moving.append((cell[1], packed[index][1] & cell[1], cell[3]))
             if changes:
                 mask, value = _joined(packed)
             yield _Target(observation, mask, value, mask & ~changing, moving)

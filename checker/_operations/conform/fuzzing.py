@@ -1,4 +1,8 @@
-"""Seeded walks over Kafka's own inputs. The JVM walks and shrinks; this module groups what it finds by cause."""
+"""Searches Kafka's real classes for lost records by seeded random walks, for `conform fuzz`. The model is not used.
+
+Fuzz.java, which is reached through `ask`, takes the walks, names the cause of a violation if it knows it, and shrinks
+runs. This module groups the violations by cause, so that each bug is reported once.
+"""
 
 from __future__ import annotations
 
@@ -86,9 +90,9 @@ def event_groups(text: str) -> tuple[str, ...]:
 
 @contextlib.contextmanager
 def cluster(version: str, patch: Path | None = None, walks: int = 0) -> Iterator[Ask]:
-    """Fuzz.java, tuned for so many `walks`. Raises `UsageError` for a release that it does not support."""
+    """Start Fuzz.java, tuned for the number of `walks`. Raise `UsageError` for an unsupported release."""
     if version.rpartition(".")[0] not in SUPPORTED:
-        tested = " or ".join(each for each in TESTED if each.rpartition(".")[0] in SUPPORTED)
+        tested = " or ".join(candidate for candidate in TESTED if candidate.rpartition(".")[0] in SUPPORTED)
         raise UsageError(f"walks cannot run on Kafka {version!r}", instead=f"Use --kafka {tested}")
     if patch is not None:
         class_path_entry(patch, version)  # refused before Kafka is downloaded
@@ -112,8 +116,10 @@ def fuzz(ask: Ask, search: Search, walks: int, observer: Observer = SILENT) -> N
         while search.walks < walks:
             for walk in ask([{"do": "walk"}] * min(_BATCH, walks - search.walks)):
                 _record(ask, search, walk)
-                unknown = (each.walks for each in search.findings.values() if each.violation.cause == UNKNOWN)
-                if sum(unknown) >= MOST_UNKNOWN and search.walks < walks:
+                unexplained_counts = (
+                    finding.walks for finding in search.findings.values() if finding.violation.cause == UNKNOWN
+                )
+                if sum(unexplained_counts) >= MOST_UNKNOWN and search.walks < walks:
                     search.stopped = "too-many-violations"
                     return
             observer.done(search.walks, walks, "walks")
@@ -146,11 +152,11 @@ def _note_violation(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
     if key in search.findings:
         search.findings[key].walks += 1
         return
-    earlier = sum(each.violation.cause == UNKNOWN for each in search.findings.values())
-    name = f"{UNKNOWN}-{earlier + 1}" if cause == UNKNOWN else cause
+    unknown_count = sum(finding.violation.cause == UNKNOWN for finding in search.findings.values())
+    name = f"{UNKNOWN}-{unknown_count + 1}" if cause == UNKNOWN else cause
     search.findings[key] = Finding(name, run.violation, run, search.walks, search.events + walk["length"])
 
 
 def _shrunk(ask: Ask, events: Sequence[Mapping[str, Any]]) -> Replay:
     (shortest,) = ask([{"do": "shrink", "events": events}])
-    return replay(ask, [Event(**each) for each in shortest["events"]])
+    return replay(ask, [Event(**event) for event in shortest["events"]])

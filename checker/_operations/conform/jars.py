@@ -52,8 +52,10 @@ def kafka_jars(version: str) -> Path:
 
 def digest(folder: Path) -> str:
     """One SHA-256 of the names and contents of all jars."""
-    each = (f"{hashlib.sha256(jar.read_bytes()).hexdigest()}  {jar.name}\n" for jar in sorted(folder.glob("*.jar")))
-    return hashlib.sha256("".join(each).encode()).hexdigest()
+    checksums = (
+        f"{hashlib.sha256(jar.read_bytes()).hexdigest()}  {jar.name}\n" for jar in sorted(folder.glob("*.jar"))
+    )
+    return hashlib.sha256("".join(checksums).encode()).hexdigest()
 
 
 def _fetch(version: str, folder: Path) -> None:
@@ -64,11 +66,13 @@ def _fetch(version: str, folder: Path) -> None:
     except OSError as error:
         instead = f"Set {DIRECTORY_VARIABLE} to a writable directory"
         raise MissingError(f"cannot create {folder.parent}", why=error.strerror or "", instead=instead) from error
-    with temporary_folder(f".{version}.", folder.parent) as space:
-        jars = _copy_jars(maven, version, space, "jars")
+    with temporary_folder(f".{version}.", folder.parent) as workspace:
+        jars = _copy_jars(maven, version, workspace, "jars")
         if not _are_intact(version, jars):
             # Maven verifies only what it downloads, so a damaged jar in its local repository would stay for good.
-            jars = _copy_jars(maven, version, space, "again", f"-Dmaven.repo.local={space.folder / 'repository'}")
+            jars = _copy_jars(
+                maven, version, workspace, "again", f"-Dmaven.repo.local={workspace.folder / 'repository'}"
+            )
         if TESTED.get(version, digest(jars)) != digest(jars):
             instead = "Check the mirrors in Maven's settings.xml"
             raise MissingError(f"Maven downloads other jars for Kafka {version} than those tested", instead=instead)
@@ -79,9 +83,9 @@ def _fetch(version: str, folder: Path) -> None:
                 raise
 
 
-def _copy_jars(maven: str, version: str, space: Workspace, name: str, *options: str) -> Path:
+def _copy_jars(maven: str, version: str, workspace: Workspace, name: str, *options: str) -> Path:
     """Have Maven fill a new folder of the workspace."""
-    jars = space.folder / name
+    jars = workspace.folder / name
     command = [
         maven,
         "--batch-mode",
@@ -93,13 +97,13 @@ def _copy_jars(maven: str, version: str, space: Workspace, name: str, *options: 
     ]
     command += ["dependency:copy-dependencies", f"-DoutputDirectory={jars}", f"-Dkafka.version={version}"]
     try:
-        status, output = run_guarded(command, space, timeout=PATIENCE)
+        status, output = run_guarded(command, workspace, timeout=PATIENCE)
         reason = reason_for_failure(output) if status else ""
     except subprocess.TimeoutExpired:
         reason = f"It has not finished after {PATIENCE} seconds"
     if reason or not jars.is_dir():
-        known = f"Tested versions: {', '.join(TESTED)}"
-        raise MissingError(f"Maven cannot fetch Kafka {version}", why=reason, instead=known)
+        version_hint = f"Tested versions: {', '.join(TESTED)}"
+        raise MissingError(f"Maven cannot fetch Kafka {version}", why=reason, instead=version_hint)
     return jars
 
 
@@ -119,8 +123,12 @@ def _are_intact(version: str, jars: Path) -> bool:
 def reason_for_failure(output: str) -> str:
     """Maven's first error, without its preamble; or why its JVM did not start."""
     output = re.sub(r"\x1b\[[0-9;]*m", "", output)  # some versions reset the colour even in batch mode
-    first = next((line for line in output.splitlines() if line.startswith("[ERROR]")), None)
-    if first is None:
+    error_line = next((line for line in output.splitlines() if line.startswith("[ERROR]")), None)
+    if error_line is None:
         return failure_reason(output) or "it does not say why"
-    reason = first.removeprefix("[ERROR]").rpartition("Could not ")[2].strip()[:200] or "it does not say why"
-    return f"A checksum is wrong or missing, so it cannot {reason}" if "Checksum validation failed" in first else reason
+    reason = error_line.removeprefix("[ERROR]").rpartition("Could not ")[2].strip()[:200] or "it does not say why"
+    return (
+        f"A checksum is wrong or missing, so it cannot {reason}"
+        if "Checksum validation failed" in error_line
+        else reason
+    )

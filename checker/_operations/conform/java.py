@@ -1,4 +1,8 @@
-"""Compiles and runs this package's Java programs, and exchanges batches of questions and answers with them."""
+"""Compiles and runs the Java programs that drive Kafka's classes for `tidegauge conform`.
+
+The caller gets a function, `ask`, which writes a batch of questions to the program as one line of JSON, and reads the
+answers as one line.
+"""
 
 from __future__ import annotations
 
@@ -64,24 +68,36 @@ def running(program: str, jars: Path, patch: Path | None = None) -> Iterator[Ask
 def running_program(
     program: str, jars: Path, patch: Path | None, *, is_long: bool, libraries: Sequence[Path] = ()
 ) -> Iterator[Ask]:
-    first = []
+    patch_entries = []
     if patch:
-        first.append(str(class_path_entry(patch, jars.name)))
+        patch_entries.append(str(class_path_entry(patch, jars.name)))
     javac, java = (tool(name, "a JDK, version 17 or later") for name in ("javac", "java"))
-    with temporary_folder("tidegauge-", _folder_in_memory()) as space:
-        folder = str(space.folder)
-        classes = os.pathsep.join([*first, f"{jars.absolute()}/*", *(str(each.absolute()) for each in libraries)])
+    with temporary_folder("tidegauge-", _folder_in_memory()) as workspace:
+        folder = str(workspace.folder)
+        class_path = os.pathsep.join(
+            [*patch_entries, f"{jars.absolute()}/*", *(str(library.absolute()) for library in libraries)]
+        )
         source = _COMMON.parent / f"{program}.java"
         minor = jars.name.rpartition(".")[0]
-        others = (path for each in _SOURCES.get(program, ()) for path in _COMMON.parent.glob(each.format(minor=minor)))
-        command = [javac, "-proc:none", "-d", folder, "-cp", classes, *sorted(map(str, {source, _COMMON, *others}))]
-        status, output = run_guarded(command, space, jvm_environment())
+        other_sources = (
+            path for pattern in _SOURCES.get(program, ()) for path in _COMMON.parent.glob(pattern.format(minor=minor))
+        )
+        command = [
+            javac,
+            "-proc:none",
+            "-d",
+            folder,
+            "-cp",
+            class_path,
+            *sorted(map(str, {source, _COMMON, *other_sources})),
+        ]
+        status, output = run_guarded(command, workspace, jvm_environment())
         if status:
             raise MissingError(f"{source.name} cannot be compiled with {jars.name}", why=failure_reason(output))
         name = next(Path(folder).rglob(f"{source.stem}.class")).relative_to(folder).with_suffix("")
         options = (*(_FOR_A_LONG_RUN if is_long else _FOR_A_SHORT_RUN), *_OPTIONS)
-        command = [java, *options, *_LOGGING, "-cp", f"{folder}{os.pathsep}{classes}", ".".join(name.parts)]
-        with (Path(folder) / "errors").open("w+") as errors, _process(command, space, errors) as process:
+        command = [java, *options, *_LOGGING, "-cp", f"{folder}{os.pathsep}{class_path}", ".".join(name.parts)]
+        with (Path(folder) / "errors").open("w+") as errors, _process(command, workspace, errors) as process:
             yield lambda questions: _answers(process, questions, errors)
 
 
@@ -91,13 +107,13 @@ def _folder_in_memory() -> str | None:
 
 
 @contextlib.contextmanager
-def _process(command: Sequence[str], space: Workspace, errors: IO[str]) -> Iterator[subprocess.Popen[str]]:
+def _process(command: Sequence[str], workspace: Workspace, errors: IO[str]) -> Iterator[subprocess.Popen[str]]:
     pipe = subprocess.PIPE
     with subprocess.Popen(
         command,
-        cwd=space.folder,
+        cwd=workspace.folder,
         env=jvm_environment(),
-        pass_fds=[space.lease],
+        pass_fds=[workspace.lease],
         stdin=pipe,
         stdout=pipe,
         stderr=errors,

@@ -27,7 +27,10 @@ _LOG: Final = ("log", "epoch_cache", "high_watermark")
 
 
 class Likeness:
-    """Reads the variables of a state."""
+    """Reads the variables of a model's state by path, and compares them with `real`, the state of Kafka's brokers.
+
+    `brokers.Replication` does so after each command. In a path, `quorum` is the controller.
+    """
 
     def __init__(self, protocol: Protocol, bounds: Bounds) -> None:
         self.protocol = protocol
@@ -59,12 +62,12 @@ class Likeness:
         }
         if value("leader") != broker:
             return replica
-        own = ("replicas", NAMES[broker])
+        replica_path = ("replicas", NAMES[broker])
         others = [other for other in range(self.bounds.replicas) if other != broker]
         return replica | {
             "epoch_start": value("epoch_start"),
-            "isr": self.members(state, *own, "isr"),
-            "proposal": self.members(state, *own, "proposal", "isr"),
+            "isr": self.members(state, *replica_path, "isr"),
+            "proposal": self.members(state, *replica_path, "proposal", "isr"),
             "positions": {str(other): value("positions", NAMES[other]) for other in others},
         }
 
@@ -75,8 +78,8 @@ class Likeness:
     def differing(self, state: State, real: Brokers) -> list[list[str]]:
         """For each broker, the parts in which it differs from the model."""
         return [
-            [name for name in model if model[name] != seen.get(name)]
-            for model, seen in (
+            [name for name in model if model[name] != kafka.get(name)]
+            for model, kafka in (
                 self._comparable(state, broker, model, real[broker]) for broker, model in enumerate(self.brokers(state))
             )
         ]
@@ -84,22 +87,22 @@ class Likeness:
     def _comparable(self, state: State, number: int, model: Broker, real: Broker) -> tuple[Broker, Broker]:
         """Both sides without the accepted differences."""
         if real["leader"] != number:
-            known = [entry for entry in real["epoch_cache"] if entry[1] < len(real["log"])]
-            real = real | {"epoch_cache": known}
+            nonempty_epochs = [entry for entry in real["epoch_cache"] if entry[1] < len(real["log"])]
+            real = real | {"epoch_cache": nonempty_epochs}
         elif model["leader"] == number:
-            unknown = [other for other, offset in model["positions"].items() if offset == NOBODY]
-            outside = {other: NOBODY for other in unknown if int(other) not in model["isr"]}
-            real = real | {"positions": real["positions"] | outside}
+            forgotten_followers = [other for other, offset in model["positions"].items() if offset == NOBODY]
+            cleared_positions = {other: NOBODY for other in forgotten_followers if int(other) not in model["isr"]}
+            real = real | {"positions": real["positions"] | cleared_positions}
             if not model["proposal"] and not self._is_heard(state, number):
                 real = real | {"proposal": []}
         if real["leader"] == NOBODY:
-            known = [entry for entry in model["epoch_cache"] if entry[1] < len(model["log"])]
-            model = {name: model[name] for name in _LOG} | {"epoch_cache": known}
+            nonempty_epochs = [entry for entry in model["epoch_cache"] if entry[1] < len(model["log"])]
+            model = {name: model[name] for name in _LOG} | {"epoch_cache": nonempty_epochs}
         return model, real
 
     def _is_heard(self, state: State, leader: int) -> bool:
         """The controller would apply a request of this leader."""
         quorum = (self.value(state, "quorum", "leader"), self.value(state, "quorum", "leader_epoch"))
-        own = ("replicas", NAMES[leader])
-        is_known = self.members(state, *own, "isr") == self.members(state, "quorum", "isr")
-        return is_known and quorum == (leader, self.value(state, *own, "leader_epoch"))
+        replica_path = ("replicas", NAMES[leader])
+        has_current_isr = self.members(state, *replica_path, "isr") == self.members(state, "quorum", "isr")
+        return has_current_isr and quorum == (leader, self.value(state, *replica_path, "leader_epoch"))

@@ -1,4 +1,9 @@
-"""Which variables of the model correspond to Kafka's state, and which events a spec claims to have."""
+"""Translates a recorded run of Kafka's classes into the values that the model's variables must have after each event.
+
+`conform fuzz --against` searches for steps of the model through these observations. For example, Kafka's leader becomes
+the variable `("quorum", "leader")`, where `quorum` is the controller. This module also says which events a spec does
+not model, so that random walks can avoid them.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +16,7 @@ from tidegauge.checker._operations.conform.comparison import NOBODY
 from tidegauge.checker._operations.conform.moves import Move, Moves, log_end, min_isr
 from tidegauge.checker._operations.conform.run_files import BROKERS, Event, Replay
 
-#: Values of the model's cells, by their paths. A path that the model lacks is ignored, unless it is in `CONSTANTS`.
+#: Values of the model's variables, by path. A path that the model lacks is ignored, unless it is in `CONSTANTS`.
 Values: TypeAlias = "dict[tuple[str, ...], int]"
 
 #: What a model without these variables assumes.
@@ -58,8 +63,11 @@ def outside(features: Mapping[str, str]) -> tuple[str, ...]:
 
 @dataclass(slots=True)
 class Observation:
-    """Kafka after `events`, the last of which is number `length` of the run. The model must have the values in `parts`.
-    A part that an event leaves alone is the same object as before. The moves are those of `Moves`."""
+    """Kafka's state after `events`, the last of which is number `length` of the run.
+
+    The model must have the values in `parts`. A part that an event leaves alone is the same object as before. `moves`
+    are guessed steps to try before any search, and `last_moves` are tried once the values match.
+    """
 
     events: tuple[Event, ...]
     length: int
@@ -84,18 +92,18 @@ def observations(run: Replay, replicas: int, *, delays_responses: bool) -> Itera
     start = Event("start")
     yield Observation((start,), 0, reader.read(run.initial, start), moves.at_start(), moves.after(0))
     events: list[Event] = []
-    first: list[Move] = []
+    first_moves: list[Move] = []
     for length, step in enumerate(run.steps, start=1):
         events.append(step.event)
-        first += moves.before(length)
+        first_moves += moves.before(length)
         if not delays_responses and step.event.event == "fetch-request" and length < len(run.steps):
-            following = run.steps[length].event
-            if (following.event, following.broker) == ("fetch-response", step.event.broker):
+            next_event = run.steps[length].event
+            if (next_event.event, next_event.broker) == ("fetch-response", step.event.broker):
                 continue
-        last = moves.after(length) if len(events) == 1 else [*moves.after(length - 1), *moves.after(length)]
-        yield Observation(tuple(events), length, reader.read(step.state, events[0]), first, last)
+        last_moves = moves.after(length) if len(events) == 1 else [*moves.after(length - 1), *moves.after(length)]
+        yield Observation(tuple(events), length, reader.read(step.state, events[0]), first_moves, last_moves)
         events = []
-        first = []
+        first_moves = []
 
 
 _LOG_OF: Final = itemgetter("log", "log_start", "status", "failed_directory")
@@ -122,24 +130,27 @@ class _Reader:
         if state is self.last and not self.has_new_expansion:
             return self.parts
         parts = list(self.parts)
-        last = self.last
+        previous_state = self.last
         controller = state["controller"]
-        is_decided = controller is not last["controller"]
-        is_all_due = is_decided or self.has_new_expansion
+        has_controller_changed = controller is not previous_state["controller"]
+        must_reread_all = has_controller_changed or self.has_new_expansion
         self.has_new_expansion = False
-        if is_decided:
+        if has_controller_changed:
             parts[0] = self._controller(controller)
-        for number, was, broker in zip(range(len(self.names)), last["brokers"], state["brokers"], strict=False):
-            if is_all_due or broker is not was:
-                if not was or _LOG_OF(broker) != _LOG_OF(was):
+        for number, old_broker, broker in zip(
+            range(len(self.names)), previous_state["brokers"], state["brokers"], strict=False
+        ):
+            if must_reread_all or broker is not old_broker:
+                if not old_broker or _LOG_OF(broker) != _LOG_OF(old_broker):
                     parts[3 * number + 1] = self._log(number, broker)
                 parts[3 * number + 2] = self._status(number, broker, controller)
                 parts[3 * number + 3] = self._expansion(number, state, event)
-        if state["acknowledged"] != last["acknowledged"]:
+        if state["acknowledged"] != previous_state["acknowledged"]:
             # A record that the model acknowledges may have timed out in Kafka, so only this direction is compared.
-            unknown = len(self.offsets)
+            fallback_offset = len(self.offsets)
             parts[-1] = {
-                ("acknowledged", f"m{each}"): self.offsets.get(each, unknown) for each in state["acknowledged"]
+                ("acknowledged", f"m{record}"): self.offsets.get(record, fallback_offset)
+                for record in state["acknowledged"]
             }
         self.parts = parts
         self.last = state
@@ -193,7 +204,7 @@ class _Reader:
         controller = state["controller"]
         if "isr" not in replica or replica["partition_epoch"] != controller["partition_epoch"]:
             return {}
-        before = self.last["brokers"][number].get("replica") or {}
+        old_replica = self.last["brokers"][number].get("replica") or {}
         proposal = replica["proposal"] or ()
         values: Values = {}
         for other, name in enumerate(self.names):
@@ -202,7 +213,7 @@ class _Reader:
                 continue
             if other not in proposal:
                 values[path] = False
-            elif not before.get("proposal") and (event.event, event.broker) == ("fetch-request", other):
+            elif not old_replica.get("proposal") and (event.event, event.broker) == ("fetch-request", other):
                 is_active = other not in controller["fenced"] and state["brokers"][other]["status"] == "up"
                 if is_active and other in controller["replicas"]:
                     values[path] = self.has_new_expansion = True

@@ -1,8 +1,9 @@
-"""The steps of the model that probably match each event of a run.
+"""Guesses the steps of the model that match each event in a recorded run of Kafka, for `conform fuzz --against`.
 
-They only save time, and no verdict depends on them: a step is skipped unless the model allows it and it agrees with
-what was observed, and where they fall short all actions are searched. They know the run's future, so they can take a
-step whose effect shows only later, such as sending a response that will arrive.
+For example, a successful "write" event suggests the step `write` of the same broker. The guesses only save time, and no
+verdict depends on them: a step is skipped unless the model allows it and it agrees with what was observed, and where
+guesses fall short all actions are searched. They can use the run's future, and so take a step whose effect shows only
+later, such as sending a response that will arrive.
 """
 
 from __future__ import annotations
@@ -20,6 +21,7 @@ from tidegauge.checker._operations.conform.run_files import Replay, Step
 Move: TypeAlias = "tuple[tuple[str, tuple[int, ...]], ...]"
 _Json: TypeAlias = Mapping[str, Any]
 
+# Each of these strings lists names of the model's actions, separated by spaces.
 _COMMIT: Final = "advance_high_watermark acknowledge_by_offset"
 #: To commit, a leader may first have to drop a request for a follower that has restarted, and whose offset it forgot.
 _LEARN: Final = f"{_COMMIT} leader_gives_up_request leader_replays_partition change_partition_otherwise"
@@ -87,13 +89,13 @@ def min_isr(controller: _Json) -> int:
 
 
 def _leading(broker: _Json) -> _Json:
-    """Its view of the partition if it leads, and otherwise empty."""
+    """Return the broker's view of the partition if the broker leads, and otherwise an empty mapping."""
     replica: _Json = broker["replica"] or {}
     return replica if "isr" in replica else {}
 
 
 class Moves:
-    """For the events of one run, in order. The model's leader epochs are `offset` above Kafka's."""
+    """Guesses the moves for one run, event by event. The model's leader epochs are `offset` above Kafka's."""
 
     def __init__(self, run: Replay, offset: int) -> None:
         self.steps = run.steps
@@ -126,13 +128,17 @@ class Moves:
             return
         if old["controller"] is not new["controller"]:
             yield from self._of_controller(step, old["controller"], new["controller"])
-        for own, (was, now) in enumerate(zip(old["brokers"], new["brokers"], strict=True)):
-            if was is not now and was["replica"] != now["replica"] and now["status"] != "down":
-                if now["failed_directory"]:
+        for broker_id, (old_broker, new_broker) in enumerate(zip(old["brokers"], new["brokers"], strict=True)):
+            if (
+                old_broker is not new_broker
+                and old_broker["replica"] != new_broker["replica"]
+                and new_broker["status"] != "down"
+            ):
+                if new_broker["failed_directory"]:
                     continue
-                yield from self._of_role(own, was["replica"] or {}, now["replica"] or {})
-                if leader := _leading(now):
-                    yield from self._of_leader(step, own, was["replica"] or {}, leader)
+                yield from self._of_role(broker_id, old_broker["replica"] or {}, new_broker["replica"] or {})
+                if leader := _leading(new_broker):
+                    yield from self._of_leader(step, broker_id, old_broker["replica"] or {}, leader)
 
     def after(self, number: int) -> list[Move]:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
@@ -144,41 +150,41 @@ class Moves:
             changes.append(_move("change_partition_otherwise"))
         return [*changes, *self.delays.get(number, ())]
 
-    def _of_event(self, step: Step, number: int, was: _Json, now: _Json) -> Iterator[Move]:
-        own = step.event.broker
+    def _of_event(self, step: Step, number: int, old_broker: _Json, now: _Json) -> Iterator[Move]:
+        broker_id = step.event.broker
         kind = step.event.event
-        retry = _move("retry_alter_partition", own)
+        retry = _move("retry_alter_partition", broker_id)
         match kind:
             case "fetch-request" | "fetch-wakeup" | "late-fetch" if number in self.arrivals:
                 yield self.arrivals[number]
             case "fetch-request" | "fetch-wakeup" if step.error == "NONE":
-                yield from self._of_fetch(kind, number, own, was["replica"])
+                yield from self._of_fetch(kind, number, broker_id, old_broker["replica"])
             case "fetch-response" if step.error == "NONE":
-                link = (own, was["replica"]["leader"])
-                count = log_end(now) - log_end(was)
+                link = (broker_id, old_broker["replica"]["leader"])
+                count = log_end(now) - log_end(old_broker)
                 yield from [_move("receive_one_of_several fetch_record_if_matching", *link)] * (count - 1)
                 if count > 0:
                     yield _move("receive_record fetch_record_if_matching", *link)
                 else:
                     yield _move("receive_divergence receive_nothing", *link)
             case "alter-request" if step.error == "INELIGIBLE_REPLICA":
-                yield _move("controller_refuses_isr", own)
+                yield _move("controller_refuses_isr", broker_id)
             case "alter-disconnect":
                 yield retry
             case "write" if step.error == "NONE":
-                yield _move("write", own)
+                yield _move("write", broker_id)
             case "checkpoint":
-                yield _move("checkpoint_high_watermark", own)
+                yield _move("checkpoint_high_watermark", broker_id)
             case "stop" | "crash" | "power-loss" | "fail-directory":
-                self.is_clean[own] = kind == "stop"
+                self.is_clean[broker_id] = kind == "stop"
                 yield from (retry, retry)  # the first may only undo a refusal
-                yield self._going_down(kind, number, own)
+                yield self._going_down(kind, number, broker_id)
             case "restart":
-                if was["failed_directory"] and step.event.value and self.is_clean.get(own):
-                    yield _move("drop_directory", own)
-                yield _move("register register_cleanly register_uncleanly", own)
-                if own not in step.state["controller"]["replicas"]:
-                    yield _move("delete_log", own)
+                if old_broker["failed_directory"] and step.event.value and self.is_clean.get(broker_id):
+                    yield _move("drop_directory", broker_id)
+                yield _move("register register_cleanly register_uncleanly", broker_id)
+                if broker_id not in step.state["controller"]["replicas"]:
+                    yield _move("delete_log", broker_id)
             case _ if kind in _SETTINGS:
                 yield from self._of_setting(kind, self.states[number - 1]["controller"], step.state["controller"])
 
@@ -195,23 +201,23 @@ class Moves:
         """A broker that has crashed may lose power later, so the model's loses at once what Kafka's will."""
         if kind in ("stop", "fail-directory"):
             return _move("stop stop_unannounced" if kind == "stop" else "fail_directory", own)
-        later = (state["brokers"][own] for state in self.states[number:])
-        first, *others = map(log_end, takewhile(lambda broker: broker["status"] == "down", later))
-        loss = _move("lose_power", own, min([first, *others]))
-        return loss if kind == "power-loss" or min([first, *others]) < first else _move("crash", own) + loss
+        later_states = (state["brokers"][own] for state in self.states[number:])
+        first_end, *later_ends = map(log_end, takewhile(lambda broker: broker["status"] == "down", later_states))
+        loss = _move("lose_power", own, min([first_end, *later_ends]))
+        return loss if kind == "power-loss" or min([first_end, *later_ends]) < first_end else _move("crash", own) + loss
 
     def _of_fetch(self, kind: str, number: int, own: int, replica: _Json) -> Iterator[Move]:
         """A response is sent only if it will arrive, because the follower waits for it."""
         link = (own, replica["leader"])
         if _leading(self.states[number]["brokers"][link[1]]).get("leader_epoch") != replica["leader_epoch"]:
             return
-        for at in range(number, len(self.steps)):
-            event = self.steps[at].event
+        for index in range(number, len(self.steps)):
+            event = self.steps[index].event
             if event.broker == own and event.event in _ENDS_A_FETCH:
                 if event.event == "fetch-response":
-                    then = self.states[at]["brokers"][own]["replica"] or {}
-                    counts = then.get("leader_epoch") == replica["leader_epoch"]
-                    yield _move(f"send_diverging_fetch {'send_fetch' if counts else ''} fetch_unanswered", *link)
+                    later_replica = self.states[index]["brokers"][own]["replica"] or {}
+                    is_same_epoch = later_replica.get("leader_epoch") == replica["leader_epoch"]
+                    yield _move(f"send_diverging_fetch {'send_fetch' if is_same_epoch else ''} fetch_unanswered", *link)
                     return
                 break
         if kind == "fetch-request":
@@ -219,56 +225,58 @@ class Moves:
 
     def _of_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
         epoch = new["leader_epoch"]
-        own = step.event.broker
+        broker_id = step.event.broker
         if epoch == old["leader_epoch"] and new["partition_epoch"] != old["partition_epoch"]:
             records = self.unread[epoch]
             if not records or records[-1][1] != new["isr"]:
                 records.append((new["partition_epoch"], new["isr"]))
             if step.event.event == "alter-request" and step.error == "NONE":
-                yield _move("controller_alters_isr", own)
+                yield _move("controller_alters_isr", broker_id)
         for removed in set(old["replicas"]) - set(new["replicas"]):
             self.removals[removed].append(epoch)
-        if own in new["fenced"] and own not in old["fenced"]:
-            yield _move("fence_leader_and_elect", own, new["leader"]) + _move("fence fence_leader", own)
-        elif own in old["fenced"] and own not in new["fenced"]:
-            yield _move("unfence_and_elect unfence unfence_offline", own)
+        if broker_id in new["fenced"] and broker_id not in old["fenced"]:
+            yield _move("fence_leader_and_elect", broker_id, new["leader"]) + _move("fence fence_leader", broker_id)
+        elif broker_id in old["fenced"] and broker_id not in new["fenced"]:
+            yield _move("unfence_and_elect unfence unfence_offline", broker_id)
 
-    def _of_role(self, own: int, was: _Json, now: _Json) -> Iterator[Move]:
+    def _of_role(self, own: int, old_view: _Json, now: _Json) -> Iterator[Move]:
         if not now:
-            epoch = next((each for each in self.removals[own] if each > was["leader_epoch"]), NOBODY)
+            epoch = next((removal for removal in self.removals[own] if removal > old_view["leader_epoch"]), NOBODY)
             yield _move("delete_log_late", own, epoch + self.offset) + _move("delete_log", own)
-        elif now["leader_epoch"] != was.get("leader_epoch"):
+        elif now["leader_epoch"] != old_view.get("leader_epoch"):
             epoch = now["leader_epoch"] + self.offset
             yield _move("become_leader", own, epoch) if "isr" in now else _move("follow", own, now["leader"], epoch)
 
-    def _of_leader(self, step: Step, own: int, was: _Json, now: _Json) -> Iterator[Move]:
+    def _of_leader(self, step: Step, own: int, old_view: _Json, now: _Json) -> Iterator[Move]:
         records = self.unread[now["leader_epoch"]]
         is_response = step.event.event == "alter-response"
         while records and records[0][0] <= now["partition_epoch"]:
             del records[0]
             yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", own)
-        if was.get("proposal") and not now["proposal"] and was["partition_epoch"] == now["partition_epoch"]:
+        if old_view.get("proposal") and not now["proposal"] and old_view["partition_epoch"] == now["partition_epoch"]:
             if is_response:
                 gives_up = _move("leader_gives_up_request", own)
                 yield gives_up if records else gives_up + _move("leader_replays_partition", own)
             else:
                 yield from (_move("retry_alter_partition", own), _move("leader_replays_known_change", own))
         is_current = now["partition_epoch"] == step.state["controller"]["partition_epoch"]
-        if is_current and now["proposal"] and not was.get("proposal"):
+        if is_current and now["proposal"] and not old_view.get("proposal"):
             changed = set(now["proposal"]) ^ set(now["isr"])
             if len(changed) > 1:
-                asks = _move("propose_shrink_of_several", own, sum(1 << each for each in changed))
+                request = _move("propose_shrink_of_several", own, sum(1 << follower for follower in changed))
             else:
-                asks = _move("propose_shrink" if changed < set(now["isr"]) else "propose_expansion", own, *changed)
-            yield from (asks + _move("leader_reads_min_insync", own), asks)
-        commits = now["high_watermark"] - was.get("high_watermark", now["high_watermark"])
+                request = _move("propose_shrink" if changed < set(now["isr"]) else "propose_expansion", own, *changed)
+            yield from (request + _move("leader_reads_min_insync", own), request)
+        commits = now["high_watermark"] - old_view.get("high_watermark", now["high_watermark"])
         yield from [_move("advance_high_watermark", own)] * commits
 
     def _plan_late_fetches(self) -> None:
-        """Each is sent as late as possible, in the first slot that is free by then."""
+        """Send each delayed fetch as late as possible, in the first of the model's message slots that is free by
+        then.
+        """
         busy_until: dict[tuple[int, int], int] = {}
         for sent, number, follower, leader in sorted(self._late_fetches()):
-            slot = next((each for each in range(2) if busy_until.get((follower, each), 0) <= sent), 2)
+            slot = next((candidate for candidate in range(2) if busy_until.get((follower, candidate), 0) <= sent), 2)
             busy_until[follower, slot] = number
             if slot:
                 self.delays[sent].append(_move("delay_further_fetch", follower, slot - 1))
@@ -286,13 +294,13 @@ class Moves:
             if kind not in ("late-fetch", "fetch-request") or step.state is self.states[number - 1]:
                 continue
             before = self.states[number - 1]["brokers"]
-            own = before[follower]["replica"] or {}
+            follower_view = before[follower]["replica"] or {}
             for leader, (old, new) in enumerate(zip(before, step.state["brokers"], strict=True)):
-                if old is new or old == new or not (now := _leading(new)):
+                if old is new or old == new or not (leader_view := _leading(new)):
                     continue
-                if kind == "late-fetch" or own.get("leader_epoch") != now["leader_epoch"]:
-                    asked = (now["leader_epoch"], now["follower_offsets"][follower])
-                    times = (at for at in reversed(range(number)) if self._fetch_of(follower, at) == asked)
+                if kind == "late-fetch" or follower_view.get("leader_epoch") != leader_view["leader_epoch"]:
+                    position = (leader_view["leader_epoch"], leader_view["follower_offsets"][follower])
+                    times = (index for index in reversed(range(number)) if self._fetch_of(follower, index) == position)
                     yield next(times, 0), number, follower, leader
 
     def _fetch_of(self, follower: int, number: int) -> tuple[int, int] | None:

@@ -1,4 +1,6 @@
-"""What `--classes` names: compiled classes that Java is to load in place of Kafka's own."""
+"""Validates the path given to `--classes`: compiled classes that Java is to load in place of Kafka's, to test a
+patch.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,10 @@ REBUILD: Final = "Give --kafka the version that they were compiled for, or compi
 
 
 def class_path_entry(given: Path, version: str) -> Path:
-    """Raises `UsageError` for classes of another release, and for any that Java would silently ignore."""
+    """Return the path for Java's class path.
+
+    Raise `UsageError` for classes of another release, and for classes that Java would silently ignore.
+    """
     patch = given / "classes" if (given / "classes" / MANIFEST).is_file() else given
     if not _has_kafka_classes(patch):
         instead = "Give --classes the compiler's output directory, which contains kafka/ or org/apache/kafka/"
@@ -34,14 +39,16 @@ def class_path_entry(given: Path, version: str) -> Path:
 
 
 def fixes_in(folder: Path, version: str) -> Sequence[str]:
-    """Only the output of `conform fixes` names any. Raises `UsageError` if it is for another release."""
+    """Return the fixes in the folder's manifest, if it has one. Raise `UsageError` if it is for another release."""
     manifest = folder / MANIFEST
     if not manifest.exists():
         return ()
     with contextlib.suppress(OSError, ValueError, RecursionError):
         match json.loads(manifest.read_bytes()):
-            case {"kafka": str(other)} if other != version:
-                raise UsageError(f"the classes in {folder} are for Kafka {other}, not {version}", instead=REBUILD)
+            case {"kafka": str(built_version)} if built_version != version:
+                raise UsageError(
+                    f"the classes in {folder} are for Kafka {built_version}, not {version}", instead=REBUILD
+                )
             case {"kafka": str(), "fixes": list(names)}:
                 return [str(name) for name in names]
     raise UsageError(f"{manifest} is damaged or unreadable", instead="Run conform fixes again")

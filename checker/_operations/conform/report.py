@@ -1,4 +1,8 @@
-"""The report of `conform`: how much was compared, and the steps that lead to each difference."""
+"""Formats the report of `conform`: how much was compared, and the steps that lead to each difference.
+
+A difference is an input (`question`) that Kafka's classes and the model answer differently. The question's keys tell
+what was tested: "bounds" for brokers, "cache" for the epoch cache, "reset" for the consumer, and otherwise elections.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ MAX_SHOWN: Final = 3
 
 def exit_code(comparisons: Iterable[Comparison]) -> ExitCode:
     """Any difference is a failure."""
-    return ExitCode.FAILED if any(each.differences for each in comparisons) else ExitCode.PASSED
+    return ExitCode.FAILED if any(comparison.differences for comparison in comparisons) else ExitCode.PASSED
 
 
 def conform_document(version: str, comparisons: Sequence[Comparison], stored: Path | None) -> dict[str, Any]:
@@ -30,15 +34,15 @@ def conform_document(version: str, comparisons: Sequence[Comparison], stored: Pa
         "exit_code": int(exit_code(comparisons)),
         "compared": [
             {
-                "name": each.name,
-                "bounds": each.bounds,
-                "states": each.states,
-                "states_are": each.states_name,
-                "questions": each.questions,
-                "differences": len(each.differences),
-                "beyond": dict(each.beyond),
+                "name": comparison.name,
+                "bounds": comparison.bounds,
+                "states": comparison.states,
+                "states_are": comparison.states_name,
+                "questions": comparison.questions,
+                "differences": len(comparison.differences),
+                "beyond": dict(comparison.beyond),
             }
-            for each in comparisons
+            for comparison in comparisons
         ],
         "stored": None if stored is None else stored.as_posix(),
     }
@@ -48,20 +52,18 @@ def conform_lines(
     version: str, comparisons: Sequence[Comparison], stored: Path | None, seconds: float, width: int
 ) -> Iterator[Line]:
     """The verdict, the counts, and the first differences of each part."""
-    count = sum(len(each.differences) for each in comparisons)
+    count = sum(len(comparison.differences) for comparison in comparisons)
     if count:
         yield line(f"Kafka {version} and the model differ: {count_text(count, 'differences')}.", Style.BAD)
     else:
         yield line(f"Kafka {version} conforms to the model.", Style.GOOD)
-    for each in comparisons:
-        asked = (
-            f"{count_text(each.states, each.states_name)}, {count_text(each.questions, 'comparisons')} ({each.bounds})"
-        )
-        yield from labelled(each.name, f"{asked}: {_counted(each)}", width)
-        yield from labelled("", _beyond_text(each), width)
+    for comparison in comparisons:
+        extent = f"{count_text(comparison.states, comparison.states_name)}, {count_text(comparison.questions, 'comparisons')} ({comparison.bounds})"
+        yield from labelled(comparison.name, f"{extent}: {_counted(comparison)}", width)
+        yield from labelled("", _beyond_text(comparison), width)
     yield from labelled("time", seconds_text(seconds), width)
-    for each in comparisons:
-        yield from difference_lines(version, each.differences, width)
+    for comparison in comparisons:
+        yield from difference_lines(version, comparison.differences, width)
     if stored:
         yield from (BLANK, line(f"Saved in {stored}"))
 
@@ -74,9 +76,9 @@ def _beyond_text(comparison: Comparison) -> str:
     """What the model allows and Kafka never does."""
     if not comparison.beyond:
         return ""
-    due = listed([f"{step} is pending in {count:,}" for step, count in comparison.beyond if step])
-    more = count_text(sum(count for _, count in comparison.beyond), "states")
-    return f"The model allows {more} that Kafka never reaches: {due}."
+    pending_steps = listed([f"{step} is pending in {count:,}" for step, count in comparison.beyond if step])
+    state_count = count_text(sum(count for _, count in comparison.beyond), "states")
+    return f"The model allows {state_count} that Kafka never reaches: {pending_steps}."
 
 
 def replay_lines(version: str, asked: int, differences: Sequence[Difference], width: int) -> Iterator[Line]:
@@ -114,10 +116,10 @@ def _story(difference: Difference) -> Iterator[str]:
     if "reset" in question:
         yield f"{_CONSUMER} {_CONSUMER_EVENTS[question['event']]}".format(**question)
         return
-    first = difference.before[0][0] if difference.before else question
+    first_question = difference.before[0][0] if difference.before else question
     yield (
         f"Election rule: {question['rule']}; min.insync.replicas={question['min_insync']}. Initially "
-        f"{_answer(first)}; fenced: {_named(first['fenced']) or 'none'}."
+        f"{_answer(first_question)}; fenced: {_named(first_question['fenced']) or 'none'}."
     )
     for number, (event, answer) in enumerate(difference.before, start=1):
         yield f"{number}. {_event(event)}: {_answer(answer)}."
@@ -172,8 +174,8 @@ def _answer(answer: Any) -> str:
     leader = "no leader" if answer["leader"] == NOBODY else f"{NAMES[answer['leader']]} leads"
     epoch = " a new epoch" if answer.get("new_epoch") and answer["leader"] != NOBODY else ""
     eligible = f", ELR {{{_set(answer['elr'])}}}" if answer["elr"] else ""
-    last = f", last known leader {NAMES[answer['last_leader']]}" if answer["last_leader"] != NOBODY else ""
-    return f"{leader}{epoch}, ISR {{{_set(answer['isr'])}}}{eligible}{last}"
+    last_leader = f", last known leader {NAMES[answer['last_leader']]}" if answer["last_leader"] != NOBODY else ""
+    return f"{leader}{epoch}, ISR {{{_set(answer['isr'])}}}{eligible}{last_leader}"
 
 
 def _is_cache(answer: Sequence[Any]) -> bool:

@@ -1,4 +1,10 @@
-"""The output of `conform fuzz --against`, and of `conform replay` for its runs."""
+"""Formats the output of `conform fuzz --against`, and of `conform replay` for its runs.
+
+These commands check that the model can follow random walks of Kafka's real classes. Where the search for the model's
+steps is `stuck`, the report sets the model's nearest state beside Kafka's. That is a gap in the model if the search was
+complete, and otherwise undecided. A spec's assumption is a list of clauses on how the cluster is operated, and careful
+walks skip the events that would break a clause.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +52,7 @@ def exit_code(comparison: Comparison) -> ExitCode:
 
 
 def comparison_document(comparison: Comparison, stored: Mapping[str, Path]) -> dict[str, Any]:
-    """Its form is fixed by `docs/result.schema.json`. `stored` has the files by the kinds of gap."""
+    """Return JSON as in `docs/result.schema.json`. `saved_paths` has the file for each kind of gap."""
     counts = ("walks", "followed", "violations", "events", "acknowledged", "elections")
     runs = [
         {
@@ -98,8 +104,10 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
     if comparison.violations:
         within = ", within the assumption" if comparison.model.has_assumption else ""
         yield from labelled("violated", f"in Kafka, in {comparison.violations:,} of the followed walks{within}", width)
-    cut = (f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items()))
-    yield from labelled("cut short", "; ".join(cut), width, Style.WARNING)
+    cut_reasons = (
+        f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items())
+    )
+    yield from labelled("cut short", "; ".join(cut_reasons), width, Style.WARNING)
     yield from labelled("left out", ", ".join(comparison.left_out), width)
     if bounds := comparison.model.bounds:
         size = f"{bounds.replicas} replicas, {bounds.records} records, {bounds.epochs} epochs"
@@ -108,10 +116,10 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
     yield from labelled("time", seconds_text(seconds), width)
     for kind, gap in comparison.shortest_runs():
         yield BLANK
-        found = f"in {count_text(gap.walks, 'walks')}" if gap.walks else "in a walk that was cut short"
-        shrunk = count_text(len(gap.shortest.run.steps), "events")
+        frequency = f"in {count_text(gap.walks, 'walks')}" if gap.walks else "in a walk that was cut short"
+        shrunk_length = count_text(len(gap.shortest.run.steps), "events")
         name, style = (kind, Style.BAD) if gap.shortest.gap else (f"{kind} (undecided)", Style.WARNING)
-        yield from wrapped(f"{name}: {found}, shrunk to {shrunk}", width, style)
+        yield from wrapped(f"{name}: {frequency}, shrunk to {shrunk_length}", width, style)
         yield from _gap_lines(gap.shortest, width)
         if kind in stored:
             yield line(str(stored[kind]), margin="  ")
@@ -126,7 +134,7 @@ def _broken_text(comparison: Comparison) -> str:
 
 
 def outcome_lines(version: str, model: Model, outcome: Outcome, cases: Sequence[str], width: int) -> Iterator[Line]:
-    """A stored run that was taken again. It has the `cases`, which the spec leaves out."""
+    """Report the replay of a stored run. `cases` are behaviours in that run which the spec does not model."""
     run = f"this run of Kafka {version}"
     if outcome.gap:
         yield from wrapped(f"{model.name} cannot follow {run}.", width, Style.BAD)
@@ -150,44 +158,50 @@ def outcome_lines(version: str, model: Model, outcome: Outcome, cases: Sequence[
 
 def _counts_text(events: int, acknowledged: int, elections: int) -> str:
     counts = ((events, "events"), (acknowledged, "acknowledgements"), (elections, "elections"))
-    return ", ".join(count_text(*each) for each in counts)
+    return ", ".join(count_text(*count_and_noun) for count_and_noun in counts)
 
 
 def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
     assert outcome.stuck is not None
     length = outcome.stuck.observation.length
     yield from steps_lines(replace(outcome.run, steps=outcome.run.steps[:length], violation=None), width)
-    what = f"event {length}" if length else "the start"
+    event_name = f"event {length}" if length else "the start"
     if outcome.gap:
-        yield from wrapped(f"No steps of the model follow {what}. Its nearest state:", width, Style.BAD, margin="  ")
+        yield from wrapped(
+            f"No steps of the model follow {event_name}. Its nearest state:", width, Style.BAD, margin="  "
+        )
     else:
-        yield from wrapped(f"No steps were found for {what}. The nearest state:", width, Style.WARNING, margin="  ")
-    for each in _differences(outcome):
-        yield from wrapped("{variable}: {model}, but {kafka} in Kafka".format(**each), width, margin=" " * 8)
+        yield from wrapped(
+            f"No steps were found for {event_name}. The nearest state:", width, Style.WARNING, margin="  "
+        )
+    for difference in _differences(outcome):
+        yield from wrapped("{variable}: {model}, but {kafka} in Kafka".format(**difference), width, margin=" " * 8)
 
 
 def _differences(outcome: Outcome) -> Iterator[dict[str, str]]:
     assert outcome.stuck is not None
     kafka = outcome.stuck.observation.compared
     model = outcome.stuck.nearest
-    extra = extra_epochs(sum(path[:2] == ("quorum", "isr") for path in kafka))
+    epoch_offset = extra_epochs(sum(path[:2] == ("quorum", "isr") for path in kafka))
     for variable in outcome.differences:
         name = _VARIABLES.get(variable[-1], variable[-1].replace("_", " "))
         paths = [path for path in kafka if path[: len(variable)] == variable]
         yield {
             "variable": f"{variable[1]}'s {name}" if variable[0] == "replicas" else name,
-            "kafka": _value_text(variable, paths, kafka, extra),
-            "model": _value_text(variable, paths, model, extra),
+            "kafka": _value_text(variable, paths, kafka, epoch_offset),
+            "model": _value_text(variable, paths, model, epoch_offset),
         }
 
 
-def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values: Values, extra: int) -> str:
-    """`paths` are the variable's cells that are compared."""
+def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values: Values, epoch_offset: int) -> str:
+    """Format a variable. `paths` name its compared parts, and the model's epochs are `epoch_offset` above Kafka's."""
     match variable[-1]:
         case "log":
             offsets = range(values.get((*variable[:2], "log_start"), 0), values[*variable, "length"])
-            entries = ((values[*variable, str(at), "id"], values[*variable, str(at), "epoch"]) for at in offsets)
-            return f"[{', '.join(f'm{record} of epoch {epoch - extra}' for record, epoch in entries)}]"
+            entries = (
+                (values[*variable, str(offset), "id"], values[*variable, str(offset), "epoch"]) for offset in offsets
+            )
+            return f"[{', '.join(f'm{record} of epoch {epoch - epoch_offset}' for record, epoch in entries)}]"
         case "acknowledged":
             return f"{{{', '.join(f'{path[-1]} at {values[path]}' for path in paths if values[path] != NOBODY)}}}"
         case "up":
@@ -201,4 +215,4 @@ def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values:
         case "leader" | "last_leader":
             return BROKERS[values[variable]]
         case name:
-            return str(values[variable] - extra if name == "leader_epoch" else values[variable])
+            return str(values[variable] - epoch_offset if name == "leader_epoch" else values[variable])

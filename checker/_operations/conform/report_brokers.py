@@ -1,4 +1,8 @@
-"""A difference between Kafka's brokers and the model's: the steps that lead to it, then both side by side."""
+"""Prints a difference between Kafka's brokers and the model's for `conform`: the steps, then both sides in a table.
+
+A `question` describes one step. It has the "command" for Kafka, and the model's sentences as "told". The last question
+has the brokers before the step as "at", and each broker's differing fields as "parted".
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from tidegauge.checker._operations.conform.comparison import NAMES, NOBODY, Diff
 
 
 def brokers_lines(version: str, difference: Difference, width: int) -> Iterator[Line]:
-    """The numbered steps, then lanes: the brokers before the last step, after it in the model, and in Kafka."""
+    """Yield the numbered steps, then a table of the brokers before the last step, and after it on both sides."""
     number = 0
     for question, _ in difference.before:
         for sentence in question["told"] or _command_sentences(question["command"]):
@@ -30,11 +34,11 @@ def _lanes(version: str, difference: Difference) -> Iterator[Line]:
     sides = (difference.question["at"], difference.model[0], difference.kafka)
     for number, brokers in enumerate(zip(*sides, strict=True)):
         name = NAMES[number]
-        parted = difference.question["parted"][number]
+        differing_fields = difference.question["parted"][number]
         for field, (parts, describe) in _FIELDS.items():
             before, model, kafka = map(describe, brokers)
             if not before == model == kafka:
-                sign, style = ("≠", Style.BAD) if set(parts) & set(parted) else ("", Style.PLAIN)
+                sign, style = ("≠", Style.BAD) if set(parts) & set(differing_fields) else ("", Style.PLAIN)
                 rows.append([plain(name), plain(field), faint(before), plain(model), (kafka, style), (sign, style)])
                 name = ""
     return iter(grid(rows, margin="     "))
@@ -63,8 +67,8 @@ def _asked(broker: Mapping[str, Any]) -> str:
 
 
 def _positions(broker: Mapping[str, Any]) -> str:
-    known = {NAMES[int(other)]: offset for other, offset in broker.get("positions", {}).items() if offset != NOBODY}
-    return ", ".join(f"{name} from {offset}" for name, offset in known.items()) or "–"
+    offsets = {NAMES[int(other)]: offset for other, offset in broker.get("positions", {}).items() if offset != NOBODY}
+    return ", ".join(f"{name} from {offset}" for name, offset in offsets.items()) or "–"
 
 
 def _set(brokers: Iterable[int]) -> str:

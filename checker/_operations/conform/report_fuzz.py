@@ -1,4 +1,9 @@
-"""The output of `conform fuzz`, and of `conform replay` for its runs."""
+"""Formats the output of `conform fuzz`, and of `conform replay` for its runs.
+
+That command takes random walks of events over Kafka's real classes. A finding groups the walks that violate an
+invariant for one cause, and its standing says whether the cause is new, a known bug or a trade-off. After a walk
+without a violation all faults end, and `recovery` says whether the replicas then caught up.
+"""
 
 from __future__ import annotations
 
@@ -68,7 +73,7 @@ def exit_code(search: Search) -> ExitCode:
 
 
 def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
-    """Its form is fixed by `docs/result.schema.json`. `stored` has the files by the names of the findings."""
+    """Return JSON as in `docs/result.schema.json`. `saved_paths` has the file for each finding's name."""
     return {
         "schema": SCHEMA,
         "kafka": search.version,
@@ -84,16 +89,16 @@ def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
         "stopped": search.stopped,
         "findings": [
             {
-                "cause": each.violation.cause,
-                "standing": standing(each.violation.cause, search.version)[0],
-                "invariant": each.violation.invariant,
-                "walks": each.walks,
-                "first_walk": each.walk,
-                "events_to_first": each.events,
-                "length": len(each.run.steps),
-                "stored": stored[each.name].as_posix() if each.name in stored else None,
+                "cause": finding.violation.cause,
+                "standing": standing(finding.violation.cause, search.version)[0],
+                "invariant": finding.violation.invariant,
+                "walks": finding.walks,
+                "first_walk": finding.walk,
+                "events_to_first": finding.events,
+                "length": len(finding.run.steps),
+                "stored": stored[finding.name].as_posix() if finding.name in stored else None,
             }
-            for each in _ordered(search)
+            for finding in _ordered(search)
         ],
     }
 
@@ -103,22 +108,22 @@ def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width
     findings = _ordered(search)
     walks = count_text(search.walks, "walks")
     if findings:
-        new = sum(standing(each.violation.cause, search.version)[0] == "new" for each in findings)
-        failed = f"{sum(each.walks for each in findings):,} of {walks}"
-        causes = f"{count_text(len(findings), 'causes')}, {new or 'none'} new"
+        new_count = sum(standing(finding.violation.cause, search.version)[0] == "new" for finding in findings)
+        failed = f"{sum(finding.walks for finding in findings):,} of {walks}"
+        causes = f"{count_text(len(findings), 'causes')}, {new_count or 'none'} new"
         yield from wrapped(f"Kafka {search.version}: violations in {failed} ({causes}).", width, Style.BAD)
     else:
         yield from wrapped(f"Kafka {search.version}: no violation found in {walks}. This is not a proof.", width)
     yield from labelled("patched by", str(search.classes or ""), width)
     counts = ((search.events, "events"), (search.acknowledged, "acknowledged records"), (search.elections, "elections"))
-    yield from labelled("tried", f"{', '.join(count_text(*each) for each in counts)}; seed {search.seed}", width)
+    yield from labelled("tried", f"{', '.join(count_text(*pair) for pair in counts)}; seed {search.seed}", width)
     yield from labelled("kinds", ", ".join(("basic", *search.groups)), width)
-    ends = (
+    recovery_texts = (
         f"{text} in {count_text(count, 'walks')}"
         for name, text in _RECOVERIES.items()
         if (count := search.recoveries[name])
     )
-    yield from labelled("recovery", "; ".join(ends), width)
+    yield from labelled("recovery", "; ".join(recovery_texts), width)
     yield from labelled("stopped", _STOPS.get(search.stopped or "", ""), width, Style.WARNING)
     yield from labelled("time", seconds_text(seconds), width)
     for finding in findings:
@@ -131,7 +136,7 @@ def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width
 def _ordered(search: Search) -> list[Finding]:
     order = list(_STANDINGS)
     return sorted(
-        search.findings.values(), key=lambda each: order.index(standing(each.violation.cause, search.version)[0])
+        search.findings.values(), key=lambda finding: order.index(standing(finding.violation.cause, search.version)[0])
     )
 
 
@@ -142,14 +147,14 @@ def _finding_lines(finding: Finding, version: str, path: Path | None, width: int
         yield from wrapped(f"{summary}.", width, margin="  ")
     else:
         yield from steps_lines(finding.run, width)
-    first = f"first after {count_text(finding.events, 'events')}, shrunk to {len(finding.run.steps)}"
-    yield from wrapped(f"In {count_text(finding.walks, 'walks')}; {first}.", width, margin="  ")
+    first_occurrence = f"first after {count_text(finding.events, 'events')}, shrunk to {len(finding.run.steps)}"
+    yield from wrapped(f"In {count_text(finding.walks, 'walks')}; {first_occurrence}.", width, margin="  ")
     if path:
         yield line(str(path), margin="  ")
 
 
 def run_lines(version: str, run: Replay, width: int, classes: Path | None = None) -> Iterator[Line]:
-    """A stored run that was taken again."""
+    """Report the replay of a stored run."""
     if run.violation:
         kind, summary = standing(run.violation.cause, version)
         after = count_text(len(run.steps), "events")
@@ -171,10 +176,10 @@ def steps_lines(run: Replay, width: int) -> Iterator[Line]:
     before = run.initial
     for number, step in enumerate(run.steps, start=1):
         yield from wrapped(f"{number:2}. {_event_text(step, before)}.", width, margin="  ")
-        old = _facts(before)
-        for who, facts in _facts(step.state).items():
-            if changed := [fact for fact in facts if fact not in old[who]]:
-                yield from wrapped(f"{who}: {', '.join(changed)}", width, margin=" " * 8)
+        old_facts = _facts(before)
+        for party, facts in _facts(step.state).items():
+            if changed := [fact for fact in facts if fact not in old_facts[party]]:
+                yield from wrapped(f"{party}: {', '.join(changed)}", width, margin=" " * 8)
         before = step.state
     if run.violation:
         yield from wrapped(_violation_text(run.violation), width, Style.BAD, margin="  ")
@@ -182,8 +187,9 @@ def steps_lines(run: Replay, width: int) -> Iterator[Line]:
 
 def _event_text(step: Step, before: Mapping[str, Any]) -> str:
     event = step.event
-    others = [each for each in range(len(BROKERS)) if each != event.broker]
-    target = [event.broker, *(each for place, each in enumerate(others) if place != event.value)]
+    # A reassignment puts the event's broker first, and `value` picks which other broker is left out.
+    others = [broker for broker in range(len(BROKERS)) if broker != event.broker]
+    target = [event.broker, *(broker for index, broker in enumerate(others) if index != event.value)]
     text = _EVENTS[event.event].format(broker=BROKERS[event.broker], target=f"[{_names(target)}]", size=event.value + 1)
     if event.event == "restart" and before["brokers"][event.broker]["failed_directory"]:
         text += " without its failed directory" if event.value else " with a new disk"
@@ -198,14 +204,14 @@ def _facts(state: Mapping[str, Any]) -> dict[str, list[str]]:
     """What is true of each party, in phrases that are shown when they become true."""
     controller = state["controller"]
     leader = "no leader" if controller["leader"] == NOBODY else f"leader {BROKERS[controller['leader']]}"
-    of_controller = [
+    controller_facts = [
         f"{leader} in epoch {controller['leader_epoch']}",
         f"replicas [{_names(controller['replicas'])}]",
         *(f"{name} {{{_names(controller[name.lower()])}}}" for name in ("ISR", "ELR", "fenced")),
         f"min ISR {controller['min_isr']}",
     ]
     return {
-        "controller": of_controller,
+        "controller": controller_facts,
         **{name: list(_broker_facts(broker)) for name, broker in zip(BROKERS, state["brokers"], strict=True)},
         "acknowledged": [f"m{record}" for record in state["acknowledged"]],
     }
@@ -222,7 +228,9 @@ def _broker_facts(broker: Mapping[str, Any]) -> Iterator[str]:
         yield f"leads epoch {replica['leader_epoch']}"
         proposal = f" and proposal {{{_names(replica['proposal'])}}}" if replica["proposal"] else " and no proposal"
         yield f"ISR {{{_names(replica['isr'])}}}{proposal}"
-        yield from (f"{BROKERS[each]} at {end}" for each, end in enumerate(replica["follower_offsets"]) if end >= 0)
+        yield from (
+            f"{BROKERS[follower]} at {end}" for follower, end in enumerate(replica["follower_offsets"]) if end >= 0
+        )
     else:
         leader = "no leader" if replica["leader"] == NOBODY else BROKERS[replica["leader"]]
         yield f"follows {leader} in epoch {replica['leader_epoch']}"

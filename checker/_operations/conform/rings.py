@@ -1,4 +1,8 @@
-"""The parts of Kafka that are compared with the model, in order: functions first, then whole brokers."""
+"""Runs the comparisons of `tidegauge conform` in order: single functions of Kafka first, then whole brokers.
+
+Each comparison starts a Java program, sends it inputs (questions) through `ask`, and reports where the model's answers
+differ. `conform replay` repeats only the stored differences.
+"""
 
 from __future__ import annotations
 
@@ -52,14 +56,16 @@ def compare(
 
 
 def ask_again(version: str, differences: Sequence[Difference], patch: Path | None = None) -> tuple[Difference, ...]:
-    """The stored differences that remain."""
+    """Repeat the stored differences, starting each Java program once, and return the differences that remain."""
     jars = kafka_jars(version)
-    left = list[Difference]()
+    remaining_differences = list[Difference]()
     for program in dict.fromkeys(map(_program, differences)):
-        again = _brokers_again if program == PROGRAM else _questions_again
+        replay_differences = _brokers_again if program == PROGRAM else _questions_again
         with running(program, jars, patch) as ask:
-            left += again([difference for difference in differences if _program(difference) == program], ask)
-    return tuple(left)
+            remaining_differences += replay_differences(
+                [difference for difference in differences if _program(difference) == program], ask
+            )
+    return tuple(remaining_differences)
 
 
 def _program(difference: Difference) -> str:
@@ -74,7 +80,7 @@ def _brokers_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Diff
 
 
 def _questions_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
-    for difference, answer in zip(differences, ask([each.question for each in differences]), strict=True):
+    for difference, answer in zip(differences, ask([difference.question for difference in differences]), strict=True):
         question = difference.question
         if _program(difference) == tiers.PROGRAM:
             yield from differing(question, answer, [tiers.answer(question)])
@@ -83,6 +89,8 @@ def _questions_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Di
         elif "cache" in question:
             yield from differing(question, answer, [EpochCaches().answer(question)])
         else:
-            of_controller = _program(difference) == controllers.Controller.program
-            asked = controllers.Controller if of_controller else elections.Elections
-            yield from asked(question["rule"], question["min_insync"]).differing(*elections.case_of(question), answer)
+            is_for_controller = _program(difference) == controllers.Controller.program
+            explorer_class = controllers.Controller if is_for_controller else elections.Elections
+            yield from explorer_class(question["rule"], question["min_insync"]).differing(
+                *elections.case_of(question), answer
+            )

@@ -1,4 +1,8 @@
-"""Runs of Kafka's classes: their events, the state after each, and the file that stores one."""
+"""Represents a run of Kafka's real classes: its events, and the state after each event.
+
+`conform fuzz` gets runs from a Java program through `ask`, and saves their events as JSON. `conform replay` reads such
+a file and has the Java program take the events again.
+"""
 
 from __future__ import annotations
 
@@ -91,14 +95,14 @@ def replay(ask: Ask, events: Sequence[Event]) -> Replay:
 
 
 def replay_of(response: Mapping[str, Any]) -> Replay:
-    """Recorder.java reports no skipped events, and of each state only what has changed."""
+    """Rebuild full states from a response. Recorder.java reports only what has changed, and no skipped events."""
     steps = []
     state = response["initial"]
-    for each in response["steps"]:
-        if changed := each["state"]:
-            brokers = zip(state["brokers"], changed.get("brokers", state["brokers"]), strict=True)
-            state = {**state, **changed, "brokers": [new or old for old, new in brokers]}
-        steps.append(Step(Event(each["event"], each["broker"], each["value"]), each["error"], state))
+    for step in response["steps"]:
+        if changes := step["state"]:
+            brokers = zip(state["brokers"], changes.get("brokers", state["brokers"]), strict=True)
+            state = {**state, **changes, "brokers": [new or old for old, new in brokers]}
+        steps.append(Step(Event(step["event"], step["broker"], step["value"]), step["error"], state))
     violation = response["violation"] and Violation(**response["violation"])
     return Replay(response["initial"], tuple(steps), response.get("skipped", 0), violation, response.get("recovery"))
 
@@ -122,7 +126,7 @@ def stored_run(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Even
         raise TraceError("the run names no release", where=where, instead='Add "kafka": "4.3.1"')
     if not isinstance(events, list) or not 0 < len(events) <= MOST_EVENTS:
         raise TraceError(f'"events" must be a list of 1 to {MOST_EVENTS:,} events', where=where)
-    return version, tuple(_event(each, number, where) for number, each in enumerate(events, start=1))
+    return version, tuple(_event(entry, number, where) for number, entry in enumerate(events, start=1))
 
 
 def _event(stored: Any, number: int, where: SourceLocation) -> Event:

@@ -1,4 +1,9 @@
-"""The pure rules of retention and tiered storage: every cache trim and lineage test within bounds."""
+"""Compares two rules of retention and tiered storage with Kafka's classes, on every input within bounds.
+
+The rules are trimming the leader epoch cache to a new log start, and testing whether a remote segment belongs to the
+log's history of epochs (its lineage). `tidegauge conform` gets Kafka's answers through `ask`. The model's functions are
+wrapped in a tiny protocol, so that each question takes one step.
+"""
 
 from __future__ import annotations
 
@@ -33,22 +38,22 @@ def compare(ask: Ask) -> tuple[Comparison, ...]:
     """Ask Kafka and the model every question."""
     caches = list(EpochCaches(EPOCHS, LOG_SIZE).caches())
     bounds = f"{EPOCHS} epochs, offsets 0 to {LOG_SIZE}"
-    filled = [each for each in caches if each]  # Kafka runs the lineage test for each cached epoch
+    nonempty_caches = [entries for entries in caches if entries]  # Kafka runs the lineage test for each cached epoch
     trims = [
-        {"program": PROGRAM, "ask": "trim", "cache": each, "offset": start}
-        for each in caches
+        {"program": PROGRAM, "ask": "trim", "cache": entries, "offset": start}
+        for entries in caches
         for start in range(LOG_SIZE + 1)
     ]
-    tests = [
-        {"program": PROGRAM, "ask": "lineage", "cache": each, "offset": log_end, "segment": segment, "end": end}
-        for each in filled
-        for log_end in range(each[-1][1], LOG_SIZE + 1)
-        for segment in filled
+    lineage_tests = [
+        {"program": PROGRAM, "ask": "lineage", "cache": entries, "offset": log_end, "segment": segment, "end": end}
+        for entries in nonempty_caches
+        for log_end in range(entries[-1][1], LOG_SIZE + 1)
+        for segment in nonempty_caches
         for end in range(segment[-1][1] + 1, LOG_SIZE + 1)
     ]
     return tuple(
-        Comparison(name, bounds, len(states), "caches", len(asked), tuple(differences(asked, ask)))
-        for name, states, asked in (("cache trims", caches, trims), ("lineage", filled, tests))
+        Comparison(name, bounds, len(states), "caches", len(questions), tuple(differences(questions, ask)))
+        for name, states, questions in (("cache trims", caches, trims), ("lineage", nonempty_caches, lineage_tests))
     )
 
 
@@ -61,8 +66,9 @@ def answer(question: Question) -> Any:
     """The model's answer, in the form of Kafka's."""
     model = _protocol()
     maps = [dict(question.get(key, ())) for key in ("cache", "segment")]
+    # A state lists the protocol's variables in order, with -1 for an absent epoch.
     before = (
-        *(each.get(epoch, -1) for each in maps for epoch in range(EPOCHS)),
+        *(starts.get(epoch, -1) for starts in maps for epoch in range(EPOCHS)),
         question["offset"],
         question.get("end", 0),
         0,

@@ -1,4 +1,8 @@
-"""The consumer's validation: every position and response within bounds, in the model and in SubscriptionState."""
+"""Compares how a consumer validates its position (KIP-320) in the model and in Kafka's SubscriptionState.
+
+`tidegauge conform` tries every position, event and response within bounds, and gets Kafka's answers through `ask`. The
+model's functions are wrapped in a tiny protocol with one action for each event, so that a question takes one step.
+"""
 
 from __future__ import annotations
 
@@ -49,31 +53,34 @@ def stale_response(state: Any) -> None:
 
 
 def compare(ask: Ask) -> Comparison:
-    asked = list(questions())
-    answered = zip(asked, ask(asked), strict=True)
-    differences = tuple(each for question, kafka in answered for each in differing(question, kafka, [answer(question)]))
-    positions = {(each["offset"], each["epoch"], each["leader_epoch"]) for each in asked}
+    all_questions = list(questions())
+    kafka_answers = zip(all_questions, ask(all_questions), strict=True)
+    differences = tuple(
+        difference for question, kafka in kafka_answers for difference in differing(question, kafka, [answer(question)])
+    )
+    positions = {(question["offset"], question["epoch"], question["leader_epoch"]) for question in all_questions}
     bounds = f"{EPOCHS} epochs, offsets 0 to {LOG_SIZE}"
-    return Comparison("consumer", bounds, len(positions), "positions", len(asked), differences)
+    return Comparison("consumer", bounds, len(positions), "positions", len(all_questions), differences)
 
 
 def questions() -> Iterator[Question]:
     """-1 is undefined. Only a position that awaits validation gets a response."""
     epochs = range(-1, EPOCHS)
     offsets = range(-1, LOG_SIZE + 1)
-    for reset, offset, epoch, known in product(("earliest", "latest", "none"), offsets[1:], epochs, epochs):
-        given = {"program": PROGRAM, "reset": reset, "offset": offset, "epoch": epoch, "leader_epoch": known}
-        yield from ({**given, "event": event} for event in ("assignment", "new_leader", "new_leader_during_reset"))
-        if min(epoch, known) >= 0:
+    for reset, offset, epoch, leader_epoch in product(("earliest", "latest", "none"), offsets[1:], epochs, epochs):
+        position = {"program": PROGRAM, "reset": reset, "offset": offset, "epoch": epoch, "leader_epoch": leader_epoch}
+        yield from ({**position, "event": event} for event in ("assignment", "new_leader", "new_leader_during_reset"))
+        if min(epoch, leader_epoch) >= 0:
             for event, end_epoch, end_offset in product(("response", "stale_response"), epochs, offsets):
-                yield {**given, "event": event, "end_epoch": end_epoch, "end_offset": end_offset}
+                yield {**position, "event": event, "end_epoch": end_epoch, "end_offset": end_offset}
 
 
 def answer(question: Question) -> dict[str, Any]:
     """The model's phase and position after the event."""
-    staged = _protocol(question["reset"])
-    step = next(step for step in staged.steps if step.action == question["event"])
-    after = snapshot(staged, apply(staged, step, (*(question.get(name, -1) for name in _FIELDS), 0, 0)))
+    model = _protocol(question["reset"])
+    step = next(step for step in model.steps if step.action == question["event"])
+    # A state lists the protocol's variables in order. The two zeros are the initial phase and error.
+    after = snapshot(model, apply(model, step, (*(question.get(name, -1) for name in _FIELDS), 0, 0)))
     if after.phase == "resetting":
         return {"phase": after.phase}
     epoch = after.position.epoch

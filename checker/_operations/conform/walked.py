@@ -1,4 +1,8 @@
-"""The explored graph of Kafka's brokers and the model: where each move led, and which moves are untried."""
+"""The graph that `brokers.Replication` has explored: where each move led, and which moves are untried.
+
+A move is a command for Kafka's brokers or a step of the model's controller. Real brokers cannot jump to a saved state,
+so they reach a node only by repeating moves. This graph supplies short paths for that.
+"""
 
 from __future__ import annotations
 
@@ -88,22 +92,22 @@ class Walked:
 
     def way_onwards(self, start: Node) -> list[Edge] | None:
         """A path from there to a nearby node with an untried move, if there is one."""
-        came_by: dict[Node, tuple[Node, Edge] | None] = {start: None}
+        predecessors: dict[Node, tuple[Node, Edge] | None] = {start: None}
         waiting = deque([start])
-        while waiting and len(came_by) < NEAR_BY:
+        while waiting and len(predecessors) < NEAR_BY:
             node = waiting.popleft()
             if self.untried[node]:
-                return [edge for _, edge in _way_to(node, came_by)]
+                return [edge for _, edge in _way_to(node, predecessors)]
             for edge in self.edges[node]:
-                if edge.end not in came_by:
-                    came_by[edge.end] = node, edge
+                if edge.end not in predecessors:
+                    predecessors[edge.end] = node, edge
                     waiting.append(edge.end)
         return None
 
 
-def _way_to(node: Node, came_by: Mapping[Node, tuple[Node, Edge] | None]) -> list[tuple[Node, Edge]]:
-    way = []
-    while came := came_by[node]:
-        way.append(came)
-        node = came[0]
-    return way[::-1]
+def _way_to(node: Node, predecessors: Mapping[Node, tuple[Node, Edge] | None]) -> list[tuple[Node, Edge]]:
+    path = []
+    while predecessor := predecessors[node]:
+        path.append(predecessor)
+        node = predecessor[0]
+    return path[::-1]

@@ -1,4 +1,9 @@
-"""The output of `conform crashes`."""
+"""Formats the result of `conform crashes` as text, JSON and an exit code.
+
+That command runs every sequence of up to `depth` operations on Kafka's log, and loads whatever a crash can leave on
+disk. A breach is a loaded log that breaks the storage contract, for example by having a hole. The contract holds only
+if there is no breach and all lengths were `completed`.
+"""
 
 from __future__ import annotations
 
@@ -24,20 +29,25 @@ _KINDS: Final = {
 _VERDICTS: Final = {ExitCode.PASSED: "holds", ExitCode.FAILED: "violated", ExitCode.INCONCLUSIVE: "inconclusive"}
 
 
-def exit_code(found: Enumeration) -> ExitCode:
-    if found.breaches:
+def exit_code(enumeration: Enumeration) -> ExitCode:
+    if enumeration.breaches:
         return ExitCode.FAILED
-    return ExitCode.PASSED if found.completed == found.depth else ExitCode.INCONCLUSIVE
+    return ExitCode.PASSED if enumeration.completed == enumeration.depth else ExitCode.INCONCLUSIVE
 
 
-def document(version: str, classes: Path | None, found: Enumeration) -> dict[str, Any]:
-    head = {"schema": SCHEMA, "kafka": version, "classes": classes and str(classes), "exit_code": int(exit_code(found))}
-    return {**head, **asdict(found), "breaches": list(found.breaches.values())}
+def document(version: str, classes: Path | None, enumeration: Enumeration) -> dict[str, Any]:
+    head = {
+        "schema": SCHEMA,
+        "kafka": version,
+        "classes": classes and str(classes),
+        "exit_code": int(exit_code(enumeration)),
+    }
+    return {**head, **asdict(enumeration), "breaches": list(enumeration.breaches.values())}
 
 
-def lines(version: str, found: Enumeration, width: int) -> list[Line]:
+def lines(version: str, enumeration: Enumeration, width: int) -> list[Line]:
     rows = []
-    for breach in found.breaches.values():
+    for breach in enumeration.breaches.values():
         crash = breach["crash"].replace("-", " ")
         states = count_text(breach["states"], "states")
         rows += wrapped(f"{_KINDS[breach['kind']]} after a {crash} ({states})", width)
@@ -45,11 +55,13 @@ def lines(version: str, found: Enumeration, width: int) -> list[Line]:
         rows.append(BLANK)
     if rows:
         rows += wrapped("e1@2 is epoch 1 at offset 2.", width)
-    extent = f"every sequence of up to {count_text(found.completed, 'operations')}"
-    if found.completed < found.depth:
+    extent = f"every sequence of up to {count_text(enumeration.completed, 'operations')}"
+    if enumeration.completed < enumeration.depth:
         extent += ", then interrupted"
-    counts = f"{found.sequences:,} sequences, {found.states:,} crash states, {found.distinct:,} distinct"
-    verdict = f"Storage contract of Kafka {version}: {_VERDICTS[exit_code(found)].upper()}"
+    counts = (
+        f"{enumeration.sequences:,} sequences, {enumeration.states:,} crash states, {enumeration.distinct:,} distinct"
+    )
+    verdict = f"Storage contract of Kafka {version}: {_VERDICTS[exit_code(enumeration)].upper()}"
     return [*rows, *labelled("Tested", f"{extent}: {counts}", width), *wrapped(verdict, width)]
 
 
@@ -59,9 +71,9 @@ def _example(breach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     yield "Shortest", ", ".join(breach["operations"]) + (" (interrupted)" if breach["interrupts"] else "")
     yield "In memory", f"log {_entries(enumerate(before['records']))}, high watermark {before['high_watermark']}"
     segments = (
-        f"segment {int(name.removesuffix('.log'))} {_entries(each['records'].items())}"
-        + (" torn" if each["torn"] else "")
-        for name, each in breach["stored"]["segments"].items()
+        f"segment {int(name.removesuffix('.log'))} {_entries(segment['records'].items())}"
+        + (" torn" if segment["torn"] else "")
+        for name, segment in breach["stored"]["segments"].items()
     )
     yield "On disk", ", ".join((*segments, f"recovery point {breach['stored']['recovery_point']}"))
     log = f"log {_entries(after['records'].items())}, end {after['end']}, high watermark {after['high_watermark']}"

@@ -1,4 +1,8 @@
-"""Enumerates the sequences of operations, shortest first. Crashes.java runs each and judges its crash states."""
+"""Enumerates the sequences of operations on Kafka's log, shortest first, for `conform crashes`.
+
+Crashes.java runs each sequence, and loads every state that a crash could leave on disk. It responds with the operations
+that can come next, and with the breaches: loaded logs that are wrong, for example by having a hole.
+"""
 
 from __future__ import annotations
 
@@ -38,13 +42,15 @@ class Enumeration:
         self.states += response["states"]
         self.distinct = response["distinct"]
         for key, breach in response["breaches"].items():
-            first = self.breaches.setdefault(key, {**breach, "operations": operations, "states": 0})
-            first["states"] += breach["states"]
+            shortest_example = self.breaches.setdefault(key, {**breach, "operations": operations, "states": 0})
+            shortest_example["states"] += breach["states"]
 
 
 @contextlib.contextmanager
 def storage(version: str, patch: Path | None = None) -> Iterator[Ask]:
-    """Crashes.java. Raises `UsageError` for a release that it does not support."""
+    """Start Crashes.java, and yield a function that sends it requests. Raise `UsageError` for an unsupported
+    release.
+    """
     if version.rpartition(".")[0] not in SUPPORTED:
         raise UsageError(f"crashes cannot be enumerated on Kafka {version!r}", instead=f"Use --kafka {DEFAULT}")
     if patch is not None:
@@ -55,19 +61,21 @@ def storage(version: str, patch: Path | None = None) -> Iterator[Ask]:
 
 
 def enumerate_crashes(ask: Ask, depth: int, observer: Observer = SILENT) -> Enumeration:
-    """Ctrl-C ends it early and keeps what was found."""
-    found = Enumeration(depth)
+    """Run all sequences of up to `depth` operations. After Ctrl-C, return what was found so far."""
+    enumeration = Enumeration(depth)
     level: list[tuple[str, ...]] = [()]
     with contextlib.suppress(KeyboardInterrupt):
         for length in range(depth + 1):
             observer.phase(f"sequences of length {length}")
-            longer: list[tuple[str, ...]] = []
+            next_level: list[tuple[str, ...]] = []
             for start in range(0, len(level), _BATCH):
                 batch = level[start : start + _BATCH]
-                for operations, response in zip(batch, ask([{"operations": each} for each in batch]), strict=True):
-                    found.add(operations, response)
-                    longer.extend((*operations, each) for each in response["next"] if length < depth)
+                for operations, response in zip(
+                    batch, ask([{"operations": sequence} for sequence in batch]), strict=True
+                ):
+                    enumeration.add(operations, response)
+                    next_level.extend((*operations, operation) for operation in response["next"] if length < depth)
                 observer.done(start + len(batch), len(level), "sequences")
-            level = longer
-            found.completed = length
-    return found
+            level = next_level
+            enumeration.completed = length
+    return enumeration

@@ -1,4 +1,4 @@
-"""`tidegauge conform fixes`."""
+"""Defines `tidegauge conform fixes`, which writes patches for Kafka's known bugs, for a release or a checkout."""
 
 from __future__ import annotations
 
@@ -33,14 +33,14 @@ def command(names: tuple[str, ...], version: str, folder: Path, source: Path | N
         with live_progress() as observer:
             observer.phase("patching and compiling Kafka's sources")
             target = f"Kafka {version}"
-            ending = f"Compiled: {output.write(fixes, version, folder)}"
+            closing_line = f"Compiled: {output.write(fixes, version, folder)}"
     elif click.get_current_context().get_parameter_source("version") is ParameterSource.COMMANDLINE:
         raise UsageError("--kafka has no effect with --source", instead="Leave out one of them")
     else:
         fixes = output.write_for_checkout(names, source, folder)
         target = str(source)
-        ending = "Not compiled: apply them there, and run Kafka's build."
+        closing_line = "Not compiled: apply them there, and run Kafka's build."
     width = max(len(fix.name) for fix in fixes) + len(".patch")
     rows = [line(f"  {f'{fix.name}.patch':{width}}  for the {' and the '.join(fix.nodes)}") for fix in fixes]
-    Console().show([line(f"Fixes for {target} in {folder}"), *rows, BLANK, line(ending)])
+    Console().show([line(f"Fixes for {target} in {folder}"), *rows, BLANK, line(closing_line)])
     return ExitCode.PASSED

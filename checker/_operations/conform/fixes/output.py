@@ -23,19 +23,20 @@ def write(fixes: Sequence[patches.Fix], version: str, folder: Path) -> Path:
     if classes.exists() and any(classes.iterdir()) and not (classes / MANIFEST).exists():
         raise OutputError(f"{classes} was not written by conform fixes", instead="Remove it, or name another folder")
     jars = kafka_jars(version)
-    read = functools.cache(functools.partial(sources.read, jars))
-    texts = {f"{fix.name}.patch": patches.patch(fix, read) for fix in fixes}
+    read_source = functools.cache(functools.partial(sources.read, jars))
+    patch_texts = {f"{fix.name}.patch": patches.patch(fix, read_source) for fix in fixes}
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        with temporary_folder(".classes.", folder.absolute()) as space:
-            new = space.folder / "new"
-            sources.compile_into(new, patches.without_tests(patches.edited(fixes, read)), jars)
+        # Compile beside the target and then rename, so that a failed compilation leaves the old classes intact.
+        with temporary_folder(".classes.", folder.absolute()) as workspace:
+            new_classes = workspace.folder / "new"
+            sources.compile_into(new_classes, patches.without_tests(patches.edited(fixes, read_source)), jars)
             manifest = {"kafka": version, "fixes": [fix.name for fix in fixes]}
-            (new / MANIFEST).write_text(json.dumps(manifest), encoding="utf-8")
-            write_together(folder, texts)
+            (new_classes / MANIFEST).write_text(json.dumps(manifest), encoding="utf-8")
+            write_together(folder, patch_texts)
             if classes.exists():
-                classes.rename(space.folder / "old")
-            new.rename(classes)
+                classes.rename(workspace.folder / "old")
+            new_classes.rename(classes)
     except OSError as error:
         raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
     return classes
@@ -46,12 +47,12 @@ def write_for_checkout(names: Sequence[str], checkout: Path, folder: Path) -> li
     require_folder(folder)
     if not (checkout / "core/src/main").is_dir():
         raise UsageError(f"{checkout} is not a checkout of Kafka", instead="Name the folder that has core/src/main")
-    read = functools.cache(functools.partial(sources.read_checkout, checkout))
-    fixes = patches.fitting(names, read)
-    texts = {f"{fix.name}.patch": patches.patch(fix, read) for fix in fixes}
+    read_source = functools.cache(functools.partial(sources.read_checkout, checkout))
+    fixes = patches.fitting(names, read_source)
+    patch_texts = {f"{fix.name}.patch": patches.patch(fix, read_source) for fix in fixes}
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        write_together(folder, texts)
+        write_together(folder, patch_texts)
     except OSError as error:
         raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
     return fixes

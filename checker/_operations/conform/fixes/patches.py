@@ -47,8 +47,8 @@ class Edit:
         if self.replace:
             return text.replace(self.replace, self.by.replace("…", self.replace))
         start = text.index(self.anchor)
-        at = text.rfind("\n", 0, start) if self.before else text.index("\n", start + len(self.anchor))
-        return text[: at + 1] + self.add + text[at + 1 :]
+        newline_index = text.rfind("\n", 0, start) if self.before else text.index("\n", start + len(self.anchor))
+        return text[: newline_index + 1] + self.add + text[newline_index + 1 :]
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,17 +71,20 @@ def load(names: Iterable[str], version: str) -> list[Fix]:
     if minor not in RELEASES:
         raise UsageError(f"there are no fixes for Kafka {version}", instead="Use 4.3.1 or 4.4.0")
     fixes = []
-    for name in dict.fromkeys(SHARED.get(each, each) for each in names) or NAMES:
+    for name in dict.fromkeys(SHARED.get(bug, bug) for bug in names) or NAMES:
         if name not in NAMES:
             raise UsageError(f"there is no fix named {name!r}", instead=f"Choose from {', '.join(NAMES)}")
         data = tomllib.loads((_FOLDER / f"{name}.toml").read_text(encoding="utf-8"))
-        edits = (Edit(**each) for each in data["edit"])
+        edits = (Edit(**entry) for entry in data["edit"])
         fixes.append(Fix(name, data["subject"], data["body"], tuple(e for e in edits if e.kafka in ("", minor))))
     return fixes
 
 
 def fitting(names: Sequence[str], read: Read) -> list[Fix]:
-    """Each fix in its newest form that applies, or else its newest. Forks number their versions in their own ways."""
+    """Return each fix in its newest variant that applies to a checkout, or else in its newest variant.
+
+    The checkout's version cannot decide this, because forks number their versions in their own ways.
+    """
 
     def applies(fix: Fix) -> bool:
         try:
@@ -95,10 +98,10 @@ def fitting(names: Sequence[str], read: Read) -> list[Fix]:
         insertions = [edit for edit in fix.edits if edit.add]
         return bool(insertions) and all(edit.add in (read(edit.file) or "") for edit in insertions)
 
-    forms = list(zip(*(load(names, f"{minor}.0") for minor in reversed(RELEASES)), strict=True))
-    if present := [each[0].name for each in forms if any(map(is_present, each))]:
-        raise UsageError(f"the checkout already has {', '.join(present)}", instead="Name only the other fixes")
-    return [next(filter(applies, each), each[0]) for each in forms]
+    variants_by_fix = list(zip(*(load(names, f"{minor}.0") for minor in reversed(RELEASES)), strict=True))
+    if present_names := [variants[0].name for variants in variants_by_fix if any(map(is_present, variants))]:
+        raise UsageError(f"the checkout already has {', '.join(present_names)}", instead="Name only the other fixes")
+    return [next(filter(applies, variants), variants[0]) for variants in variants_by_fix]
 
 
 def edited(fixes: Iterable[Fix], read: Read) -> dict[str, str]:
@@ -108,9 +111,11 @@ def edited(fixes: Iterable[Fix], read: Read) -> dict[str, str]:
         for number, edit in enumerate(fix.edits, 1):
             text = texts.get(edit.file) or read(edit.file)
             if text is None or text.count(edit.anchor) != edit.times:
-                found = text is not None and f"It has {edit.anchor!r} {text.count(edit.anchor)} times, not {edit.times}"
+                mismatch = (
+                    text is not None and f"It has {edit.anchor!r} {text.count(edit.anchor)} times, not {edit.times}"
+                )
                 what = f"edit {number} of {fix.name} does not apply to {edit.file}"
-                raise UsageError(what, why=found or "There is no such file", instead="Name only the other fixes")
+                raise UsageError(what, why=mismatch or "There is no such file", instead="Name only the other fixes")
             texts[edit.file] = edit.applied(text)
     return texts
 
@@ -120,9 +125,9 @@ def patch(fix: Fix, read: Read) -> str:
     lines = [f"{fix.subject}\n\n{fix.body}\n"]
     for file, text in sorted(edited([fix], read).items()):
         lines.append(f"diff --git a/{file} b/{file}\n")
-        old, new = (re.findall(r".*\n|.+", each) for each in (read(file) or "", text))
+        old, new = (re.findall(r".*\n|.+", content) for content in (read(file) or "", text))
         diff = difflib.unified_diff(old, new, f"a/{file}", f"b/{file}")
-        lines.extend(each if each.endswith("\n") else f"{each}\n\\ No newline at end of file\n" for each in diff)
+        lines.extend(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in diff)
     return "".join(lines)
 
 

@@ -1,4 +1,7 @@
-"""Kafka's sources from Maven, and the compilers for them."""
+"""Fetches Kafka's sources with Maven, and compiles edited files against a release's jars, for `conform fixes`.
+
+`jars` is the cached folder of one release, and is named after its version.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +28,11 @@ def fetched(jars: Path, artifact: str) -> Path:
     if not archive.exists():
         maven = tool("mvn", "Maven, which fetches Kafka's sources")
         command = [maven, "--batch-mode", "--quiet", "--strict-checksums", "dependency:copy", f"-Dartifact={artifact}"]
-        with temporary_folder(f".{name}.", jars.parent) as space:
+        with temporary_folder(f".{name}.", jars.parent) as workspace:
             try:
-                status, output = run_guarded([*command, f"-DoutputDirectory={space.folder}"], space, timeout=PATIENCE)
+                status, output = run_guarded(
+                    [*command, f"-DoutputDirectory={workspace.folder}"], workspace, timeout=PATIENCE
+                )
             except subprocess.TimeoutExpired:
                 status = 1
                 output = f"It has not finished after {PATIENCE} seconds"
@@ -36,7 +41,7 @@ def fetched(jars: Path, artifact: str) -> Path:
                 instead = "Check the mirrors in Maven's settings.xml"
                 raise MissingError(f"Maven cannot fetch {artifact}", why=why, instead=instead)
             archive.parent.mkdir(exist_ok=True)
-            (space.folder / archive.name).replace(archive)
+            (workspace.folder / archive.name).replace(archive)
     return archive
 
 
@@ -47,14 +52,14 @@ def read(jars: Path, file: str) -> str | None:
     classifier = "sources" if kind == "main" else "test-sources"
     archive = fetched(jars, f"org.apache.kafka:{module}:{jars.name}:jar:{classifier}")
     try:
-        with zipfile.ZipFile(archive) as opened:
-            return opened.read(member).decode() if member in opened.namelist() else None
+        with zipfile.ZipFile(archive) as source_jar:
+            return source_jar.read(member).decode() if member in source_jar.namelist() else None
     except zipfile.BadZipFile as error:
         raise MissingError(f"{archive} is damaged", instead="Remove it") from error
 
 
 def read_checkout(checkout: Path, file: str) -> str | None:
-    """With Git's own line endings, whatever the working tree has; none if there is no such file."""
+    """Return a file with Git's line endings, whatever the working tree has, or None if there is no such file."""
     try:
         return (checkout / file).read_text(encoding="utf-8")
     except FileNotFoundError:
@@ -66,21 +71,21 @@ def read_checkout(checkout: Path, file: str) -> str | None:
 def compile_into(classes: Path, texts: Mapping[str, str], jars: Path, libraries: Sequence[Path] = ()) -> None:
     """Compile Java and Scala files, given by their paths, against a release and further jars."""
     javac, java = (tool(name, "a JDK, version 17 or later") for name in ("javac", "java"))
-    class_path = os.pathsep.join(str(each.absolute()) for each in (classes, *sorted(jars.glob("*.jar")), *libraries))
+    class_path = os.pathsep.join(str(entry.absolute()) for entry in (classes, *sorted(jars.glob("*.jar")), *libraries))
     classes.mkdir(parents=True, exist_ok=True)
     for suffix in (".java", ".scala"):
         files = {Path(file).name: text for file, text in texts.items() if file.endswith(suffix)}
         if not files:
             continue
-        compiler = [javac, *(f"-J{each}" for each in _SHORT_RUN), "-proc:none", "--release", "17"]
+        compiler = [javac, *(f"-J{option}" for option in _SHORT_RUN), "-proc:none", "--release", "17"]
         if suffix == ".scala":
             version = next(jars.glob("scala-library-*.jar")).stem.rpartition("-")[2]
             scala = fetched(jars, f"org.scala-lang:scala-compiler:{version}").absolute()
             compiler = [java, *_SHORT_RUN, "-cp", f"{scala}{os.pathsep}{jars.absolute()}/*", "scala.tools.nsc.Main"]
-        with temporary_folder("tidegauge-") as space:
+        with temporary_folder("tidegauge-") as workspace:
             for name, text in files.items():
-                (space.folder / name).write_text(text, encoding="utf-8")
+                (workspace.folder / name).write_text(text, encoding="utf-8")
             options = ["-nowarn", "-encoding", "UTF-8", "-d", str(classes.absolute()), "-cp", class_path]
-            status, output = run_guarded([*compiler, *options, *files], space, jvm_environment())
+            status, output = run_guarded([*compiler, *options, *files], workspace, jvm_environment())
         if status:
             raise MissingError(f"the edited sources cannot be compiled with {jars.name}", why=failure_reason(output))
