@@ -101,7 +101,8 @@ class _Commands(click.Group):
     def resolve_command(
         self, ctx: click.Context, args: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
-        name, ctx.meta[ARGUMENTS] = args[0], list(args)
+        name = args[0]
+        ctx.meta[ARGUMENTS] = list(args)
         if name not in COMMANDS and not name.startswith("-"):
             raise click.UsageError(f"there is no command {name!r}. {nearest(name, COMMANDS)}", ctx)
         return super().resolve_command(ctx, args)

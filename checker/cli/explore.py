@@ -77,7 +77,8 @@ def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Wa
 def _converse(explorer: Explorer, walk: Walk) -> None:
     from tidegauge.checker._commands.web.terminal import Terminal, converse
 
-    console, is_script = Console(), not sys.stdin.isatty()
+    console = Console()
+    is_script = not sys.stdin.isatty()
     typed = (text.rstrip("\n") for text in sys.stdin) if is_script else _asked()
     converse(Terminal(explorer, walk, console.width), typed, console.show, is_script)
 

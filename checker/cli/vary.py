@@ -29,7 +29,8 @@ def variations(_context: click.Context, _option: click.Parameter, texts: Sequenc
     found: dict[str, tuple[str, ...]] = {}
     for text in texts:
         name, _, listed = text.partition("=")
-        name, values = name.strip().replace("-", "_"), [value.strip() for value in listed.split(",")]
+        name = name.strip().replace("-", "_")
+        values = [value.strip() for value in listed.split(",")]
         if not name or not all(values):
             raise click.BadParameter(f"{text!r} lacks a name or a value; write it as truncation=kip-101,kip-279")
         found[name] = tuple(dict.fromkeys((*found.get(name, ()), *values)))
