@@ -1,4 +1,8 @@
-"""The command group and its error handling: any error ends in one sentence and an exit code, never in a traceback."""
+"""The `tidegauge` command group, which `cli.main` starts through `run`.
+
+Commands are imported on first use, so that `--help` is fast. Any error ends in a short message and an exit code, and
+not in a traceback.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +70,7 @@ _FIRST = ("new", "check", "explore", "gate")
 _ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
 _ELSEWHERE |= {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
 
-#: What decides results, beside tidegauge itself; named without being loaded.
+#: The libraries on which results depend. `--version` lists them without importing them.
 ENGINE = ("llvmlite", "numpy", "z3-solver")
 
 
@@ -84,7 +88,7 @@ class _Commands(click.Group):
         return command
 
     def invoke(self, ctx: click.Context) -> Any:
-        """A limit ends a command that does not report it itself."""
+        """Run the command, and report a time or memory limit as inconclusive if the command has not handled it."""
         try:
             return super().invoke(ctx)
         except LimitReached as limit:
@@ -93,8 +97,8 @@ class _Commands(click.Group):
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
         """As click does it, but without loading the commands, and with those that a new user needs first."""
         width = max(map(len, COMMANDS))
-        rest = {title: [name for name in group if name not in _FIRST] for title, group in GROUPS.items()}
-        for title, names in {"Start here": list(_FIRST), **rest}.items():
+        other_groups = {title: [name for name in group if name not in _FIRST] for title, group in GROUPS.items()}
+        for title, names in {"Start here": list(_FIRST), **other_groups}.items():
             with formatter.section(title):
                 formatter.write_dl([(name.ljust(width), COMMANDS[name]) for name in names])
 
@@ -152,11 +156,12 @@ def run(arguments: Sequence[str]) -> int:
     """Run one command and return the exit code. Any error is reported on standard error."""
     _prepare_streams()
     warned_lines.clear()
-    if question := os.environ.get(COMPLETION_VARIABLE):
+    if completion_request := os.environ.get(COMPLETION_VARIABLE):
         from tidegauge.checker.cli.completion import answer
 
-        return answer(application, question)
+        return answer(application, completion_request)
     try:
+        # Allow deep recursion, and read each of the user's files only once (`snapshot`).
         with room_for_depth(), _interruptible(), snapshot():
             code = application.main(list(arguments), prog_name=NAME, standalone_mode=False)
         return int(code or 0)
@@ -172,8 +177,8 @@ def run(arguments: Sequence[str]) -> int:
             ExitCode.INCONCLUSIVE,
         )
     except OSError as error:
-        what = "" if error.filename is None else f" {os.fsdecode(error.filename)}"
-        return _report(f"error: operating system error{what}: {error.strerror or error}.", OutputError.exit_code)
+        file_text = "" if error.filename is None else f" {os.fsdecode(error.filename)}"
+        return _report(f"error: operating system error{file_text}: {error.strerror or error}.", OutputError.exit_code)
     except BaseException as error:  # noqa: BLE001  # the last line of defence: a sentence, and never an exit code of 0
         return _internal(f"{type(error).__name__}: {error}")
 
@@ -181,8 +186,10 @@ def run(arguments: Sequence[str]) -> int:
 def _interruptible() -> contextlib.AbstractContextManager[None]:
     """SIGTERM ends a command as Ctrl-C does: the results so far are reported. An ignored signal, such as Ctrl-C in a
     shell's background job, stays ignored."""
-    heeded = [number for number in (signal.SIGINT, signal.SIGTERM) if signal.getsignal(number) is not signal.SIG_IGN]
-    return Interruption(*heeded).heeded(_by=interrupt)
+    active_signals = [
+        number for number in (signal.SIGINT, signal.SIGTERM) if signal.getsignal(number) is not signal.SIG_IGN
+    ]
+    return Interruption(*active_signals).heeded(_by=interrupt)
 
 
 class _Forgiving(io.FileIO):
@@ -214,11 +221,12 @@ def _usage(error: click.ClickException) -> int:
         return _shown(error.format_message(), error.exit_code)
     command = error.ctx.command_path if isinstance(error, click.UsageError) and error.ctx else NAME
     message = " ".join(error.format_message().split())
-    stop = "" if message.endswith((".", "?", "?)")) else "."
-    return _report(f"error: {message[:1].lower()}{message[1:]}{stop} See {command} --help.", error.exit_code)
+    full_stop = "" if message.endswith((".", "?", "?)")) else "."
+    return _report(f"error: {message[:1].lower()}{message[1:]}{full_stop} See {command} --help.", error.exit_code)
 
 
 def _mistake(error: TidegaugeError) -> int:
+    """Print the error, followed by any commands that it suggests, and return its exit code."""
     if isinstance(error, UsageError) and error.command:
         _report(f"error: {error}", error.exit_code)
         return _shown(f"With the features that it needs:\n  {one_line(error.command)}", error.exit_code)
@@ -234,8 +242,8 @@ def _internal(message: str) -> int:
         advice = "Please report it, with the command line and the traceback above."
     else:
         advice = f"Please report it, with the command line and the traceback that {DEBUG_VARIABLE}=1 shows."
-    what = " ".join(message.split())
-    _report(f"internal error: {what}", ExitCode.INTERNAL_ERROR)
+    description = " ".join(message.split())
+    _report(f"internal error: {description}", ExitCode.INTERNAL_ERROR)
     return _shown(_fitted(f"This is a bug in tidegauge. {advice}"), ExitCode.INTERNAL_ERROR)
 
 
@@ -250,6 +258,7 @@ def _fitted(text: str) -> str:
 
 
 def _shown(text: str, code: int) -> int:
+    """Print the text, and pass the exit code through for the caller to return."""
     try:
         click.echo(text, err=True)
     except OSError:  # the reader has gone; the exit code is enough

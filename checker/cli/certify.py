@@ -1,4 +1,4 @@
-"""`tidegauge certify`."""
+"""The command `tidegauge certify`: loads a spec, tries to prove its invariants by induction, and prints the report."""
 
 from __future__ import annotations
 
@@ -47,17 +47,19 @@ def command(
     from tidegauge.checker._decide.proofs.request import requested
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
-        subject, certify = requested(load_spec(spec), all_sizes, {**model.features, **model.bounds})
-        subject = changed(subject, model)
-    if subject.sweep:
-        warn(one_size(subject))
+        # `requested` returns the spec to prove, and the prover for fixed bounds or for all sizes.
+        loaded_spec, certify = requested(load_spec(spec), all_sizes, {**model.features, **model.bounds})
+        loaded_spec = changed(loaded_spec, model)
+    # the spec lists several sizes, but a proof uses only one
+    if loaded_spec.sweep:
+        warn(one_size(loaded_spec))
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
-        found = certify(subject, options, observer)
+        certification = certify(loaded_spec, options, observer)
     emit(
-        lambda width: certify_report(found, width, lemmas, _short=not verbose),
-        certification_document(found),
+        lambda width: certify_report(certification, width, lemmas, _short=not verbose),
+        certification_document(certification),
         json_file,
         quiet,
     )
-    return found.exit_code
+    return certification.exit_code

@@ -1,6 +1,7 @@
-"""What a shell completes: names of specs, stored counterexamples, invariants, features and their rules.
+"""Tab completion for the names of specs, shipped counterexamples, invariants, and the values of `--set`.
 
-`_TIDEGAUGE_COMPLETE=bash_source tidegauge` prints the script for bash; zsh and fish have theirs.
+The commands pass these functions to click as `shell_complete` callbacks. `_TIDEGAUGE_COMPLETE=bash_source tidegauge`
+prints the script for bash, and zsh and fish have scripts too.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ _FILES: Final = "file"  # to click's scripts: complete files yourself
 
 
 class _Bash(BashComplete):
-    """bash takes `truncation=none` for three words, and wants the last of them only; to click it is one."""
+    """Adapts click to bash, which splits `truncation=none` into three words and wants only the last word completed."""
 
     name = "bash"
 
@@ -33,9 +34,11 @@ class _Bash(BashComplete):
         return joined[:-1], joined[-1]
 
     def get_completions(self, args: list[str], incomplete: str) -> list[CompletionItem]:
-        found = super().get_completions(args, incomplete)
+        completions = super().get_completions(args, incomplete)
         return (
-            [CompletionItem(item.value.rpartition("=")[2], item.type) for item in found] if "=" in incomplete else found
+            [CompletionItem(completion.value.rpartition("=")[2], completion.type) for completion in completions]
+            if "=" in incomplete
+            else completions
         )
 
 
@@ -72,15 +75,19 @@ def invariants(context: click.Context, _parameter: click.Parameter, incomplete: 
 
 
 def settings(_context: click.Context, _parameter: click.Parameter, incomplete: str) -> list[CompletionItem]:
-    """Features of the Kafka protocol; of a single one, `truncation=kip-101` and its other rules."""
+    """Complete the name of a Kafka feature or, once only one feature matches, its values: `truncation=kip-101`."""
     from tidegauge.model.kafka import Variant
 
     choices = {field.name: field.metadata["choices"] for field in dataclasses.fields(Variant)}
     features = [f"{name}=" for name in choices]
-    meant = [each for each in features if each.startswith(incomplete) or incomplete.startswith(each)]
-    if len(meant) > 1:
-        return _starting(incomplete, meant)
-    return _starting(incomplete, [f"{each}{rule}" for each in meant for rule in choices[each.rstrip("=")]])
+    matching_features = [
+        feature for feature in features if feature.startswith(incomplete) or incomplete.startswith(feature)
+    ]
+    if len(matching_features) > 1:
+        return _starting(incomplete, matching_features)
+    return _starting(
+        incomplete, [f"{feature}{rule}" for feature in matching_features for rule in choices[feature.rstrip("=")]]
+    )
 
 
 def _shipped_specs() -> list[str]:

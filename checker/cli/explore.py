@@ -1,4 +1,8 @@
-"""`tidegauge explore`."""
+"""The command `tidegauge explore`: opens the interactive explorer in a browser or in the terminal.
+
+An `Explorer` holds the model, and a `Walk` the steps taken so far. `model` has the flags that change a spec, and
+`known` the flags that name the user's code for a trace.
+"""
 
 from __future__ import annotations
 
@@ -62,16 +66,16 @@ def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Wa
     if model != ModelChoice({}, {}, ()):
         raise click.UsageError("the bounds and rules of a TRACE cannot be changed")
     path = trace_path(subject)
-    stored = load(path, known)
-    if stored.warning:
-        warn(stored.warning)
+    trace_file = load(path, known)
+    if trace_file.warning:
+        warn(trace_file.warning)
     # A loaded trace has every property of its protocol, also those that its spec does not claim.
-    origin = known.spec or (load_spec(file) if (file := shipped_specs().get(stored.spec.name)) else None)
-    target = () if stored.trace.is_walk else (stored.trace.predicate.name,)
-    featured = (*target, *(origin.invariants if origin else ()))
-    spec = stored.trace._spec or stored.spec  # it knows its bases, whose rules give the cause
-    explorer = Explorer(spec, stored.trace.protocol, (path.parent, counterexamples_folder()), featured)
-    return explorer, explorer.walk_of(stored.trace)
+    origin_spec = known.spec or (load_spec(file) if (file := shipped_specs().get(trace_file.spec.name)) else None)
+    target = () if trace_file.trace.is_walk else (trace_file.trace.predicate.name,)
+    featured_properties = (*target, *(origin_spec.invariants if origin_spec else ()))
+    spec = trace_file.trace._spec or trace_file.spec  # it knows its bases, whose rules give the cause
+    explorer = Explorer(spec, trace_file.trace.protocol, (path.parent, counterexamples_folder()), featured_properties)
+    return explorer, explorer.walk_of(trace_file.trace)
 
 
 def _converse(explorer: Explorer, walk: Walk) -> None:
@@ -79,8 +83,8 @@ def _converse(explorer: Explorer, walk: Walk) -> None:
 
     console = Console()
     is_script = not sys.stdin.isatty()
-    typed = (text.rstrip("\n") for text in sys.stdin) if is_script else _asked()
-    converse(Terminal(explorer, walk, console.width), typed, console.show, is_script)
+    input_lines = (text.rstrip("\n") for text in sys.stdin) if is_script else _asked()
+    converse(Terminal(explorer, walk, console.width), input_lines, console.show, is_script)
 
 
 def _asked() -> Iterator[str]:
@@ -92,12 +96,12 @@ def _asked() -> Iterator[str]:
             yield input("> ")
 
 
-def _serve(explorer: Explorer, walk: Walk, port: int, is_shown: bool) -> None:
+def _serve(explorer: Explorer, walk: Walk, port: int, opens_browser: bool) -> None:
     from tidegauge.checker._commands.web.server import Site
 
     with Site(explorer, walk, port) as site:
         Console().show(_where(explorer, site.address))
-        if is_shown and not site.open_browser():
+        if opens_browser and not site.open_browser():
             warn("no browser found; open the URL yourself, or use --terminal")
         site.serve()
 

@@ -1,4 +1,6 @@
-"""`tidegauge lemmas`."""
+"""The command `tidegauge lemmas`, which helps a user to find the lemmas (auxiliary invariants) that an inductive
+proof needs.
+"""
 
 from __future__ import annotations
 
@@ -35,10 +37,15 @@ def command(
     Exit codes: 0 the invariants are proved within bounds, 1 a run violates one, 3 not proved.
     """
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
-        subject = changed(load_spec(spec), model)
+        loaded_spec = changed(load_spec(spec), model)
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
-        found = lemma_round(subject, options, observer, guess)
+        round_result = lemma_round(loaded_spec, options, observer, guess)
     with sized_for_proofs():
-        emit(lambda width: lemmas_report(found, width), lemmas_document(found) if json_file else {}, json_file, quiet)
-    return found.exit_code
+        emit(
+            lambda width: lemmas_report(round_result, width),
+            lemmas_document(round_result) if json_file else {},
+            json_file,
+            quiet,
+        )
+    return round_result.exit_code

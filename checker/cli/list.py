@@ -1,4 +1,4 @@
-"""`tidegauge list`."""
+"""The command `tidegauge list`: prints the shipped specs and examples that match a filter."""
 
 from __future__ import annotations
 
@@ -28,9 +28,14 @@ def command(json_file: str | None, quiet: bool, wanted: str = "") -> ExitCode:
     names = _matching(specs, wanted.casefold())
     if wanted and not names:
         raise UsageError(f"no shipped spec matches {wanted!r}", instead="Try part of a name, title or source")
-    chosen = [spec for spec in specs if spec.name in names]
+    matching_specs = [spec for spec in specs if spec.name in names]
     is_summary = not wanted and sys.stdout.isatty()
-    emit(lambda width: list_report(chosen, width, _is_summary=is_summary), list_document(chosen), json_file, quiet)
+    emit(
+        lambda width: list_report(matching_specs, width, _is_summary=is_summary),
+        list_document(matching_specs),
+        json_file,
+        quiet,
+    )
     return ExitCode.PASSED
 
 

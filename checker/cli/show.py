@@ -1,4 +1,4 @@
-"""`tidegauge show`."""
+"""The command `tidegauge show`: prints the source of a spec's protocol, or exports it to TLA+."""
 
 from __future__ import annotations
 
@@ -45,13 +45,13 @@ def command(
         raise click.UsageError("-o requires --format tla")
     console = Console()
     with sized_for_proofs(), prints_aside():
-        subject = spec_of_one_size(spec, model)
+        loaded_spec = spec_of_one_size(spec, model)
         if output is not None:
-            lines = _export(subject, Path(output), console.width)
+            lines = _export(loaded_spec, Path(output), console.width)
         elif action is None:
-            lines = list(protocol_report(subject, subject.window().full_protocol(), console.width))
+            lines = list(protocol_report(loaded_spec, loaded_spec.window().full_protocol(), console.width))
         else:
-            lines = list(part_report(subject, subject.window().full_protocol(), action, console.width))
+            lines = list(part_report(loaded_spec, loaded_spec.window().full_protocol(), action, console.width))
     console.show(lines)
     return ExitCode.PASSED
 
@@ -61,7 +61,7 @@ def _export(spec: Spec, folder: Path, width: int) -> list[Line]:
 
     require_folder(folder)
     files, left_out = exported(spec)
-    module, configuration = (folder / f"{files.name}.{each}" for each in ("tla", "cfg"))
+    module, configuration = (folder / f"{files.name}.{extension}" for extension in ("tla", "cfg"))
     write_together(folder, {module.name: files.module, configuration.name: files.configuration})
     return [
         line(f"Wrote {module} and {configuration.name}."),

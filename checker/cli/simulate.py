@@ -1,4 +1,4 @@
-"""`tidegauge simulate`."""
+"""The command `tidegauge simulate`: runs random walks, stores the traces that they find, and prints the report."""
 
 from __future__ import annotations
 
@@ -49,14 +49,14 @@ def command(
 
     Exit codes: 1 violated, 3 no violation found. With --reach: 0 reached.
     """
-    subject = spec_of_one_size(spec, model, options, queries)
+    loaded_spec = spec_of_one_size(spec, model, options, queries)
     require_writable(output, json_file)
     with live_progress(quiet) as observer:
-        found = simulate(subject, walks, seed, options, observer)
-    stored = TraceFolder()
-    paths = stored.add(subject, found.outcome, output)
-    document = simulation_document(subject, found, paths)
-    shown = replace(subject, name=shown_name(subject))
-    emit(lambda width: simulation_report(shown, found, paths, width), document, json_file, quiet)
-    stored.raise_failure()
-    return found.outcome.exit_code
+        simulation = simulate(loaded_spec, walks, seed, options, observer)
+    trace_folder = TraceFolder()
+    paths = trace_folder.add(loaded_spec, simulation.outcome, output)
+    document = simulation_document(loaded_spec, simulation, paths)
+    display_spec = replace(loaded_spec, name=shown_name(loaded_spec))
+    emit(lambda width: simulation_report(display_spec, simulation, paths, width), document, json_file, quiet)
+    trace_folder.raise_failure()
+    return simulation.outcome.exit_code

@@ -1,4 +1,8 @@
-"""Turns command-line arguments into specs."""
+"""Loads the specs that a command line names, and applies flags such as `--replicas` and `--set` (a `ModelChoice`).
+
+The commands differ in which shipped specs they take by default, and in whether they run a spec's sweep: its list of
+sizes to check.
+"""
 
 from __future__ import annotations
 
@@ -22,13 +26,17 @@ from tidegauge.checker.spec.wording import one_size
 from tidegauge.model.errors import UsageError
 
 SLOW: Final = "slow/"
+# the name of the phase, as in "the time limit was reached while the spec was read"
 LOADING: Final = "the spec was read"
 
 
 def chosen_spec(name: str, model: ModelChoice, options: Options = DEFAULTS, queries: tuple[Query, ...] = ()) -> Spec:
-    """The spec of that name or path, changed as the command line says. With queries it is asked only those, and the
-    invariants that are named. Raises `UsageError` for what does not fit it; `LimitReached`, as code of the user's own
-    may be run."""
+    """Load the spec of that name or path, and apply the flags. Queries replace its properties, except for invariants
+    that are named.
+
+    Raises `UsageError` for a flag that does not fit the spec. Loading may run the user's code, so it can raise
+    `LimitReached`.
+    """
     with options.clock(SILENT).phase(LOADING):
         spec = changed(load_spec(name), model)
         return spec.asking(queries, model.invariants) if queries else spec
@@ -52,9 +60,11 @@ def chosen_specs(names: tuple[str, ...], model: ModelChoice, options: Options = 
     """The specs named, or all that are shipped, each changed as the command line says."""
     with options.clock(SILENT).phase(LOADING):
         specs = all_changed([(spec, model) for spec in [*map(load_spec, dict.fromkeys(names))] or load_shipped()])
-    twice = [spec.name for spec in specs if [each.name for each in specs].count(spec.name) > 1]
-    if twice:
-        raise UsageError(f"two of the specs are called {twice[0]!r}", why="Results are identified by spec name")
+    duplicate_names = [spec.name for spec in specs if [other_spec.name for other_spec in specs].count(spec.name) > 1]
+    if duplicate_names:
+        raise UsageError(
+            f"two of the specs are called {duplicate_names[0]!r}", why="Results are identified by spec name"
+        )
     return specs
 
 
@@ -70,27 +80,33 @@ def compared_specs(names: tuple[str, ...], model: ModelChoice, options: Options 
 
 
 def standing_specs(names: tuple[str, ...], model: ModelChoice, options: Options = DEFAULTS) -> list[Spec]:
-    """The specs named, or all shipped ones that expect every property to hold, the smaller ones first; at their quick
-    bounds, and none of them twice under two names."""
+    """Return the specs for `mutate`: those named, or else the shipped specs that expect every property to hold,
+    smallest first.
+
+    A spec that no flag has changed gets the smaller bounds that it has for quick checks. Of equal specs, only the first
+    is kept.
+    """
     specs = chosen_specs(names, model, options)
     if not names:
         specs = sorted(filter(_stands, specs), key=_size)
     for spec in specs:
         _tell_of_one_size(spec)
-    quick = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
+    quick_specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
     return list(
-        {(spec.protocol_source, spec.user_invariants, spec.invariants): spec for spec in reversed(quick)}.values()
+        {(spec.protocol_source, spec.user_invariants, spec.invariants): spec for spec in reversed(quick_specs)}.values()
     )[::-1]
 
 
 def _stands(spec: Spec) -> bool:
-    """Mutants are searched without reductions, so the unreduced size must be known."""
+    """Whether the spec expects everything to hold and has state counts. Mutants are searched without reductions, so
+    the size must be known.
+    """
     return bool(spec.expect and spec.counts) and spec._is_hopeful
 
 
 def _size(spec: Spec) -> float:
-    known = spec.counts.distinct if spec.counts else None
-    return float("inf") if known is None else known
+    state_count = spec.counts.distinct if spec.counts else None
+    return float("inf") if state_count is None else state_count
 
 
 def changed(spec: Spec, model: ModelChoice) -> Spec:
@@ -108,23 +124,26 @@ def all_changed(requests: Sequence[tuple[Spec, ModelChoice]]) -> list[Spec]:
 
 
 def _working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
+    """Return the command line with the further `--set` flags that make every request valid, or "" if there are none."""
     context = click.get_current_context(silent=True)
     if context is None or ARGUMENTS not in context.meta:
         return ""
-    for extra in shipped_model().missing_features([(spec, model.features, model.bounds) for spec, model in requests]):
+    for extra_features in shipped_model().missing_features(
+        [(spec, model.features, model.bounds) for spec, model in requests]
+    ):
         try:
             for spec, model in requests:
-                _changed(spec, replace(model, features=model.features | extra))
+                _changed(spec, replace(model, features=model.features | extra_features))
         except UsageError:
             continue
-        given = context.meta[ARGUMENTS]
-        end = given.index("--") if "--" in given else len(given)
-        added = [part for name, rule in extra.items() for part in ("--set", f"{name}={rule}")]
-        return shlex.join([NAME, *given[:end], *added, *given[end:]])
+        arguments = context.meta[ARGUMENTS]
+        end = arguments.index("--") if "--" in arguments else len(arguments)
+        extra_flags = [part for name, rule in extra_features.items() for part in ("--set", f"{name}={rule}")]
+        return shlex.join([NAME, *arguments[:end], *extra_flags, *arguments[end:]])
     return ""
 
 
 def _changed(spec: Spec, model: ModelChoice) -> Spec:
-    wanted = spec.changed(model.bounds, model.features, model.invariants or None)
-    require_use_for(model.bounds, wanted.protocol_source, spec.name)
-    return wanted
+    changed_spec = spec.changed(model.bounds, model.features, model.invariants or None)
+    require_use_for(model.bounds, changed_spec.protocol_source, spec.name)
+    return changed_spec

@@ -1,4 +1,7 @@
-"""`compare --vary`: one spec for each combination of values."""
+"""Expands `compare --vary` into one spec for each combination of values.
+
+For example, `--vary replicas=2,3 --vary truncation=none,kip-279` gives four rows of the table for each named spec.
+"""
 
 from __future__ import annotations
 
@@ -26,17 +29,17 @@ MOST_ROWS: Final = 256
 
 def variations(_context: click.Context, _option: click.Parameter, texts: Sequence[str]) -> dict[str, tuple[str, ...]]:
     """`truncation=none,kip-279` and the like, as the values for each name."""
-    found: dict[str, tuple[str, ...]] = {}
+    values_by_name: dict[str, tuple[str, ...]] = {}
     for text in texts:
-        name, _, listed = text.partition("=")
+        name, _, values_text = text.partition("=")
         name = name.strip().replace("-", "_")
-        values = [value.strip() for value in listed.split(",")]
+        values = [value.strip() for value in values_text.split(",")]
         if not name or not all(values):
             raise click.BadParameter(f"{text!r} lacks a name or a value; write it as truncation=kip-101,kip-279")
-        found[name] = tuple(dict.fromkeys((*found.get(name, ()), *values)))
-    if (rows := prod(map(len, found.values()))) > MOST_ROWS:
+        values_by_name[name] = tuple(dict.fromkeys((*values_by_name.get(name, ()), *values)))
+    if (rows := prod(map(len, values_by_name.values()))) > MOST_ROWS:
         raise click.BadParameter(f"that makes {rows:,} combinations, and the limit is {MOST_ROWS}")
-    return found
+    return values_by_name
 
 
 def varied_specs(
@@ -48,33 +51,42 @@ def varied_specs(
     for name in vary:
         if name in model.bounds or name in model.features:
             raise UsageError(f"{name} is both varied and set to one value", key=name, instead="Leave out one of them")
-    points = [dict(zip(vary, values, strict=True)) for values in product(*vary.values())]
+    combinations = [dict(zip(vary, values, strict=True)) for values in product(*vary.values())]
     bases = chosen_specs(names, ModelChoice({}, {}, ()), options)
     with options.clock(SILENT).phase(LOADING):
-        specs = iter(all_changed([(base, _choice(model, point)) for base in bases for point in points]))
-    return [_row(next(specs), point, label) for _ in bases for point, label in _labelled(points)]
+        specs = iter(
+            all_changed([(base, _choice(model, combination)) for base in bases for combination in combinations])
+        )
+    return [_row(next(specs), combination, label) for _ in bases for combination, label in _labelled(combinations)]
 
 
-def _choice(model: ModelChoice, point: Mapping[str, str]) -> ModelChoice:
+def _choice(model: ModelChoice, combination: Mapping[str, str]) -> ModelChoice:
     """Bounds are parsed by their own options, so that they take the same values here."""
     context = click.get_current_context()
-    own = {option.name: option for option in context.command.params}
-    bounds = {name: own[name].process_value(context, value) for name, value in point.items() if name in BOUNDS}
-    features = {name: value for name, value in point.items() if name not in BOUNDS}
+    options_by_name = {option.name: option for option in context.command.params}
+    bounds = {
+        name: options_by_name[name].process_value(context, value)
+        for name, value in combination.items()
+        if name in BOUNDS
+    }
+    features = {name: value for name, value in combination.items() if name not in BOUNDS}
     return replace(model, bounds=model.bounds | bounds, features=model.features | features)
 
 
-def _labelled(points: Sequence[Mapping[str, str]]) -> Iterator[tuple[Mapping[str, str], str]]:
+def _labelled(combinations: Sequence[Mapping[str, str]]) -> Iterator[tuple[Mapping[str, str], str]]:
     """Labels become part of file names, so they are plain and distinct."""
-    plain = [",".join(f"{name}={PurePath(value).name}" for name, value in point.items()) for point in points]
-    labels = [re.sub(r"[^\w=,.-]", "-", label)[:100] for label in plain]
+    raw_labels = [
+        ",".join(f"{name}={PurePath(value).name}" for name, value in combination.items())
+        for combination in combinations
+    ]
+    labels = [re.sub(r"[^\w=,.-]", "-", label)[:100] for label in raw_labels]
     are_distinct = len(set(map(str.casefold, labels))) == len(labels)
-    for number, (point, label) in enumerate(zip(points, labels, strict=True), start=1):
-        yield point, label if are_distinct else f"{label}-{number}"
+    for number, (combination, label) in enumerate(zip(combinations, labels, strict=True), start=1):
+        yield combination, label if are_distinct else f"{label}-{number}"
 
 
-def _row(spec: Spec, point: Mapping[str, str], label: str) -> Spec:
+def _row(spec: Spec, combination: Mapping[str, str], label: str) -> Spec:
     """All rows use the full bounds, also the one that happens to be the spec as written."""
     if spec.sweep:
         warn(one_size(spec))
-    return replace(spec, name=f"{spec.name}/{label}", quick_source=None, varied=point)
+    return replace(spec, name=f"{spec.name}/{label}", quick_source=None, varied=combination)

@@ -1,4 +1,8 @@
-"""What `check` is asked about: a spec, or a truncation policy."""
+"""Resolves the arguments of `tidegauge check` to the spec that it checks.
+
+The user names either a spec or, with `--policy`, a truncation policy: the rule by which a follower cuts its log for a
+new leader. A policy is checked within a shipped spec.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,9 @@ policy_option = click.option(
 def chosen(
     name: str | None, policy: str | None, model: ModelChoice, options: Options, queries: tuple[Query, ...]
 ) -> Spec:
-    """Changed as the command line says. Raises `UsageError` unless exactly one of the two is given."""
+    """Load the spec and apply the flags in `model`. Raises `UsageError` unless exactly one of `name` and `policy`
+    is given.
+    """
     if policy is None:
         if name is None:
             raise UsageError("nothing to check", instead="Give a SPEC, or a policy: tidegauge check --policy kip-101")
@@ -47,9 +53,11 @@ def chosen(
 
 
 def with_other_meaning(report: Sequence[Line], name: str | None, spec: Spec, width: int) -> Sequence[Line]:
-    """Below the headline, the other spec that a short name may have been meant for."""
+    """If a short name could also mean another spec, add a warning below the report's headline, with the command for
+    that spec.
+    """
     text, _, command = shipped_model().other_meaning(name or "", spec).partition("\n")
     if not text:
         return report
-    end = report.index(BLANK)
-    return (*report[:end], *wrapped(text, width, Style.WARNING), line(f"  {command}"), *report[end:])
+    headline_end = report.index(BLANK)
+    return (*report[:headline_end], *wrapped(text, width, Style.WARNING), line(f"  {command}"), *report[headline_end:])

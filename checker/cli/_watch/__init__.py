@@ -79,24 +79,26 @@ def check_at_every_save(arguments: Sequence[str], spec: str, options: Options, j
         while True:
             versions: dict[Path, Version] = {}
             with _discard_stale_result(json_file):
-                ended = _checked(arguments, versions, folder)
-            if isinstance(ended, int):
-                code = ended
+                code_or_file = _checked(arguments, versions, folder)
+            if isinstance(code_or_file, int):
+                code = code_or_file
                 if not versions:  # the command line is wrong, and no save can change that
                     break
                 print_note(f"Exit code {code}. Waiting for changes.")
-                saved = _next_save(versions, folder)
+                changed_file = _next_save(versions, folder)
             else:  # a terminal may still show its rows
                 print_note("That check was stopped, and has no verdict.")
-                saved = ended  # even if that file is back as it was
+                changed_file = code_or_file  # even if that file is back as it was
             code = INTERRUPTED
             _wait_for_rest(versions, folder)
-            print_note(f"{saved.name} has changed. Checking again.")
+            print_note(f"{changed_file.name} has changed. Checking again.")
     return code
 
 
 def _warm_up(spec: str) -> None:
-    """Do once what each forked child would repeat. The user's file only says which shipped machine that is about."""
+    """Do once what each forked child would repeat. The user's file is only read, to see which shipped protocol it
+    copies.
+    """
     for name in _ENGINES:
         module = import_module(f"tidegauge.checker.{name}")
         code_hash(module.__name__)  # a part of its keys in the cache
@@ -137,8 +139,8 @@ def _checked(arguments: Sequence[str], versions: dict[Path, Version], folder: Pa
             versions.update(child.received())
             if code is not None:
                 return code
-            if saved := _poll_files(versions, folder):
-                return saved
+            if changed_file := _poll_files(versions, folder):
+                return changed_file
     finally:
         child.kill()
         show_cursor()
@@ -151,7 +153,8 @@ def _check_in_child(parent: Connection, arguments: Sequence[str]) -> None:
     def send(path: Path) -> None:
         parent.send((path, _version(path)))
 
-    context = contextvars.Context()  # without the resident process's snapshot
+    # an empty context, so that the child reuses no file contents that the parent has read
+    context = contextvars.Context()
     context.run(WATCHER.set, send)
     sys.argv[1:] = arguments
     context.run(main)
@@ -159,9 +162,9 @@ def _check_in_child(parent: Connection, arguments: Sequence[str]) -> None:
 
 def _next_save(versions: dict[Path, Version], folder: Path) -> Path:
     """Wait until a file has changed, and return it."""
-    while not (saved := _poll_files(versions, folder)):
+    while not (changed_file := _poll_files(versions, folder)):
         time.sleep(_POLL_SECONDS)
-    return saved
+    return changed_file
 
 
 def _wait_for_rest(versions: dict[Path, Version], folder: Path) -> None:
