@@ -51,7 +51,8 @@ class Cache:
             entry = path.read_bytes() if path is not None and path.is_file() else b""
         except OSError:
             return None
-        digest, content = entry[:_DIGEST_BYTES], entry[_DIGEST_BYTES:]
+        digest = entry[:_DIGEST_BYTES]
+        content = entry[_DIGEST_BYTES:]
         return content if hashlib.sha256(content).digest() == digest else None
 
     def store(self, kind: str, key: str, content: bytes) -> None:
@@ -67,7 +68,8 @@ class Cache:
     def _trim(self, directory: Path) -> None:
         """Delete the least recently used entries beyond the limit. Only what `store` wrote begins with its own digest,
         so downloads and other people's files stay."""
-        entries, total = [], 0
+        entries = []
+        total = 0
         for path in directory.glob("*/*"):
             with contextlib.suppress(OSError):  # another process may be trimming too
                 if _KEY.fullmatch(path.name) and not (path.is_symlink() or path.parent.is_symlink()):
@@ -90,7 +92,8 @@ IN_USE: ContextVar[Cache] = ContextVar("in_use", default=NO_CACHE)
 def user_cache() -> Cache:
     """The cache below `TIDEGAUGE_CACHE_DIR`, else `XDG_CACHE_HOME`, else `.cache` in the user's home. Its path
     is absolute, because Maven, the JVMs and Ray run in other directories."""
-    chosen, shared = os.environ.get(DIRECTORY_VARIABLE), os.environ.get("XDG_CACHE_HOME", "")
+    chosen = os.environ.get(DIRECTORY_VARIABLE)
+    shared = os.environ.get("XDG_CACHE_HOME", "")
     if not chosen and Path(shared).is_absolute():  # the XDG specification asks for relative paths to be ignored
         return Cache(Path(shared) / "tidegauge")
     try:
@@ -186,7 +189,8 @@ def _key_of_files(digests: Mapping[str, str]) -> str:
 @cache
 def _sources() -> Mapping[str, str]:
     """Every module, with a digest of its text."""
-    root, found = _ROOT, {}
+    root = _ROOT
+    found = {}
     tops = ("model", "checker", "compat", "tidegauge/compat")  # the last in a checkout
     for folder, _, names in chain.from_iterable(os.walk(root / top) for top in tops):
         place = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")

@@ -94,7 +94,10 @@ def _mounted_folders(root: Path, membership: str, controller: str) -> tuple[Path
     paths = {name: PurePosixPath(path) for names, path in groups for name in names.split(",")}
     folders: list[Path] = []
     for kind, options, top, point in _mounts(root):
-        path = paths.get("") if kind == "cgroup2" else paths.get(controller) if controller in options else None
+        if kind == "cgroup2":
+            path = paths.get("")  # version 2 has one hierarchy, which names no controller
+        else:
+            path = paths.get(controller) if controller in options else None
         if path is not None:
             # A container may see its own group at the mount point, under a path that only the host can resolve.
             below = path.relative_to(top) if path.is_relative_to(top) and ".." not in path.parts else PurePosixPath()

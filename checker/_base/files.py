@@ -107,7 +107,8 @@ def write_folder(path: Path, texts: Mapping[str, str], sign: str | None = None) 
     try:
         target.parent.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(prefix=f".{target.name}.", dir=target.parent) as workplace:
-            new, old = Path(workplace) / "new", Path(workplace) / "old"
+            new = Path(workplace) / "new"
+            old = Path(workplace) / "old"
             new.mkdir()
             for name, text in texts.items():
                 (new / name).parent.mkdir(parents=True, exist_ok=True)

@@ -100,7 +100,8 @@ class Lookout:
         """Called by the signal: raises `LimitReached` once there has been a reason for a while."""
         # Only here, because it takes a millisecond and provers ask for the reason before every query.
         self._is_container_full = self.minds_container and (spare_memory() or 0) < 0
-        stopped, now = None if self.is_over else self.reason(), time.monotonic()
+        stopped = None if self.is_over else self.reason()
+        now = time.monotonic()
         self._reason_since = None if stopped is None else self._reason_since or now
         if stopped is None or now - (self._reason_since or now) < PATIENCE_SECONDS or _is_delicate(frame):
             return
@@ -140,7 +141,8 @@ def limited(lookout: Lookout) -> Iterator[None]:
     if (endless and not watches_container) or threading.current_thread() is not threading.main_thread():
         yield
         return
-    outer, Lookout.current = Lookout.current, lookout
+    outer = Lookout.current
+    Lookout.current = lookout
     handler = signal.signal(signal.SIGALRM, lookout.look_up)
     timer = signal.setitimer(signal.ITIMER_REAL, LOOK_UP_SECONDS, LOOK_UP_SECONDS)
     try:
@@ -175,7 +177,8 @@ def optional_work() -> Iterator[None]:
 def room_for_depth() -> Iterator[None]:
     """Let functions that call themselves for each part of an expression go deeper than Python does by itself: people
     write conditions a thousand choices deep. Only the main thread's stack can grow."""
-    depth, (stack, most_stack) = sys.getrecursionlimit(), resource.getrlimit(resource.RLIMIT_STACK)
+    depth = sys.getrecursionlimit()
+    stack, most_stack = resource.getrlimit(resource.RLIMIT_STACK)
     can_grow = sys.platform == "linux" and most_stack in (resource.RLIM_INFINITY, max(most_stack, STACK_BYTES))
     if not can_grow or threading.current_thread() is not threading.main_thread():
         yield
@@ -225,7 +228,8 @@ def most_memory(sharing: int = 1) -> int | None:
         import psutil
 
         available = int(psutil.virtual_memory().available)
-    groups, resident = limited_groups(), resident_memory()
+    groups = limited_groups()
+    resident = resident_memory()
     # Files that this process has mapped are both resident and free. Those of other processes are only free.
     available = min([available, *(max(0, group.free - min(group.mapped, resident)) for group in groups)])
     most = resident + round(available * SHARE_OF_MEMORY / sharing)
@@ -236,7 +240,8 @@ def _is_delicate(frame: FrameType | None) -> bool:
     """Whether it is unsafe to raise now: a half-imported module stays broken as long as the process lives, z3's terms
     must not be left half-way either, and during cleanup Python would print the exception and continue."""
     z3 = getattr(sys.modules.get("z3"), "__file__", None)
-    delicate = (*_IMPORTING_OR_TIDYING, *([] if z3 is None else [f"{Path(z3).parent}{os.sep}"]))
+    z3_folders = [] if z3 is None else [f"{Path(z3).parent}{os.sep}"]
+    delicate = (*_IMPORTING_OR_TIDYING, *z3_folders)
     while frame is not None:
         if frame.f_code.co_name == "__del__" or frame.f_code.co_filename.startswith(delicate):
             return True

@@ -75,7 +75,8 @@ def side_by_side(
     number of the piece). Pieces start in order, each when a process is free. Once `stopped` says so, no more start, and
     busy processes are asked to stop, then killed. Nor does any start after the deadline, a time of the monotonic clock:
     the work knows the deadline, and is killed if it is late. `work` must return plain data."""
-    team, waiting = Team(work, deadline + SECONDS_TO_TELL, limit), enumerate(pieces)
+    team = Team(work, deadline + SECONDS_TO_TELL, limit)
+    waiting = enumerate(pieces)
     try:
         while True:
             is_stopped = stopped()

@@ -52,7 +52,8 @@ class Stopping:
     @classmethod
     def begin(cls, flag: Any, parent: int) -> None:
         """This process is to end its work when the flag is not 0, or when that parent is gone."""
-        cls.flag, cls.parent = flag, parent
+        cls.flag = flag
+        cls.parent = parent
 
     @classmethod
     def asked(cls) -> bool:
