@@ -23,17 +23,22 @@ METHODS: Final = (SEARCH, AUTO, QUICK)
 
 @dataclass(frozen=True, slots=True)
 class Options:
-    """How to check. `depth` is in levels, of which the initial states are the first, `max_states` in stored states,
-    `time_limit` in seconds, `memory_limit` in bytes of resident memory; `symmetry` is `on`, `off` or `audit`. With
-    `coverage`, the search counts how often actions are taken and their conditions decide. `workers` share a search that
-    is large enough, and find what one worker would. With a folder `scratch` a search keeps its states there, and
-    continues where the memory limit would end it; so it does with `checkpoint`, and can be resumed with `resume`.
-    `cluster` is the address of a Ray cluster that searches instead, `auto` for the one that runs here, or the number of
-    members of a cluster to start (`local` for one with every core). Without `reductions`, symmetry is the only
-    reduction.
+    """How to check.
 
-    The time runs from when the options are made, and is one for all that is done with them. `deadline` is when it is
-    up, on the monotonic clock, which the processes of a machine share."""
+    Limits: `depth` counts levels, of which the initial states are the first. `max_states` counts stored states,
+    `time_limit` seconds, and `memory_limit` bytes of resident memory. The time runs from when the options are made, and
+    is shared by all work that uses them. `deadline` is its end on the monotonic clock, which all processes of a
+    computer share.
+
+    The search: `symmetry` is `on`, `off` or `audit`, which searches both ways and compares. Without `reductions`,
+    symmetry is the only reduction. With `coverage`, the search counts how often actions are taken and their conditions
+    decide.
+
+    Large searches: `workers` share a search, and find what one worker would. With a folder `scratch`, the search keeps
+    its states there, and continues where the memory limit would end it. `checkpoint` does the same, and allows a later
+    `resume`. `cluster` is the address of a Ray cluster that searches instead, `auto` for the cluster that runs here, or
+    the number of members of a cluster to start (`local` for one with every core).
+    """
 
     fail_fast: bool = False
     depth: int | None = None
@@ -51,11 +56,13 @@ class Options:
     deadline: float | None = None
     reductions: bool = True
     processes: int | None = None  # at most this many check several specs at once; by default one per core
-    reduce_above: int = 1_000_000  # stored states; a smaller search is over before the proofs would be
+    # stored states; a smaller search ends before its reductions would be proved
+    reduce_above: int = 1_000_000
     method: str | None = None  # `search`, `auto` or `quick`; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
-    _needs_lengths: bool = field(default=False, repr=False, kw_only=True)  # they are about to become expectations
+    # trace lengths will become expectations
+    _needs_lengths: bool = field(default=False, repr=False, kw_only=True)
 
     def __post_init__(self) -> None:
         if self.method not in (None, *METHODS):
@@ -79,11 +86,11 @@ class Options:
         return None if self.deadline is None else max(0.0, self.deadline - time.monotonic())
 
     def clock(self, observer: Observer) -> Clock:
-        """For the phases of some work, which the limits end."""
+        """Return a clock that times the phases of some work, and enforces these limits on them."""
         return Clock(observer, self.deadline, self.memory_limit)
 
     def kept(self) -> Cache:
-        """Where proofs, machine code and results are kept between runs."""
+        """Return the cache in which proofs, machine code and results are kept between runs."""
         return user_cache() if self.cache else NO_CACHE
 
 

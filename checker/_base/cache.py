@@ -62,6 +62,7 @@ class Cache:
             with contextlib.suppress(OSError):
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 replace_file(path, hashlib.sha256(content).digest() + content, private=True)
+                # The key's hash serves as a random number, so the chance of a trim is proportional to the size.
                 if int(key_of(key), 16) % _BETWEEN_TRIMS < max(len(content), _BLOCK):
                     self._trim(self.directory)
 
@@ -85,20 +86,26 @@ class Cache:
 
 #: For `--no-cache`.
 NO_CACHE = Cache(None)
-#: That of the running command, for staging, which is given no options.
+#: The cache of the running command, for the code that builds a protocol, which is given no options.
 IN_USE: ContextVar[Cache] = ContextVar("in_use", default=NO_CACHE)
 
 
 def user_cache() -> Cache:
     """The cache below `TIDEGAUGE_CACHE_DIR`, else `XDG_CACHE_HOME`, else `.cache` in the user's home. Its path
     is absolute, because Maven, the JVMs and Ray run in other directories."""
-    chosen = os.environ.get(DIRECTORY_VARIABLE)
-    shared = os.environ.get("XDG_CACHE_HOME", "")
-    if not chosen and Path(shared).is_absolute():  # the XDG specification asks for relative paths to be ignored
-        return Cache(Path(shared) / "tidegauge")
+    configured_folder = os.environ.get(DIRECTORY_VARIABLE)
+    xdg_folder = os.environ.get("XDG_CACHE_HOME", "")
+    if (
+        not configured_folder and Path(xdg_folder).is_absolute()
+    ):  # the XDG specification asks for relative paths to be ignored
+        return Cache(Path(xdg_folder) / "tidegauge")
     try:
         # CI systems pass ~ on unexpanded.
-        return Cache((Path(chosen).expanduser() if chosen else Path.home() / ".cache" / "tidegauge").absolute())
+        return Cache(
+            (
+                Path(configured_folder).expanduser() if configured_folder else Path.home() / ".cache" / "tidegauge"
+            ).absolute()
+        )
     except (RuntimeError, OSError):  # a user without a home, or a deleted working directory
         return NO_CACHE
 
@@ -114,14 +121,16 @@ def key_of(*parts: str) -> str:
 
 @cache
 def version_of(package: str) -> str:
-    """The version that is installed. Among packages its record is a folder of that name; `importlib.metadata`, which
-    knows of other places too, takes longer to load than all of the cache."""
-    start = package.replace("-", "_") + "-"
+    """Return the installed version, from the name of the package's `.dist-info` folder.
+
+    `importlib.metadata` knows other places too, but is only the fallback because it is slow to import.
+    """
+    prefix = package.replace("-", "_") + "-"
     for folder in (path for path in map(Path, sys.path) if path.name in _PACKAGES):
         with contextlib.suppress(OSError):
             for entry in folder.iterdir():
-                if entry.name.startswith(start) and entry.name.endswith(_RECORD):
-                    return entry.name[len(start) : -len(_RECORD)]
+                if entry.name.startswith(prefix) and entry.name.endswith(_RECORD):
+                    return entry.name[len(prefix) : -len(_RECORD)]
     from importlib import metadata
 
     return metadata.version(package)
@@ -135,8 +144,9 @@ def source_hash() -> str:
 
 @cache
 def engine_hash() -> str:
-    """As `source_hash`, without the Kafka protocol: for entries that are about a staged protocol, whose content hash
-    says all there is to say of it."""
+    """Return `source_hash` without Kafka's model, for entries whose key already has a hash of the protocol's
+    content.
+    """
     return _key_of_files({name: digest for name, digest in _sources().items() if not name.startswith("model/kafka/")})
 
 
@@ -150,14 +160,15 @@ def code_hash(module: str) -> str:
 def imported_sources(module: str) -> dict[str, str]:
     """The text of a module and of its imports within tidegauge. They are scanned, since parsing would slow every
     start; a test compares the result with the syntax trees."""
-    found: dict[str, str] = {}
-    waiting = [module]
-    while waiting:
-        name = waiting.pop()
-        if name not in found and (name == module or not name.startswith("tidegauge.compat")):  # it only helps to stage
-            found[name] = _read(_file_of(name)).decode()
-            waiting += chain.from_iterable(starmap(_imported, _IMPORT.findall(f"\n{found[name]}")))
-    return found
+    sources: dict[str, str] = {}
+    pending_modules = [module]
+    while pending_modules:
+        name = pending_modules.pop()
+        # `compat` only helps to build protocols, so it is left out.
+        if name not in sources and (name == module or not name.startswith("tidegauge.compat")):
+            sources[name] = _read(_file_of(name)).decode()
+            pending_modules += chain.from_iterable(starmap(_imported, _IMPORT.findall(f"\n{sources[name]}")))
+    return sources
 
 
 @cache
@@ -165,8 +176,12 @@ def _imported(origin: str, names: str) -> list[str]:
     """The modules that one `from` statement loads."""
     if not _file_of(origin).endswith("__init__.py"):
         return [origin]
-    parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
-    return [part if isfile(_file_of(part)) else origin for part in parts]  # noqa: PTH113
+    submodules = [
+        f"{origin}.{imported_name.split()[0]}"
+        for imported_name in names.strip("()").split(",")
+        if imported_name.strip()
+    ]
+    return [part if isfile(_file_of(part)) else origin for part in submodules]  # noqa: PTH113
 
 
 @cache
@@ -190,11 +205,11 @@ def _key_of_files(digests: Mapping[str, str]) -> str:
 def _sources() -> Mapping[str, str]:
     """Every module, with a digest of its text."""
     root = _ROOT
-    found = {}
+    digests = {}
     tops = ("model", "checker", "compat", "tidegauge/compat")  # the last in a checkout
     for folder, _, names in chain.from_iterable(os.walk(root / top) for top in tops):
-        place = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")
+        relative_folder = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")
         for name in names:
             if name.endswith(".py"):
-                found[f"{place}/{name}"] = hashlib.sha256(_read(f"{folder}/{name}")).hexdigest()
-    return found
+                digests[f"{relative_folder}/{name}"] = hashlib.sha256(_read(f"{folder}/{name}")).hexdigest()
+    return digests

@@ -35,7 +35,7 @@ class GroupMemory:
 
 def limited_groups() -> list[GroupMemory]:
     """The groups above this process that have a memory limit."""
-    return [found for folder in _folders("memory") if (found := _memory(folder))]
+    return [memory for folder in _folders("memory") if (memory := _memory(folder))]
 
 
 def spare_memory() -> int | None:
@@ -45,7 +45,9 @@ def spare_memory() -> int | None:
 
 
 def has_room_for_workers() -> bool:
-    """For those that only save time. They must not fill a container, since that would end a check."""
+    """Whether every group has over 2 GiB free. Optional workers only save time, and must not end a check by filling
+    its container.
+    """
     return all(group.free > 2**31 for group in limited_groups())
 
 
@@ -53,11 +55,11 @@ def cpu_quota() -> int | None:
     """The CPU time allowed, in cores, rounded up; none without a quota."""
     quotas = []
     for folder in _folders("cpu"):
-        both = (
+        quota_and_period = (
             _text(folder / "cpu.max") or f"{_text(folder / 'cpu.cfs_quota_us')} {_text(folder / 'cpu.cfs_period_us')}"
         )
-        if found := re.fullmatch(r"([1-9][0-9]*) ([1-9][0-9]*)", both):
-            quotas.append(math.ceil(int(found[1]) / int(found[2])))
+        if match := re.fullmatch(r"([1-9][0-9]*) ([1-9][0-9]*)", quota_and_period):
+            quotas.append(math.ceil(int(match[1]) / int(match[2])))
     return min(quotas, default=None)
 
 
@@ -72,7 +74,7 @@ def _memory(folder: Path) -> GroupMemory | None:
     # Above memory.high a process is not killed, but throttled almost to a halt.
     limits = [_number(folder / name) for name in ("memory.max", "memory.high", "memory.limit_in_bytes")]
     limits.append(stat.get("hierarchical_memory_limit"))  # version 1: includes ancestors that are not visible
-    limit = min((each for each in limits if each is not None), default=_UNLIMITED)
+    limit = min((byte_count for byte_count in limits if byte_count is not None), default=_UNLIMITED)
     if limit >= _UNLIMITED:
         return None
     used = _number(folder / "memory.current") or _number(folder / "memory.usage_in_bytes") or 0
@@ -93,15 +95,17 @@ def _mounted_folders(root: Path, membership: str, controller: str) -> tuple[Path
     groups = re.findall(r"(?m)^[0-9]+:([^:]*):(.*)$", membership)
     paths = {name: PurePosixPath(path) for names, path in groups for name in names.split(",")}
     folders: list[Path] = []
-    for kind, options, top, point in _mounts(root):
+    for kind, options, top, mount_point in _mounts(root):
         if kind == "cgroup2":
             path = paths.get("")  # version 2 has one hierarchy, which names no controller
         else:
             path = paths.get(controller) if controller in options else None
         if path is not None:
             # A container may see its own group at the mount point, under a path that only the host can resolve.
-            below = path.relative_to(top) if path.is_relative_to(top) and ".." not in path.parts else PurePosixPath()
-            folders += [root / point.lstrip("/") / each for each in (below, *below.parents)]
+            relative_path = (
+                path.relative_to(top) if path.is_relative_to(top) and ".." not in path.parts else PurePosixPath()
+            )
+            folders += [root / mount_point.lstrip("/") / group for group in (relative_path, *relative_path.parents)]
     return tuple(dict.fromkeys(folders))
 
 
@@ -113,7 +117,7 @@ def _mounts(root: Path) -> Iterator[tuple[str, list[str], str, str]]:
 
 
 def _unescaped(path: str) -> str:
-    return re.sub(r"\\([0-7]{3})", lambda found: chr(int(found[1], 8)), path)
+    return re.sub(r"\\([0-7]{3})", lambda match: chr(int(match[1], 8)), path)
 
 
 def _number(path: Path) -> int | None:

@@ -1,4 +1,6 @@
-"""Which files differ from a revision, as git sees it."""
+"""Asks git which files differ from a revision, so that `tidegauge gate --changed-since` can skip the unaffected
+specs.
+"""
 
 from __future__ import annotations
 
@@ -17,36 +19,39 @@ def changed_since(revision: str) -> frozenset[str]:
     if top is None:
         raise UsageError("--changed-since must be run inside a git work tree", instead="Leave the option out")
     root = Path(top.rstrip("\n"))
-    name = None if revision.startswith("-") else _git("rev-parse", "--verify", "--quiet", f"{revision}^{{commit}}")
-    if name is None:
+    commit = None if revision.startswith("-") else _git("rev-parse", "--verify", "--quiet", f"{revision}^{{commit}}")
+    if commit is None:
         raise UsageError(
             f"unknown git revision {revision!r}",
             instead="Name a commit, branch or tag; a shallow clone has only the newest (fetch-depth: 0 in GitHub)",
         )
-    differing = _listed(root, "diff", "--name-only", "--no-renames", "-z", name.strip(), "--")
+    differing = _listed(root, "diff", "--name-only", "--no-renames", "-z", commit.strip(), "--")
     untracked = _listed(root, "ls-files", "--others", "--exclude-standard", "-z")
-    names = [each for each in (differing + untracked).split("\0") if each]
-    return frozenset(os.path.realpath(root / each) for each in names)
+    names = [file_name for file_name in (differing + untracked).split("\0") if file_name]
+    return frozenset(os.path.realpath(root / file_name) for file_name in names)
 
 
 def touches(files: Iterable[Path], changed: frozenset[str]) -> bool:
-    """Whether one of the files, or of those in folders, is among the changed ones."""
-    real = [os.path.realpath(path) for path in files]
-    return any(path in changed or any(each.startswith(f"{path}{os.sep}") for each in changed) for path in real)
+    """Whether any of the paths is a changed file, or a folder that contains a changed file."""
+    real_paths = [os.path.realpath(path) for path in files]
+    return any(
+        path in changed or any(changed_path.startswith(f"{path}{os.sep}") for changed_path in changed)
+        for path in real_paths
+    )
 
 
 def _listed(root: Path, *arguments: str) -> str:
-    """A list that git must give: taking a failure for an empty one would call everything unchanged."""
-    found = _git("-C", str(root), *arguments)
-    if found is None:
+    """Return git's list of files. A failure raises, since an empty list would mean that nothing has changed."""
+    output = _git("-C", str(root), *arguments)
+    if output is None:
         raise UsageError(f"git {arguments[0]} fails in {str(root)!r}", instead="Leave --changed-since out")
-    return found
+    return output
 
 
 def _git(*arguments: str) -> str | None:
     """What git prints; none if it refuses. Raises `UsageError` if there is no git."""
     try:
-        ended = subprocess.run(["git", *arguments], capture_output=True, check=False)
+        process = subprocess.run(["git", *arguments], capture_output=True, check=False)
     except OSError as error:
         raise UsageError(f"--changed-since needs git, which cannot be run: {error.strerror or error}") from error
-    return os.fsdecode(ended.stdout) if ended.returncode == 0 else None
+    return os.fsdecode(process.stdout) if process.returncode == 0 else None

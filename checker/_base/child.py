@@ -1,4 +1,7 @@
-"""A whole command in a child process, which can be killed with its workers, and never outlives its parent."""
+"""Runs a whole command in a child process, which can be killed with its workers and never outlives its parent.
+
+`check --watch` runs each check this way, so that it can abandon the check when the user saves again.
+"""
 
 from __future__ import annotations
 
@@ -22,26 +25,28 @@ class Child:
     def __init__(self, work: Callable[..., None], *arguments: object) -> None:
         can_fork = sys.platform == "linux" and threading.active_count() == 1  # macOS has threads of its own
         context: Any = multiprocessing.get_context("fork" if can_fork else "spawn")
-        self._connection, theirs = context.Pipe(duplex=False)
-        self._process = context.Process(target=_run, args=(work, theirs, *arguments))
+        self._connection, child_end = context.Pipe(duplex=False)
+        self._process = context.Process(target=_run, args=(work, child_end, *arguments))
         with signals_held_back():
             self._process.start()
-        theirs.close()
+        child_end.close()
 
     def exit_code(self, seconds: float) -> int | None:
-        """Wait at most so long for its end. A signal gives 128 plus its number, as in a shell."""
+        """Wait at most `seconds`, and return None if the child still runs. A signal gives 128 plus its number, as
+        in a shell.
+        """
         self._process.join(seconds)
         code: int | None = self._process.exitcode
         return 128 - code if code and code < 0 else code
 
     def received(self) -> Iterator[Any]:
-        """Yield what it has sent since the last call."""
+        """Yield what the child has sent since the last call."""
         with suppress(EOFError, OSError):
             while self._connection.poll():
                 yield self._connection.recv()
 
     def kill(self) -> None:
-        """End it and its workers at once, unless it has ended."""
+        """Kill the child and its workers, unless the child has ended."""
         with signals_held_back():
             if self._process.is_alive():
                 _kill_with_workers(psutil.Process(self._process.pid))
@@ -62,6 +67,6 @@ def _end_with_parent() -> None:
 
 def _kill_with_workers(process: psutil.Process) -> None:
     """Kill the process last, since it may be this one. A worker that is just starting ends at its closed pipe."""
-    for each in (*process.children(recursive=True), process):
+    for target in (*process.children(recursive=True), process):
         with suppress(psutil.NoSuchProcess):
-            each.kill()
+            target.kill()

@@ -1,4 +1,7 @@
-"""Atomic file writes: a reader never sees a partly written file."""
+"""Writes reports, traces and cache entries atomically, so that a reader never sees a partly written file.
+
+The `require_` functions let a command refuse an unusable path before it starts a long search.
+"""
 
 from __future__ import annotations
 
@@ -13,27 +16,29 @@ from typing import Final
 
 from tidegauge.model.errors import OutputError
 
-#: By this a folder of pages is known to be one that may be written anew.
+#: This tag in an index.html shows that the folder is an earlier report, which may be replaced.
 SIGN: Final = '<meta name="generator" content="tidegauge compare">'
 
 _STREAM: Final = re.compile(r"/dev/(stdout|stderr)|/(?:dev|proc/self)/fd/([0-9]+)")
 
 
 def readable(text: str) -> str:
-    """The text without what UTF-8 cannot hold: the bytes of a file's name that is none."""
+    """Replace what UTF-8 cannot encode, such as the undecodable bytes of a file name."""
     return text.encode("utf-8", "replace").decode("utf-8")
 
 
 def work_tree(folder: Path) -> Path | None:
     """The git work tree that a folder belongs to, or would belong to; none outside of one."""
-    here = Path(os.path.realpath(folder))
-    return next((each for each in (here, *here.parents) if (each / ".git").exists()), None)
+    real_folder = Path(os.path.realpath(folder))
+    return next((ancestor for ancestor in (real_folder, *real_folder.parents) if (ancestor / ".git").exists()), None)
 
 
 def write_text(path: Path, text: str) -> None:
-    """Write beside the target, then rename over it. Raises `OutputError`; on any failure the target is untouched. What
-    a link leads to is the target; a device, a pipe or a stream of this process, which nothing may take the place of, is
-    written to."""
+    """Write beside the target, then rename over it. Raises `OutputError`, and then the target is untouched.
+
+    A symbolic link is followed. A device, a pipe or a stream of this process must not be replaced, so it is written
+    directly.
+    """
     write_bytes(path, text.encode("utf-8"))
 
 
@@ -60,15 +65,16 @@ def _pieces(data: bytes | Iterator[bytes]) -> Iterable[bytes]:
 
 
 def is_device(path: Path) -> bool:
-    """Whether something is there that is neither a file nor a folder, or is one by chance: `/dev/null`, a pipe,
-    `/dev/stdout`."""
+    """Whether the path is a device, a pipe, or a stream such as `/dev/stdout`, even if that stream is redirected to
+    a file.
+    """
     return _stream(path) is not None or (path.exists() and not (path.is_file() or path.is_dir()))
 
 
 def _stream(path: Path) -> int | None:
     """The number of the open stream of this process that `/dev/stdout`, `/dev/fd/3` and their like stand for."""
-    named = _STREAM.fullmatch(str(path))
-    return None if named is None else int(named[2] or {"stdout": 1, "stderr": 2}[named[1]])
+    match = _STREAM.fullmatch(str(path))
+    return None if match is None else int(match[2] or {"stdout": 1, "stderr": 2}[match[1]])
 
 
 def append_text(path: Path, text: str) -> None:
@@ -81,19 +87,20 @@ def append_text(path: Path, text: str) -> None:
 
 
 def replace_file(path: Path, data: bytes | Iterator[bytes], *, private: bool = False) -> None:
-    """Write under another name first: no half of a file is ever seen, and none is left behind. A `private` one is for
-    its owner alone. Raises `OSError`."""
+    """Write a temporary file and rename it, leaving nothing behind on failure. Only its owner can read a `private`
+    file. Raises `OSError`.
+    """
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
-    beside = Path(name)
+    temporary_file = Path(name)
     try:
         with os.fdopen(descriptor, "wb") as file:
             file.writelines(_pieces(data))
-        if not private:  # as it was made
-            beside.chmod(0o666 & ~_umask())
-        beside.replace(path)
+        if not private:  # `mkstemp` has made the file private
+            temporary_file.chmod(0o666 & ~_umask())
+        temporary_file.replace(path)
     except BaseException:
         with contextlib.suppress(OSError):
-            beside.unlink()
+            temporary_file.unlink()
         raise
 
 
@@ -149,11 +156,11 @@ def require_replaceable(path: Path, sign: str | None) -> None:
 
 def require_folder(folder: Path) -> None:
     """Raise `OutputError` unless files can be written into a folder, which need not be there yet."""
-    there = next((each for each in (folder, *folder.parents) if os.path.lexists(each)), Path())
-    if not there.is_dir():
-        raise OutputError(f"{there} is not a directory, so nothing can be written into it")
-    if not os.access(there, os.W_OK | os.X_OK):
-        raise OutputError(f"{there} is not writable")
+    existing_ancestor = next((ancestor for ancestor in (folder, *folder.parents) if os.path.lexists(ancestor)), Path())
+    if not existing_ancestor.is_dir():
+        raise OutputError(f"{existing_ancestor} is not a directory, so nothing can be written into it")
+    if not os.access(existing_ancestor, os.W_OK | os.X_OK):
+        raise OutputError(f"{existing_ancestor} is not writable")
 
 
 def _umask() -> int:

@@ -1,7 +1,8 @@
-"""Time and memory limits for work that does not check them itself: it is interrupted, as by a Ctrl-C.
+"""Enforces time and memory limits on work that does not check them itself, by interrupting it as Ctrl-C would.
 
-A few times a second a signal makes the main thread check the limits. That does not interrupt machine code, so code that
-makes a long call to z3 or LLVM reads `seconds_left` first.
+`Clock.phase` runs each phase of a check inside `limited(Lookout(...))`. A `Lookout` is a watchdog: ten times a second,
+a timer signal makes the main thread check its limits. A signal does not interrupt machine code, so code that makes a
+long call to z3 or LLVM reads `seconds_left` first.
 """
 
 from __future__ import annotations
@@ -27,14 +28,16 @@ from tidegauge.model.errors import SourceLocation
 
 _IMPORTING_OR_TIDYING: Final = ("<frozen importlib", weakref.__file__)
 
-#: Calls within one another, and the memory that they may need: most take less than a kilobyte.
+#: The recursion limit, and the stack for that many calls. Most calls take less than a kilobyte.
 DEPTH: Final = 30_000
 STACK_BYTES: Final = 96 * 2**20
 
+# the interval of the timer signal
 LOOK_UP_SECONDS: Final = 0.1
+# the delay before a signal is resent, or memory is measured again
 AGAIN_SECONDS: Final = 0.01
 SHARE_OF_MEMORY: Final = 0.85
-#: Work that looks up by itself ends better than by an exception, and is given the time for that.
+#: A grace period, in which work that checks the limits itself can stop cleanly before it gets an exception.
 PATIENCE_SECONDS: Final = 0.25
 
 #: While it is set, the command line ignores one Ctrl-C. A result that is being written is not lost that way.
@@ -42,7 +45,9 @@ SPARED: Final = ContextVar("spared", default=False)
 
 
 class LimitReached(KeyboardInterrupt):
-    """A limit ended the work wherever it was, `where` in a file of the user's own if it was there."""
+    """A limit has interrupted the work. `doing` names the phase, and `where` the user's line that was running, if
+    any.
+    """
 
     def __init__(self, stopped: Stopped, doing: str = "", where: SourceLocation | None = None) -> None:
         self.stopped = stopped
@@ -88,7 +93,9 @@ class Lookout:
         return Stopped.MEMORY_LIMIT if self._lacks_memory() or self._is_container_full else None
 
     def _lacks_memory(self) -> bool:
-        """Most of a prover's questions take less time than this one, so a good answer lasts for a moment."""
+        """Whether the memory limit is exceeded. Measuring takes longer than most solver queries, so a "no" is
+        reused briefly.
+        """
         if self.most_memory is None or (now := time.monotonic()) < self._has_memory_until:
             return False
         if resident_memory() > self.most_memory:
@@ -97,7 +104,7 @@ class Lookout:
         return False
 
     def look_up(self, _signal: int, frame: FrameType | None) -> None:
-        """Called by the signal: raises `LimitReached` once there has been a reason for a while."""
+        """Handle the timer signal: raise `LimitReached` once a reason to stop has lasted for the grace period."""
         # Only here, because it takes a millisecond and provers ask for the reason before every query.
         self._is_container_full = self.minds_container and (spare_memory() or 0) < 0
         stopped = None if self.is_over else self.reason()
@@ -121,9 +128,9 @@ def interrupt(number: int, frame: FrameType | None) -> None:
         return
     if not _is_delicate(frame):
         raise KeyboardInterrupt
-    again = threading.Timer(AGAIN_SECONDS, _send_again, [number])
-    again.daemon = True
-    again.start()
+    retry_timer = threading.Timer(AGAIN_SECONDS, _send_again, [number])
+    retry_timer.daemon = True
+    retry_timer.start()
 
 
 def _send_again(number: int) -> None:
@@ -135,13 +142,13 @@ def _send_again(number: int) -> None:
 def limited(lookout: Lookout) -> Iterator[None]:
     """Have the work that is done inside end by `LimitReached`. Within another such block the inner one counts. Only the
     main thread can be interrupted; in others nothing happens."""
-    endless = lookout.deadline is None and lookout.most_memory is None and lookout.interrupted is None
+    has_no_limit = lookout.deadline is None and lookout.most_memory is None and lookout.interrupted is None
     # A program that sets no limit may have an alarm of its own running, which a container is no reason to suspend.
     watches_container = lookout.minds_container and not signal.getitimer(signal.ITIMER_REAL)[0]
-    if (endless and not watches_container) or threading.current_thread() is not threading.main_thread():
+    if (has_no_limit and not watches_container) or threading.current_thread() is not threading.main_thread():
         yield
         return
-    outer = Lookout.current
+    outer_lookout = Lookout.current
     Lookout.current = lookout
     handler = signal.signal(signal.SIGALRM, lookout.look_up)
     timer = signal.setitimer(signal.ITIMER_REAL, LOOK_UP_SECONDS, LOOK_UP_SECONDS)
@@ -155,7 +162,7 @@ def limited(lookout: Lookout) -> Iterator[None]:
         signal.signal(signal.SIGALRM, signal.SIG_IGN)  # drops a pending one, which by default would kill the process
         signal.signal(signal.SIGALRM, handler)
         signal.setitimer(signal.ITIMER_REAL, *timer)
-        Lookout.current = outer
+        Lookout.current = outer_lookout
 
 
 def reason_of(interruption: KeyboardInterrupt) -> Stopped:
@@ -175,16 +182,20 @@ def optional_work() -> Iterator[None]:
 
 @contextmanager
 def room_for_depth() -> Iterator[None]:
-    """Let functions that call themselves for each part of an expression go deeper than Python does by itself: people
-    write conditions a thousand choices deep. Only the main thread's stack can grow."""
+    """Raise the recursion and stack limits, since users' expressions can nest a thousand deep. Only the main
+    thread's stack can grow.
+    """
     depth = sys.getrecursionlimit()
-    stack, most_stack = resource.getrlimit(resource.RLIMIT_STACK)
-    can_grow = sys.platform == "linux" and most_stack in (resource.RLIM_INFINITY, max(most_stack, STACK_BYTES))
+    stack, hard_stack_limit = resource.getrlimit(resource.RLIMIT_STACK)
+    can_grow = sys.platform == "linux" and hard_stack_limit in (
+        resource.RLIM_INFINITY,
+        max(hard_stack_limit, STACK_BYTES),
+    )
     if not can_grow or threading.current_thread() is not threading.main_thread():
         yield
         return
     if stack != resource.RLIM_INFINITY:
-        resource.setrlimit(resource.RLIMIT_STACK, (max(stack, STACK_BYTES), most_stack))
+        resource.setrlimit(resource.RLIMIT_STACK, (max(stack, STACK_BYTES), hard_stack_limit))
     sys.setrecursionlimit(max(depth, DEPTH))
     try:
         yield
@@ -219,8 +230,11 @@ def resident_memory() -> int:
 
 
 def most_memory(sharing: int = 1) -> int | None:
-    """Without a limit of the user's: most of what the machine and the container can give to one of this many processes,
-    so that a search that is too large ends inconclusive instead of being killed."""
+    """Return the default memory limit for each of `sharing` processes: most of what the computer and the container have
+    free.
+
+    A search that is too large then ends inconclusive instead of being killed.
+    """
     try:
         lines = Path("/proc/meminfo").read_text(encoding="ascii").splitlines()
         available = next(int(line.split()[1]) * 1024 for line in lines if line.startswith("MemAvailable:"))
@@ -232,8 +246,8 @@ def most_memory(sharing: int = 1) -> int | None:
     resident = resident_memory()
     # Files that this process has mapped are both resident and free. Those of other processes are only free.
     available = min([available, *(max(0, group.free - min(group.mapped, resident)) for group in groups)])
-    most = resident + round(available * SHARE_OF_MEMORY / sharing)
-    return min([most, *(round(group.limit * SHARE_OF_MEMORY) for group in groups)])
+    memory_limit = resident + round(available * SHARE_OF_MEMORY / sharing)
+    return min([memory_limit, *(round(group.limit * SHARE_OF_MEMORY) for group in groups)])
 
 
 def _is_delicate(frame: FrameType | None) -> bool:
@@ -241,9 +255,9 @@ def _is_delicate(frame: FrameType | None) -> bool:
     must not be left half-way either, and during cleanup Python would print the exception and continue."""
     z3 = getattr(sys.modules.get("z3"), "__file__", None)
     z3_folders = [] if z3 is None else [f"{Path(z3).parent}{os.sep}"]
-    delicate = (*_IMPORTING_OR_TIDYING, *z3_folders)
+    unsafe_prefixes = (*_IMPORTING_OR_TIDYING, *z3_folders)
     while frame is not None:
-        if frame.f_code.co_name == "__del__" or frame.f_code.co_filename.startswith(delicate):
+        if frame.f_code.co_name == "__del__" or frame.f_code.co_filename.startswith(unsafe_prefixes):
             return True
         frame = frame.f_back
     return False

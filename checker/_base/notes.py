@@ -1,4 +1,8 @@
-"""Warnings during a search, on their way to an observer that may be in another process."""
+"""Passes warnings and interim results from a running check to its observer, the object that shows progress.
+
+A user's observer may have only the public methods of `Observer`. So each function here looks up an optional private
+method, and does nothing if it is missing. A worker process reaches its parent with `send_note`.
+"""
 
 from __future__ import annotations
 
@@ -12,39 +16,39 @@ if TYPE_CHECKING:
 
 
 def warn_cannot_hold(observer: object, message: str) -> None:
-    """A program's observer may have the released methods alone, without being an `Observer`."""
+    """Warn before the search ends, for example that it can find a counterexample but cannot show that there is none."""
     getattr(observer, "_cannot_hold", lambda _: None)(message)
 
 
 def tell_so_far(observer: object, message: str) -> None:
-    """A result that a longer attempt may improve on."""
+    """Report a result that a longer attempt may improve on."""
     getattr(observer, "_so_far", lambda _: None)(message)
 
 
 def tell_properties(observer: object, results: Mapping[str, str]) -> None:
-    """What is now known of these properties, in a few words each."""
+    """Report what is now known of these properties, in a few words each."""
     getattr(observer, "_properties", lambda _: None)(results)
 
 
 def tell_plan(observer: object, checklist: str) -> None:
-    """A line for each stage. The one that is running starts with an ellipsis."""
+    """Report a checklist with a line for each stage. The running stage starts with an ellipsis."""
     getattr(observer, "_planned", lambda _: None)(checklist)
 
 
 def tell_decided(observer: object, outcome: object) -> None:
-    """An unfinished `Outcome`, which is all that is left if this process is stopped before it ends."""
+    """Report an unfinished `Outcome`, which is all that is left if this process is stopped early."""
     getattr(observer, "_decided", lambda _: None)(outcome)
 
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """A `value` that reaches `done` ahead of the piece's result: a text to show, or else a `partial` result."""
+    """A message that a worker sends ahead of its task's result: a text to show, or else a `partial` result."""
 
     text: str
     partial: Any = None
 
 
-#: In a worker process, its connection.
+#: In a worker process, this holds the connection to the parent. Elsewhere it is empty.
 TO_PARENT: Final[list[Connection]] = []
 
 

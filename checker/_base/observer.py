@@ -1,4 +1,8 @@
-"""Observers, which follow the progress of a check and may stop it."""
+"""Observers, which follow the progress of a check and may stop it, and the clock that times its phases.
+
+Searches and provers call an `Observer` as they work. They wrap each phase in `Clock.phase`, which also enforces the
+time and memory limits.
+"""
 
 from __future__ import annotations
 
@@ -27,15 +31,19 @@ class Forecast:
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far a search is: level being expanded, states of it yet to expand, new states a second since last time,
-    resident memory in bytes, seconds since it began, and what it will come to, if that can be said."""
+    """How far a breadth-first search has come."""
 
+    # the level that is being expanded
     level: int
     distinct: int
     generated: int
+    # states of that level that are yet to be expanded
     frontier: int
+    # new states a second since the last report
     rate: float
+    # bytes of memory
     resident: int
+    # seconds
     elapsed: float
     forecast: Forecast | None = None
 
@@ -56,7 +64,7 @@ class Observer:
         """The search has come this far."""
 
     def done(self, count: int, wanted: int, what: str) -> None:
-        """This many of the `what` that this phase consists of are done."""
+        """Report that `count` of the phase's `wanted` tasks are done. `what` is the noun for those tasks."""
 
     def _cannot_hold(self, message: str) -> None:
         """A warning that is due before the search ends, such as that it can find a trace but not show there is none."""
@@ -70,7 +78,9 @@ SILENT: Final = Observer()
 
 
 class Stoppable(Observer):
-    """Ends the work wherever it is once `asked` says so: in a process of its own, once everything is to stop."""
+    """An observer that interrupts the work once `asked()` is true: by default, when a worker process is told to
+    stop.
+    """
 
     def __init__(self, asked: Callable[[], bool] = Stopping.asked) -> None:
         self._asked = asked
@@ -86,8 +96,9 @@ class Stoppable(Observer):
 
 @dataclass(slots=True)
 class Clock:
-    """Seconds spent in each phase of a check, and what may end one: `deadline` and `most_memory` are those of a
-    `Lookout`."""
+    """Adds up the seconds of each phase, and enforces a `deadline` (monotonic time) and `most_memory` (resident
+    bytes).
+    """
 
     observer: Observer
     deadline: float | None = None
@@ -98,8 +109,11 @@ class Clock:
     def phase(
         self, name: str, share: float = 1.0, to_the_end: bool = False, minds_memory: bool = False
     ) -> Iterator[None]:
-        """A phase may take a share (0 to 1) of the time that is left, may run to completion, or may check the memory
-        limit itself. Raises `LimitReached` inside."""
+        """Time the work inside, and raise `LimitReached` there at a limit.
+
+        The phase may use a `share` (0 to 1) of the remaining time. `to_the_end` sets no limits for it, and
+        `minds_memory` says that the work checks the memory limit itself.
+        """
         self.observer.phase(name)
         started = time.perf_counter() - sum(self.seconds.values())  # a phase within this one counts only as itself
         try:

@@ -1,8 +1,8 @@
-"""Tasks run in parallel in a few processes, which are reused and so stay warm. The death of a process affects only its
-current task, and is reported.
+"""A pool of worker processes, used for example to check several specs at once. `side_by_side` is the main entry.
 
-A pool of the standard library would break as a whole with its first dead worker. Processes are started afresh: a fork
-of one that has run compiled code may hang.
+A task, or piece of work, is a tuple of arguments for one function. Workers are reused, and the death of a worker
+affects only its current task, whereas a pool of the standard library would break as a whole. Workers are spawned,
+because a fork of a process that has run compiled code may hang.
 """
 
 from __future__ import annotations
@@ -27,7 +27,9 @@ from tidegauge.model._internal.seen import READ, files_read, snapshot, warned_li
 from tidegauge.model._sources import SNAPSHOT, WATCHER
 
 MOST_PROCESSES: Final = 4
+# the longest wait for a result, between checks for a stop request
 LOOK_UP_SECONDS: Final = 0.1
+# the time that a worker gets to stop before it is killed
 SECONDS_TO_STOP: Final = 5.0
 SECONDS_TO_TELL: Final = 1.5
 """The time allowed after the deadline to report what was found by then."""
@@ -71,21 +73,24 @@ def side_by_side(
     deadline: float = float("inf"),
     limit: int | None = None,
 ) -> None:
-    """Call `work` with each piece, in worker processes, and pass each result to `done` (in this process, with the
-    number of the piece). Pieces start in order, each when a process is free. Once `stopped` says so, no more start, and
-    busy processes are asked to stop, then killed. Nor does any start after the deadline, a time of the monotonic clock:
-    the work knows the deadline, and is killed if it is late. `work` must return plain data."""
+    """Call `work(*piece)` for each piece in a worker, and `done(index, result)` in this process. `work` must return
+    plain data.
+
+    Pieces start in order, each when a worker is free. Once `stopped()` is true, no more start, and busy workers are
+    asked to stop, then killed. Nor does a piece start after `deadline`, a time of the monotonic clock. The work must
+    know the deadline itself, and is killed if it is late.
+    """
     team = Team(work, deadline + SECONDS_TO_TELL, limit)
-    waiting = enumerate(pieces)
+    pending_pieces = enumerate(pieces)
     try:
         while True:
             is_stopped = stopped()
             if is_stopped:
                 team.ask_to_end()
             if is_stopped or time.monotonic() > deadline:
-                for number, _ in waiting:
+                for number, _ in pending_pieces:
                     done(number, WorkResult())
-            while team.has_room and (piece := next(waiting, None)) is not None:
+            while team.has_room and (piece := next(pending_pieces, None)) is not None:
                 team.begin(*piece)
             if not team.busy:
                 return
@@ -100,25 +105,28 @@ class _Worker:
 
     def __init__(self, context: Any, stop: Any, work: Callable[..., Any]) -> None:
         self.number = -1
-        self.connection, theirs = context.Pipe()
+        self.connection, worker_end = context.Pipe()
         serve = _serve_watched_check if WATCHER.get() else _serve
-        self.process = context.Process(target=serve, args=(theirs, stop, os.getpid(), work, warned_lines), daemon=True)
+        self.process = context.Process(
+            target=serve, args=(worker_end, stop, os.getpid(), work, warned_lines), daemon=True
+        )
         with signals_held_back():
             self.process.start()
-        theirs.close()
+        worker_end.close()
 
     def begin(self, number: int, piece: tuple[Any, ...]) -> None:
         self.number = number
         with contextlib.suppress(OSError):  # it has just died, as its result will say
+            # The snapshot has the user's files as this process read them, so that the worker sees the same text.
             self.connection.send((SNAPSHOT.get({}), *piece))
 
     def result(self) -> WorkResult:
         """The result of the piece; waits for a process that sent none to exit."""
         with contextlib.suppress(EOFError, OSError):  # it died before or while sending
             if self.connection.poll():
-                sent = self.connection.recv()
-                value, read = (sent, ()) if isinstance(sent, Note) else sent
-                READ.get(set()).update(read)  # it may have been the first to read a file
+                message = self.connection.recv()
+                value, read_paths = (message, ()) if isinstance(message, Note) else message
+                READ.get(set()).update(read_paths)  # it may have been the first to read a file
                 return WorkResult(value)
         self.process.join()
         return WorkResult(exit=self.process.exitcode)
@@ -154,6 +162,7 @@ class Team:
             by_handle |= {worker.connection: worker, worker.process.sentinel: worker}
         for worker in dict.fromkeys(by_handle[handle] for handle in wait(list(by_handle), LOOK_UP_SECONDS)):
             result = worker.result()
+            # a note is an interim message, so its worker is still busy
             if not isinstance(result.value, Note):
                 self.busy.remove(worker)
                 self._idle.append(worker)
@@ -179,14 +188,17 @@ class Team:
 
 @contextlib.contextmanager
 def signals_held_back() -> Iterator[None]:
-    """Processes started meanwhile never see the signals that are for the whole group: the flag notifies them, and none
-    dies with a traceback."""
+    """Block SIGINT and SIGTERM, also in processes that start meanwhile, so that no worker dies of Ctrl-C with a
+    traceback.
+
+    Workers learn of a stop through a shared flag.
+    """
     resource_tracker.ensure_running()  # it would let the signals through again as it starts
-    before = signal.pthread_sigmask(signal.SIG_BLOCK, _HELD_BACK)
+    previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, _HELD_BACK)
     try:
         yield
     finally:
-        signal.pthread_sigmask(signal.SIG_SETMASK, before)
+        signal.pthread_sigmask(signal.SIG_SETMASK, previous_mask)
 
 
 def die_with_parent() -> None:
@@ -217,10 +229,14 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
     warned_lines.update(warned)
     while (piece := _next_piece(connection)) is not None:
         value = None
-        with snapshot(piece[0]), files_read() as read, contextlib.suppress(KeyboardInterrupt):  # it heeds `Stopping`
+        with (
+            snapshot(piece[0]),
+            files_read() as read_paths,
+            contextlib.suppress(KeyboardInterrupt),
+        ):  # it heeds `Stopping`
             value = work(*piece[1:])
         with contextlib.suppress(OSError):  # the parent no longer waits
-            connection.send((value, read))
+            connection.send((value, read_paths))
 
 
 def _next_piece(connection: Connection) -> tuple[Any, ...] | None:

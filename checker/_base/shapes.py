@@ -1,4 +1,8 @@
-"""Reads files of advice, such as recorded proofs. Their content is checked where it is used, but needs its shape."""
+"""Reads JSON files of hints, such as recorded proofs, and checks their structure.
+
+Hints only save time, so an unreadable file counts as empty. Callers verify what a hint claims, but first need to know
+that its values have the right types.
+"""
 
 from __future__ import annotations
 
@@ -10,23 +14,23 @@ from typing import Any, get_args, get_origin
 
 
 def read_object(path: Path) -> dict[str, Any]:
-    """Gives the JSON object in a file, or an empty one if there is none."""
+    """Return the JSON object in a file, or an empty object if there is none."""
     with suppress(OSError, ValueError, RecursionError):
-        if isinstance(found := json.loads(path.read_bytes()), dict):
-            return found
+        if isinstance(document := json.loads(path.read_bytes()), dict):
+            return document
     return {}
 
 
 def has_shape(value: Any, shape: Any) -> bool:
     """Whether a JSON value has a type such as `dict[str, list[int | str]]`. A tuple is an array of that length."""
     kind = get_origin(shape)
-    parts = get_args(shape)
+    type_arguments = get_args(shape)
     if kind is UnionType:
-        return any(has_shape(value, each) for each in parts)
+        return any(has_shape(value, alternative) for alternative in type_arguments)
     if kind is tuple:
-        return type(value) is list and len(value) == len(parts) and all(map(has_shape, value, parts))
+        return type(value) is list and len(value) == len(type_arguments) and all(map(has_shape, value, type_arguments))
     if kind is None:
         return type(value) is shape
     return type(value) is kind and all(
-        has_shape(each, parts[-1]) for each in (value.values() if kind is dict else value)
+        has_shape(element, type_arguments[-1]) for element in (value.values() if kind is dict else value)
     )

@@ -1,4 +1,8 @@
-"""What the partial searches did. The fields are those of the released JSON."""
+"""Statistics of the partial searches, which look for a counterexample without visiting every state.
+
+Such a search may use smaller bounds than the spec's. Its counterexample then counts only if it carries over to the
+spec's bounds. The field names are keys of the released JSON.
+"""
 
 from __future__ import annotations
 

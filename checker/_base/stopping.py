@@ -1,4 +1,4 @@
-"""Stop requests: by a signal, or by stopping all processes that share a piece of work."""
+"""Flags that ask long work to stop cleanly. A signal sets an `Interruption`, and a worker's parent sets `Stopping`."""
 
 from __future__ import annotations
 
@@ -11,8 +11,9 @@ from typing import Any, ClassVar
 
 
 class Interruption:
-    """Whether one of these signals requested a stop. They do not raise here, because there are still results to
-    report."""
+    """Records in `wanted` that one of these signals has arrived. Nothing is raised, because there are still results
+    to report.
+    """
 
     def __init__(self, *signals: signal.Signals) -> None:
         self.wanted = False
@@ -23,15 +24,17 @@ class Interruption:
 
     @contextlib.contextmanager
     def heeded(self, *, _by: Callable[..., None] | None = None) -> Iterator[None]:
-        """Signals are recorded while this context lasts. (Only the main thread may install their handlers.)"""
+        """Record the signals inside this context, or pass them to the handler `_by`. Only the main thread may
+        install handlers.
+        """
         if threading.current_thread() is not threading.main_thread():
             yield
             return
-        before = {number: signal.signal(number, _by or self._note) for number in self._signals}
+        previous_handlers = {number: signal.signal(number, _by or self._note) for number in self._signals}
         try:
             yield
         finally:
-            for number, handler in before.items():
+            for number, handler in previous_handlers.items():
                 signal.signal(number, handler)
 
     def _note(self, *_: object) -> None:

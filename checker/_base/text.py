@@ -21,8 +21,8 @@ class Style(enum.Enum):
     GOOD = "good"
     BAD = "bad"
     WARNING = "doubt"
-    FOLLOWED = "followed"  # what the trace is about
-    BLOCK_0 = "block 0"  # blocks of lanes; those of one colour look the same
+    FOLLOWED = "followed"  # highlights the record that a trace is about
+    BLOCK_0 = "block 0"  # six colours for the records in a drawn log
     BLOCK_1 = "block 1"
     BLOCK_2 = "block 2"
     BLOCK_3 = "block 3"
@@ -51,7 +51,7 @@ def line(text: str, style: Style = Style.PLAIN, margin: str = "") -> Line:
 
 def text_of(lines: Iterable[Line]) -> str:
     """The lines as plain text, with a newline at the end."""
-    return "".join(f"{one_line(each.text)}\n" for each in lines)
+    return "".join(f"{one_line(styled_line.text)}\n" for styled_line in lines)
 
 
 #: How plurals end, and what the singular has instead; the first that fits decides.
@@ -63,7 +63,7 @@ _ENDINGS: Final = (
 
 
 def count_text(count: int, plural: str) -> str:
-    """`1 step`, `1,200 steps`, `1 entry`, `1 pair of states`: a number of what is called so where it is several."""
+    """Return a number with its noun: `1 step`, `1,200 steps`, `1 entry`, `1 pair of states`."""
     return f"{count:,} {singular(plural) if count == 1 else plural}"
 
 
@@ -79,9 +79,11 @@ def agreeing(count: int, verb: str) -> str:
 
 def singular(plural: str) -> str:
     """`process` for `processes`; a word that is no plural stays as it is."""
-    noun, of, rest = plural.partition(" up to " if " up to " in plural else " of ")
-    ending, one = next(((ending, one) for ending, one in _ENDINGS if noun.endswith(ending)), ("", ""))
-    return f"{noun.removesuffix(ending)}{one}{of}{rest}"
+    noun, preposition, rest = plural.partition(" up to " if " up to " in plural else " of ")
+    ending, replacement = next(
+        ((ending, replacement) for ending, replacement in _ENDINGS if noun.endswith(ending)), ("", "")
+    )
+    return f"{noun.removesuffix(ending)}{replacement}{preposition}{rest}"
 
 
 def listed(names: Sequence[str]) -> str:
@@ -91,24 +93,25 @@ def listed(names: Sequence[str]) -> str:
 
 def wrapped(text: str, width: int, style: Style = Style.PLAIN, margin: str = "") -> list[Line]:
     """As `wrap`, in a style."""
-    return [line(each[len(margin) :], style, margin) for each in wrap(text, width, " " * len(margin))]
+    return [line(line_text[len(margin) :], style, margin) for line_text in wrap(text, width, " " * len(margin))]
 
 
 def wrap(text: str, width: int, margin: str = "") -> list[str]:
     """Lines of at most `width` columns behind a margin. Columns, sets, sequences and numbers with their units are
     kept whole; what is too long by itself is left so."""
-    whole = re.sub(
-        r"\[[^\[\]]*\]|{[^{}]*}|  +|\d (?:ms|s|min|h|[MG]iB)\b", lambda found: found.group().replace(" ", "\0"), text
+    # Spaces at which no line may break are hidden from textwrap as NUL characters.
+    protected_text = re.sub(
+        r"\[[^\[\]]*\]|{[^{}]*}|  +|\d (?:ms|s|min|h|[MG]iB)\b", lambda match: match.group().replace(" ", "\0"), text
     )
     lines = textwrap.wrap(
-        whole,
+        protected_text,
         width,
         initial_indent=margin,
         subsequent_indent=margin,
         break_long_words=False,
         break_on_hyphens=False,
     )
-    return [each.replace("\0", " ") for each in lines]
+    return [line_text.replace("\0", " ") for line_text in lines]
 
 
 Piece = tuple[str, Style]
@@ -183,16 +186,15 @@ def bytes_text(count: float) -> str:
     return f"{count / 2**20:,.0f} MiB" if count < 2**30 else f"{count / 2**30:.1f} GiB"
 
 
-#: Separators of lines, characters that are none, and those that set the direction of whatever follows them.
+#: Unicode's line separators, two noncharacters, and the controls of text direction.
 _UNFIT: Final = "\u2028\u2029\ufffe\uffff\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069"
 
 
 def printable(text: str) -> str:
-    """Text without what XML cannot hold, no picture can show or would turn other text round: such a character becomes
-    `\\u0007`, in letters."""
+    """Escape the characters that XML cannot hold, that cannot be shown or that reverse other text. Newlines stay."""
     if text.replace("\n", "").isprintable():
         return text
-    return "".join(f"\\u{ord(each):04x}" if _is_hidden(each) else each for each in text)
+    return "".join(f"\\u{ord(character):04x}" if _is_hidden(character) else character for character in text)
 
 
 def one_line(text: str) -> str:
@@ -201,5 +203,5 @@ def one_line(text: str) -> str:
 
 
 def _is_hidden(character: str) -> bool:
-    is_odd = unicodedata.category(character) in ("Cc", "Cs") or character in _UNFIT
-    return is_odd and character != "\n"
+    is_unsafe = unicodedata.category(character) in ("Cc", "Cs") or character in _UNFIT
+    return is_unsafe and character != "\n"

@@ -44,9 +44,9 @@ class Stopped(enum.Enum):
     WINDOW_FULL = "window-full"
     UNPROVED = "unproved"
     CUSTOM_CODE = "custom-code"
-    SETTLED = "settled"  # under `auto`: whatever was not proved has been found
+    SETTLED = "settled"  # with `--method auto`: whatever was not proved has been found
     FIRST_FOUND = "first-found"
-    SOME_SIZES = "some-sizes"  # this and the next: under `all-sizes`
+    SOME_SIZES = "some-sizes"  # this and the next occur in a check for all sizes of the bounds
     REFUTED = "refuted"
     SCENARIO = "scenario"
 
@@ -82,9 +82,11 @@ _STOPPED_IN_WORDS = {
 class ReasonKind(enum.Enum):
     """The kind of reason for an inconclusive result."""
 
-    SEARCH = "search"  # it did not see everything, or there was nothing to see
-    WITNESS = "witness"  # it was not reached, so the model may be vacuous
-    REQUEST = "request"  # what else was asked for (an audit, coverage, threats) could not be finished
+    SEARCH = "search"  # the search did not see every state, or there was nothing to see
+    # a condition that some run must reach was not reached, so the model may be vacuous
+    WITNESS = "witness"
+    # a further analysis (`--symmetry=audit`, `--coverage`, `--threats`) could not be finished
+    REQUEST = "request"
 
 
 @dataclass(frozen=True, slots=True)

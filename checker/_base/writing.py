@@ -1,4 +1,4 @@
-"""Writes files that belong together."""
+"""Writes files that belong together, such as a TLA+ module and its configuration."""
 
 from __future__ import annotations
 
@@ -10,15 +10,17 @@ from tidegauge.model.errors import OutputError
 
 
 def write_together(folder: Path, texts: Mapping[str, str]) -> None:
-    """Files that belong together, among others. None is replaced until all are written. Raises `OutputError`."""
+    """Write the texts by file name, and leave the folder's other files alone. No file is replaced until all are
+    written. Raises `OutputError`.
+    """
     for name in (name for name in texts if (folder / name).is_dir()):
         raise OutputError(f"{folder / name} is a directory", instead="Remove it, or name another folder")
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory(prefix=".", dir=folder) as new:
+        with tempfile.TemporaryDirectory(prefix=".", dir=folder) as temporary_folder:
             for name, text in texts.items():
-                Path(new, name).write_text(text, encoding="utf-8")
+                Path(temporary_folder, name).write_text(text, encoding="utf-8")
             for name in texts:
-                Path(new, name).replace(folder / name)
+                Path(temporary_folder, name).replace(folder / name)
     except OSError as error:
         raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
