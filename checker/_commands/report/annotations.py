@@ -17,7 +17,11 @@ def github_annotations(gate: Gate, repository: Repository) -> str:
 def _command(judged: SpecResult, finding: Finding, repository: Repository) -> str:
     place = place_in_spec(judged, finding)
     path = repository.path(place.file)
-    where = {} if path is None else {"file": path, **({"line": str(place.line)} if place.line else {})}
+    where = {}
+    if path is not None:
+        where["file"] = path
+        if place.line:
+            where["line"] = str(place.line)
     properties = {**where, "title": title(judged, finding)}
     shown = ",".join(f"{name}={_property(value)}" for name, value in properties.items())
     level = "warning" if is_warning(judged, finding) else "error"
@@ -26,7 +30,8 @@ def _command(judged: SpecResult, finding: Finding, repository: Repository) -> st
 
 def _message(judged: SpecResult, finding: Finding) -> str:
     trace = counterexample(judged, finding)
-    steps = enumerate(trace.sentences(), start=1) if trace else ()
+    sentences = trace.sentences() if trace else ()
+    steps = enumerate(sentences, start=1)
     return "\n".join(map(one_line, [finding.sentence, *(f"{number}. {sentence}" for number, sentence in steps)]))
 
 

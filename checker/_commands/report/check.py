@@ -251,7 +251,8 @@ def _holds(found: Sequence[InvariantOutcome]) -> str:
 def _sought_in_words(outcome: Outcome) -> str:
     """`x == 2 is reached in 3 steps. x == 4 is true in none of 1,200 states.`; of one question alone, what follows the
     verdict."""
-    lengths = {name: steps for name in outcome.sought if (steps := outcome.witnesses.get(name)) is not None}
+    answers = {name: outcome.witnesses.get(name) for name in outcome.sought}
+    lengths = {name: steps for name, steps in answers.items() if steps is not None}
     everywhere = count_text(outcome.explored.distinct, stored_unit(outcome))
     if len(outcome.sought) == 1 and not outcome.invariants:
         return f" in {steps_text(*lengths.values())}." if lengths else f", in all {everywhere}."
@@ -372,7 +373,9 @@ def _traces(outcome: Outcome) -> list[Trace]:
 def _base_lines(spec: Spec, outcome: Outcome, width: int) -> list[Line]:
     names = [found.name for found in outcome.invariants if also_in_base(found.trace, spec)]
     same = f"The base {spec.document.base} has the same counterexample to {listed(names)} at these bounds"
-    return wrapped(f"{same}, so the changed rules are not to blame.", width, Style.WARNING) if names else []
+    if not names:
+        return []
+    return wrapped(f"{same}, so the changed rules are not to blame.", width, Style.WARNING)
 
 
 def _endings(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:

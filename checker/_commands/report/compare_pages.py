@@ -63,7 +63,8 @@ def _index(rows: Sequence[Row], names: Names, notes: Sequence[str]) -> str:
 
 def _table(rows: Sequence[Row], names: Names) -> dict[str, Any]:
     """A section; its bounds stand above it if they are those of all rows, else in each row."""
-    asked, shared = properties(rows), same_bounds(rows)
+    asked = properties(rows)
+    shared = same_bounds(rows)
     return {
         "title": title_of(rows),
         "bounds": bounds_text(rows[0].spec) if shared else "",

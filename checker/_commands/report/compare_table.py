@@ -149,7 +149,8 @@ def _stacked(
         if any(column.cells[number] for column in columns):
             *cells, last = ((each.cell(number)[0].ljust(each.width + 1), each.cell(number)[1]) for each in columns)
             yield Line((plain(labels.cell(number)[0].ljust(margin)), *cells, (last[0].rstrip(), last[1])))
-            yield from _rules(rows, row, width) if with_rules else ()
+            if with_rules:
+                yield from _rules(rows, row, width)
 
 
 def _listed(rows: Sequence[Row], width: int) -> Iterator[Item]:
@@ -187,7 +188,8 @@ def _results(rows: Sequence[Row], name: str, form: Form) -> _Column:
 
 
 def _bounds(rows: Sequence[Row]) -> Iterator[_Column]:
-    used, stated = [row.spec.stated_bounds() for row in rows], {*shared_bounds(rows), *rows[0].spec.varied}
+    used = [row.spec.stated_bounds() for row in rows]
+    stated = {*shared_bounds(rows), *rows[0].spec.varied}
     for name in dict.fromkeys(name for each in used for name in each if name not in stated):
         yield _Column(name.replace("_", " "), [faint(str(each[name])) if name in each else None for each in used])
 
@@ -199,7 +201,8 @@ def _states(rows: Sequence[Row]) -> _Column:
 
 def _rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
     """The rules that neither the row's name nor the table's heading gives, and the mark of a replayed row."""
-    spec, stated = row.spec, {*shared_changes(rows), *row.spec.varied}
+    spec = row.spec
+    stated = {*shared_changes(rows), *row.spec.varied}
     changes = rules_of({name: rule for name, rule in spec.changed_features.items() if name not in stated})
     texts = (
         changes if spec.section or spec.varied else rules_text(spec),

@@ -160,7 +160,8 @@ class ProgressLine(Observer):
     def spec(self, name: str) -> None:
         """Set the current spec."""
         self._spec = f"{name}: "
-        self._expected, self._plan = None, ""
+        self._expected = None
+        self._plan = ""
 
     def expecting(self, states: int) -> None:
         """Set the number of states that will be stored."""
@@ -168,7 +169,9 @@ class ProgressLine(Observer):
 
     def phase(self, name: str) -> None:
         """A new phase begins."""
-        self._phase, self._progress, self._done = name, None, ""
+        self._phase = name
+        self._progress = None
+        self._done = ""
 
     def progress(self, progress: Progress) -> None:
         """Record the progress of the search."""
@@ -202,17 +205,20 @@ class ProgressLine(Observer):
     @property
     def parts(self) -> tuple[str, ...]:
         """The current phase, then the size of the search, its rate of growth, and the plan."""
-        found, phase = self._progress, one_line(f"{self._spec}{_PLAINLY.get(self._phase, self._phase)}")
-        clock, plan = seconds_text(time.monotonic() - self._started), list(map(one_line, self._plan.splitlines()))
+        found = self._progress
+        phase = one_line(f"{self._spec}{_PLAINLY.get(self._phase, self._phase)}")
+        clock = seconds_text(time.monotonic() - self._started)
+        plan = list(map(one_line, self._plan.splitlines()))
         # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.
         if found is None or (plan and (found.elapsed < HEARTBEAT_SECONDS or not plan[-1].startswith("…"))):
             return (f"{phase}{f', {found.distinct:,} states' if found else self._done}, {clock}", *plan)
         level = f"level {found.level} with {found.frontier:,} to go"
+        forecast_lines = _forecast_text(found.forecast) if found.forecast else ()
         return (
             f"{phase}{self._share(found)}",
             f"{level}, {found.distinct:,} stored, {found.generated:,} successors",
             f"{rate_text(found.rate)} a second, {bytes_text(found.resident)}, {clock}",
-            *(_forecast_text(found.forecast) if found.forecast else ()),
+            *forecast_lines,
             *plan,
         )
 
@@ -254,7 +260,9 @@ def _range_text(least: str, most: str) -> str:
     """`8.9 to 13.2 million`, `980 MiB to 1.2 GiB`, `3 s`: a unit that both have is said once."""
     number, *unit = least.split(" ")
     is_shared = len(unit) == 1 and unit == most.split(" ")[1:]
-    return most if least == most else f"{number if is_shared else least} to {most}"
+    if least == most:
+        return most
+    return f"{number if is_shared else least} to {most}"
 
 
 @contextlib.contextmanager

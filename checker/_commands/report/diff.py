@@ -73,7 +73,9 @@ def _table(title: str, pairs: Mapping[str, Sequence[str | int | None]], names: S
 
 
 def _way(difference: Difference, names: Sequence[str], which: int, width: int) -> Iterator[Line]:
-    way, able, unable = difference.ways[which], names[which], names[1 - which]
+    way = difference.ways[which]
+    able = names[which]
+    unable = names[1 - which]
     if way.unmatched:
         states = count_text(way.unmatched, "initial states")
         yield from wrapped(f"{able} has {states} that {unable} lacks.", width, Style.HEADING)
@@ -112,14 +114,16 @@ def _why(forbidden: Forbidden, able: str, unable: str, width: int) -> Iterator[L
 
 
 def diff_document(difference: Difference) -> dict[str, Any]:
-    """The same for programs."""
+    """Return the report as JSON data."""
+    specs = []
+    for row in difference.rows:
+        spec_document = {"spec": row.spec.name, **row.spec.model_document(), "bounds": row.spec.all_bounds()}
+        if assumption := row.outcome._findings(row.spec).text(CaveatKind.ASSUMES):
+            spec_document["assumes"] = assumption
+        specs.append(spec_document)
     return {
         "schema": DIFF,
-        "specs": [
-            {"spec": row.spec.name, **row.spec.model_document(), "bounds": row.spec.all_bounds()}
-            | ({"assumes": assumed} if (assumed := row.outcome._findings(row.spec).text(CaveatKind.ASSUMES)) else {})
-            for row in difference.rows
-        ],
+        "specs": specs,
         "settings": {name: list(pair) for name, pair in difference.settings.items()},
         "actions": [list(names) for names in difference.actions],
         "verdicts": {name: list(pair) for name, pair in difference.verdicts.items()},

@@ -92,7 +92,9 @@ def status_label(value: str) -> str:
 
 def time_text(judged: SpecResult) -> str:
     """`1.20 s`, `cached`; empty if there was nothing to check."""
-    return "cached" if judged.cached else seconds_text(judged.seconds) if judged.seconds else ""
+    if judged.cached:
+        return "cached"
+    return seconds_text(judged.seconds) if judged.seconds else ""
 
 
 def totals(gate: Gate) -> str:

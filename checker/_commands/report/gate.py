@@ -94,6 +94,7 @@ def _spec(judged: SpecResult, stored: Mapping[str, Path], repository: Repository
 def _finding_document(judged: SpecResult, finding: Finding, repository: Repository) -> dict[str, Any]:
     place = place_in_spec(judged, finding)
     trace = counterexample(judged, finding)
+    sentences = trace.sentences() if trace else ()
     return {
         "about": finding.about.value,
         "name": finding.name,
@@ -101,5 +102,5 @@ def _finding_document(judged: SpecResult, finding: Finding, repository: Reposito
         "text": finding.sentence,
         "file": repository.path(place.file) or readable(place.file),
         "line": place.line,
-        "steps": list(trace.sentences()) if trace else [],
+        "steps": list(sentences),
     }

@@ -25,11 +25,14 @@ _MOST_SHOWN: Final = 4
 
 def _restated(found: Round) -> list[str]:
     edits = traits_of(found.spec.protocol_source).edits()
-    return [*edits.as_written()._terms] if edits else []
+    if not edits:
+        return []
+    return [*edits.as_written()._terms]
 
 
 def lemmas_report(found: Round, width: int) -> Iterator[Line]:
-    spec, style = found.spec, Style.GOOD if found.is_proved else Style.WARNING
+    spec = found.spec
+    style = Style.GOOD if found.is_proved else Style.WARNING
     yield from (*wrapped(_headline(found), width, style), BLANK)
     if found.violation:
         yield from (*wrapped(f"{'; '.join(run_of(found.violation)) or 'The initial state'}.", width), BLANK)
@@ -37,7 +40,9 @@ def lemmas_report(found: Round, width: int) -> Iterator[Line]:
         yield from (*review_lines([*found.review.lines(_MOST_SHOWN)], width), BLANK)
     yield from labelled("proved at" if found.first else "bounds", bounds_text(found.first or spec), width)
     if found.first:
-        label = "and at" if found.is_proved else "stopped at" if found.stopped else "but not at"
+        label = "and at"
+        if not found.is_proved:
+            label = "stopped at" if found.stopped else "but not at"
         yield from labelled(label, bounds_text(spec), width)
     yield from labelled("assumes", assumption_of(spec) if found.is_proved else "", width)
     has_terms = found.review and any(each.terms and each.fate is Fate.FALSE for each in found.review.setbacks)
@@ -62,7 +67,8 @@ def _checking(spec: Spec, as_written: Collection[str]) -> str:
 
 
 def _headline(found: Round) -> str:
-    name, goals = shown_name(found.spec), found.spec.invariants
+    name = shown_name(found.spec)
+    goals = found.spec.invariants
     if trace := found.violation:
         return f"VIOLATED: {name}. {trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
     if found.is_proved:
@@ -94,12 +100,15 @@ def _advice(found: Round) -> str:
         return f"Next: write a lemma that is true of your design in place of {first.name}."
     if first.name == IN_DOMAINS:
         return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
-    guess = " No guess completed the proof." if found.has_guessed else "" if first.is_own else " --guess may find it."
+    guess = " No guess completed the proof."
+    if not found.has_guessed:
+        guess = "" if first.is_own else " --guess may find it."
     return f"Next: write a lemma that excludes the first state above.{guess} If a run can reach it, the claim is false."
 
 
 def lemmas_document(found: Round) -> dict[str, Any]:
-    spec, review = found.spec, found.review or Review(found.is_proved, ())
+    spec = found.spec
+    review = found.review or Review(found.is_proved, ())
     violation = found.violation and {"invariant": found.violation.predicate.name, "run": [*run_of(found.violation)]}
     return {
         "schema": SCHEMA,

@@ -29,7 +29,8 @@ def markdown(gate: Gate, repository: Repository) -> str:
 def _lines(gate: Gate, repository: Repository, stories: bool) -> Iterator[str]:
     found = entries(gate, repository)
     yield from (f"## {heading(gate)}", "")
-    yield from ("| | spec | result | time |", "|---|---|---|---|") if found else ()
+    if found:
+        yield from ("| | spec | result | time |", "|---|---|---|---|")
     for each in found:
         yield f"| {_MARKS[each.status]} {each.status} | {code(each.name)} | {escaped(each.sentence)} | {each.time} |"
     yield ""
@@ -44,7 +45,8 @@ def _details(entry: Entry, stories: bool) -> Iterator[str]:
         subject = "" if finding.about is About.SPEC else f"{code(finding.name)} "
         yield f"- **{label}**: {subject}{escaped(finding.text)} ({code(place)})"
     yield ""
-    for trace in entry.traces if stories else ():
+    shown_traces = entry.traces if stories else ()
+    for trace in shown_traces:
         text = text_of(entry.lines(trace, 100))
         yield from (f"<details open><summary>Counterexample to {code_in_html(trace.predicate.name)}</summary>", "")
         fence = "`" * max(3, 1 + max((len(run) for run in re.findall("`+", text)), default=0))

@@ -17,7 +17,8 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
     said: dict[tuple[str, str], dict[str, None]] = {}  # the specs, by the text before and after their names
     skips: dict[str, str] = {}
     for each in results:
-        holding = [found for found in each.outcome.invariants if found.verdict is Verdict.HOLDS] if each.outcome else []
+        invariants = each.outcome.invariants if each.outcome else ()
+        holding = [found for found in invariants if found.verdict is Verdict.HOLDS]
         if (spec := each.spec) and each.outcome and holding:
             findings = each.outcome._findings(spec)
             texts = [

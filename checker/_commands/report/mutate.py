@@ -39,7 +39,8 @@ def _lines(report: MutationReport, width: int) -> Iterator[Line]:
     for spec, assumed in report._assumes.items():
         yield from wrapped(f"Survival in {spec} assumes that {assumed}.", width, Style.WARNING)
     for spec, names in report.broken.items():
-        fall, judge = agreeing(len(names), "are"), "it cannot catch" if len(names) == 1 else "they cannot catch"
+        fall = agreeing(len(names), "are")
+        judge = "it cannot catch" if len(names) == 1 else "they cannot catch"
         yield from wrapped(
             f"{listed(names)} {fall} already violated in {spec}, so {judge} mutants there.", width, Style.WARNING
         )

@@ -68,7 +68,8 @@ def _obstacles(proof: SymmetryReport) -> Iterator[tuple[str, Style]]:
 
 
 def _finding(proof: SymmetryReport) -> str:
-    group, scalarsets = proof.certificate.group, proof.certificate.scalarsets
+    group = proof.certificate.group
+    scalarsets = proof.certificate.scalarsets
     if all(scalarset.count < 2 for scalarset in scalarsets):
         return "there is nothing to permute"
     if group.is_trivial:

@@ -21,7 +21,8 @@ def reduction_summary(results: Sequence[ReductionResult], width: int) -> Iterato
     used = [each for each in results if each.is_used]
     normalisers = sum(each.kind == "normaliser" for each in used)
     parts = [each.name.replace("_", " ") for each in used if each.kind != "normaliser"]
-    parts += [count_text(normalisers, "normalisers")] if normalisers else []
+    if normalisers:
+        parts.append(count_text(normalisers, "normalisers"))
     if results:
         yield from labelled("reductions", f"{listed(parts)}, proved" if parts else "none proved", width)
     yield from _dropped([each for each in results if each.kind != "lemma"], width)

@@ -132,16 +132,13 @@ def list_document(specs: Sequence[Spec]) -> dict[str, Any]:
 
 
 def _model(spec: Spec, found: Findings | None = None) -> dict[str, Any]:
+    assumption = found.text(CaveatKind.ASSUMES) if found else assumption_of(spec)
     return {
         "spec": spec.name,
         **spec.model_document(),
         "bounds": spec.all_bounds(),
         **({"unbounded": list(spec.unbounded)} if spec.unbounded else {}),
-        **(
-            {"assumes": assumed}
-            if (assumed := found.text(CaveatKind.ASSUMES) if found else assumption_of(spec))
-            else {}
-        ),
+        **({"assumes": assumption} if assumption else {}),
     }
 
 
@@ -224,7 +221,8 @@ def _sought(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """The key `sought`, if the user asked for witnesses."""
     answers = {}
     for name in outcome.sought:
-        steps, path = outcome.witnesses.get(name), stored.get(name)
+        steps = outcome.witnesses.get(name)
+        path = stored.get(name)
         found = "inconclusive" if steps is None else "reached"
         answer = "never" if name in outcome.unreachable else found
         answers[name] = {"answer": answer, "steps": steps, "trace": None if path is None else path.as_posix()}

@@ -83,7 +83,8 @@ def _rules(gate: Gate) -> list[Json]:
     """A rule for each property of each spec, whether it holds or not, and the other rules."""
     properties: dict[str, Json] = {}
     for judged in gate.specs:
-        for name in judged.spec.invariants if judged.spec else ():
+        names = judged.spec.invariants if judged.spec else ()
+        for name in names:
             predicate = judged.predicates.get(name)
             properties.setdefault(name, _rule(name, predicate.summary if predicate else ""))
     others = {name: _rule(name, text) for name, text in _HELP.values()}

@@ -47,7 +47,8 @@ def _lines(shrunk: Shrunk, text: str, width: int) -> Iterator[Line]:
 
 
 def _certainty(shrunk: Shrunk) -> str:
-    candidates, were = count_text(shrunk.checked, "candidates"), agreeing(shrunk.checked, "were")
+    candidates = count_text(shrunk.checked, "candidates")
+    were = agreeing(shrunk.checked, "were")
     checked = f"{candidates} {were} checked, one change at a time"
     if not shrunk.undecided:
         return (

@@ -47,7 +47,8 @@ def _lines(spec: Spec, found: Simulation, stored: Mapping[str, Path], width: int
 
 
 def _headline(spec: Spec, found: Simulation) -> str:
-    outcome, walks = found.outcome, count_text(found.walks, "random walks")
+    outcome = found.outcome
+    walks = count_text(found.walks, "random walks")
     fallen = [each for each in outcome.invariants if each.verdict is Verdict.VIOLATED]
     if fallen:
         return f"{spec.name}: VIOLATED. {violations_text(fallen)}. Found on {walks}; shorter traces may exist."
@@ -79,7 +80,8 @@ def _witnesses(found: Simulation, width: int) -> Iterator[Line]:
 def _actions(found: Simulation, width: int) -> Iterator[Line]:
     """How often each action was taken."""
     taken = found.outcome.explored.steps_taken
-    total, longest = sum(taken.values()), len(f"{max(taken.values(), default=0):,}")
+    total = sum(taken.values())
+    longest = len(f"{max(taken.values(), default=0):,}")
     yield BLANK
     yield line(f"Steps taken, {total:,} in all:", Style.HEADING)
     rows = [(name, count) for name, count in taken.items() if count]

@@ -41,7 +41,8 @@ def stretch_report(
 
 
 def _headline(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch]) -> str:
-    verdict, changes = worst_verdict(outcome, stretches), list(_changes(stretches))
+    verdict = worst_verdict(outcome, stretches)
+    changes = list(_changes(stretches))
     if verdict is outcome.verdict:
         return " ".join((headline(spec, outcome), *changes))
     own = "Everything holds" if outcome.verdict is Verdict.HOLDS else "The check is inconclusive"
@@ -118,7 +119,8 @@ def stretch_document(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch],
 
 
 def _property(stretch: Stretch, name: str, stored: _Stored) -> dict[str, Any]:
-    found, path = stretch.found[name], stored.get(stretch.spec.name, {}).get(name)
+    found = stretch.found[name]
+    path = stored.get(stretch.spec.name, {}).get(name)
     return {
         "result": stretch.result(name),
         "verdict": found.verdict.value,

@@ -65,7 +65,9 @@ def _lines(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], width: int) -
 def _headline(sweep: Sweep) -> str:
     sizes = len(sweep.rows)
     count = sum(row.outcome.verdict is sweep.verdict for row in sweep.rows)
-    where = "at the only size" if sizes == 1 else f"at {count} of {sizes} sizes" if count < sizes else "at all sizes"
+    where = "at the only size"
+    if sizes != 1:
+        where = f"at {count} of {sizes} sizes" if count < sizes else "at all sizes"
     return f"{sweep.spec.name}: {sweep.verdict.value.upper()} {where}."
 
 

@@ -44,7 +44,9 @@ class Entry:
     """One spec. `folded` has the findings that are inconclusive only because a property is violated."""
 
     def __init__(self, judged: SpecResult, repository: Repository) -> None:
-        self.judged, self.name, self.time = judged, judged.name, time_text(judged)
+        self.judged = judged
+        self.name = judged.name
+        self.time = time_text(judged)
         self.status = status_label(status(judged))
         found = sorted((*judged.surprises, *judged.notices), key=lambda each: is_warning(judged, each))
         self.folded = [each for each in found if _follows_from_violation(judged, each)]
@@ -69,15 +71,18 @@ class Entry:
 
     @property
     def sentence(self) -> str:
-        spec, outcome = self.judged.spec, self.judged.outcome
+        spec = self.judged.spec
+        outcome = self.judged.outcome
         violated = [each.name for each in self.judged.surprises if each.kind is Kind.VIOLATED]
         if spec and (trace := next((each for each in self._all if each.predicate.name in violated), None)):
-            meaning, cause = gloss(spec, trace.predicate), cause_of(trace)
+            meaning = gloss(spec, trace.predicate)
+            cause = cause_of(trace)
             what = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
             if trace.is_about_runs:
                 stuck = [f"Stuck at {_VALUES.sub('', each)}" for each in trace.reason().missing]
                 stuck = stuck or [_first(e.finding.fact) for e in self.items if e.finding.kind is Kind.RESTRICTED]
-                diff = [f"`{each}`" for each in (cause.sentences if cause else ()) if each[:2] in ("- ", "+ ")]
+                cause_lines = cause.sentences if cause else ()
+                diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
                 return " ".join((f"{what}.", _first(trace.ending), *stuck, *diff[:2]))
             return f"{what}: {cause.summary}." if cause else f"{what}."
         if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._decided()):
@@ -88,7 +93,8 @@ class Entry:
 
     def _decided(self) -> str:
         """The properties that are as expected."""
-        spec, outcome = self.judged.spec, self.judged.outcome
+        spec = self.judged.spec
+        outcome = self.judged.outcome
         if not (spec and outcome):
             return ""
         names: dict[str, list[str]] = {}
@@ -99,7 +105,8 @@ class Entry:
             names.setdefault(text, []).append(each.name)
         parts = [f"{listed(some)}: {text}" for text, some in names.items()]
         parts += [each.fact for each in self.judged.findings if each.name == "proof" and each.passed]
-        parts += [f"{count_text(len(outcome._scenarios), 'scenarios')} passed"] if outcome._scenarios else []
+        if outcome._scenarios:
+            parts.append(f"{count_text(len(outcome._scenarios), 'scenarios')} passed")
         return f"{'; '.join(parts)}." if parts else ""
 
 
@@ -128,7 +135,8 @@ def entries(gate: Gate, repository: Repository) -> list[Entry]:
 
 
 def heading(gate: Gate) -> str:
-    failed, specs = sum(bool(each.exit_code) for each in gate.specs), count_text(len(gate.specs), "specs")
+    failed = sum(bool(each.exit_code) for each in gate.specs)
+    specs = count_text(len(gate.specs), "specs")
     how = f" {agreeing(failed, 'are')} inconclusive" if gate.exit_code is ExitCode.INCONCLUSIVE else ""
     return f"FAILED: {failed} of {specs}{how}" if failed else f"PASSED: {specs}"
 

@@ -18,7 +18,8 @@ from tidegauge.checker._core.trace.trace_file import reread
 
 
 def gate_pages(gate: Gate, repository: Repository) -> dict[str, str]:
-    found, names = entries(gate, repository), page_names(rows(gate))
+    found = entries(gate, repository)
+    names = page_names(rows(gate))
     stored = {(row.spec.name, name): reread(text, row.spec) for row in rows(gate) for name, text in row.traces.items()}
     pictures = {}
     for key, trace in (((each.name, trace.predicate.name), trace) for each in found for trace in each.traces):

@@ -40,7 +40,9 @@ def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[L
 def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
     """The steps of the first trace, and its cause."""
     together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
-    trace, width, cause = together[0], max(width, NARROWEST), next(filter(None, map(cause_of, together)), None)
+    trace = together[0]
+    width = max(width, NARROWEST)
+    cause = next(filter(None, map(cause_of, together)), None)
     timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
     opening = traits_of(spec.protocol_source).abridged(timeline._opening)
     yield from step_table(timeline, [opening, *_sentences(spec, trace, timeline)], width)
@@ -64,7 +66,11 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
 
 def _cause(cause: Cause, width: int) -> list[Line]:
     """The heading and its paragraphs. Steps that do not fit are left to the heading."""
-    texts = cause.paragraphs if cause.steps else (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
+    texts: Sequence[str]
+    if cause.steps:
+        texts = cause.paragraphs
+    else:
+        texts = (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
     starts = []  # of the steps
     diff = [*filter(is_of_diff, texts)]
@@ -87,7 +93,8 @@ def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
 
 def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
     """A step without a sentence of its own lists what it changes, except for messages, which it names anyway."""
-    traits, messages = traits_of(spec.protocol_source), networks(trace.protocol.variables)
+    traits = traits_of(spec.protocol_source)
+    messages = networks(trace.protocol.variables)
     for frame, step in zip_longest(timeline.frames[1:], trace._attempted.steps):
         if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
             changes = [f"{each.path}={each.after}" for each in frame.changes if each.path.split(".")[0] not in messages]
@@ -100,7 +107,8 @@ def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
 
 def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:
     """If the trace `is_alone`, the headline has named its property."""
-    name, reason = trace.predicate.name, trace.reason()
+    name = trace.predicate.name
+    reason = trace.reason()
     who: dict[str, list[str]] = {}
     for replica, what in losses(replace(timeline, reason=reason), trace):
         who.setdefault(what.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)

@@ -170,10 +170,14 @@ def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterat
 
 
 def _explored(outcome: Outcome, width: int) -> Iterator[Line]:
-    explored, unit = outcome.explored, stored_unit(outcome)
+    explored = outcome.explored
+    unit = stored_unit(outcome)
     is_done = outcome.is_answered or explored.stopped is Stopped.SETTLED
-    extent = "complete" if explored.complete else "stopped at the target" if is_done else "not complete"
-    stored, successors = count_text(explored.distinct, unit), count_text(explored.generated, "successors")
+    extent = "complete"
+    if not explored.complete:
+        extent = "stopped at the target" if is_done else "not complete"
+    stored = count_text(explored.distinct, unit)
+    successors = count_text(explored.generated, "successors")
     counts = f"{stored}, {successors}, depth {explored.depth}: {extent}"
     yield from labelled("explored", counts, width)
 

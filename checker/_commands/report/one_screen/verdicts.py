@@ -25,13 +25,17 @@ def holds_text(spec: Spec, found: InvariantOutcome) -> str:
 
 def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """A line for each property of a pass. The provisos of a proof are among the rows of its scope."""
-    names, previous = [each.name for each in outcome.invariants], ""
+    names = [each.name for each in outcome.invariants]
+    previous = ""
     for found in outcome.invariants:
-        text, style = holds_text(spec, found), Style.WARNING if found.unexercised else Style.GOOD
+        text = holds_text(spec, found)
+        style = Style.WARNING if found.unexercised else Style.GOOD
         if limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT):
             text = f"{text}, with {limits}"
         scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
-        text, previous = text.replace(previous, "within the same bounds") if previous else text, scope
+        if previous:
+            text = text.replace(previous, "within the same bounds")
+        previous = scope
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (

@@ -11,7 +11,8 @@ from tidegauge.checker.spec.wording import bounds_text
 
 
 def learned_text(lemmas: int, spec: Spec | None) -> str:
-    bounds = f", for {text} only" if spec and (text := bounds_text(spec)) else ""
+    text = bounds_text(spec) if spec else ""
+    bounds = f", for {text} only" if text else ""
     return f"The proof uses {count_text(lemmas, 'learned lemmas')}{bounds}." if lemmas else ""
 
 

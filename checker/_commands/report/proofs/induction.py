@@ -27,7 +27,8 @@ from tidegauge.model.language.show import differences, to_json
 
 
 def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line]:
-    protocol, margin = found.protocol, "    "
+    protocol = found.protocol
+    margin = "    "
     yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
     place = custom_place(protocol, found.step.action)
     step = step_text(protocol, found.step) + (f" at {place}" if place else "")
@@ -40,7 +41,8 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
         return
     # For drawing only: it starts in no initial state, so it is never stored or handed out as a trace.
     pair = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
-    lanes, reason = Lanes(pair, width, full=True), pair.reason()
+    lanes = Lanes(pair, width, full=True)
+    reason = pair.reason()
     yield from (*lanes.legend(), before, *lanes.rows(0, margin), *fitted(unusual, width, margin), BLANK)
     yield from wrapped(f"After: {pair.sentences()[0]}", width, margin="  ")
     changes = [[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in differences(protocol, *pair.states)]
