@@ -1,4 +1,7 @@
-"""The gate as workflow commands: GitHub shows them beside the lines of the specs."""
+"""Writes the findings of a gate (the CI check of specs) as GitHub workflow commands, such as `::error file=…::text`.
+
+GitHub shows each one beside the line of the spec that it is about.
+"""
 
 from __future__ import annotations
 
@@ -10,26 +13,30 @@ from tidegauge.checker._commands.suite.judgement import Finding, Gate, SpecResul
 
 def github_annotations(gate: Gate, repository: Repository) -> str:
     """One line for each finding that is not as expected; an inconclusive one is a warning, as is a notice."""
-    shown = ((judged, finding) for judged in gate.specs for finding in (*judged.surprises, *judged.notices))
-    return "".join(_command(judged, finding, repository) for judged, finding in shown)
+    findings = (
+        (spec_result, finding)
+        for spec_result in gate.specs
+        for finding in (*spec_result.surprises, *spec_result.notices)
+    )
+    return "".join(_command(spec_result, finding, repository) for spec_result, finding in findings)
 
 
-def _command(judged: SpecResult, finding: Finding, repository: Repository) -> str:
-    place = place_in_spec(judged, finding)
+def _command(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
+    place = place_in_spec(spec_result, finding)
     path = repository.path(place.file)
-    where = {}
+    location = {}
     if path is not None:
-        where["file"] = path
+        location["file"] = path
         if place.line:
-            where["line"] = str(place.line)
-    properties = {**where, "title": title(judged, finding)}
-    shown = ",".join(f"{name}={_property(value)}" for name, value in properties.items())
-    level = "warning" if is_warning(judged, finding) else "error"
-    return f"::{level} {shown}::{_data(_message(judged, finding))}\n"
+            location["line"] = str(place.line)
+    properties = {**location, "title": title(spec_result, finding)}
+    property_text = ",".join(f"{name}={_property(value)}" for name, value in properties.items())
+    level = "warning" if is_warning(spec_result, finding) else "error"
+    return f"::{level} {property_text}::{_data(_message(spec_result, finding))}\n"
 
 
-def _message(judged: SpecResult, finding: Finding) -> str:
-    trace = counterexample(judged, finding)
+def _message(spec_result: SpecResult, finding: Finding) -> str:
+    trace = counterexample(spec_result, finding)
     sentences = trace.sentences() if trace else ()
     steps = enumerate(sentences, start=1)
     return "\n".join(map(one_line, [finding.sentence, *(f"{number}. {sentence}" for number, sentence in steps)]))

@@ -1,4 +1,10 @@
-"""The report of `check` on one spec: what happened, the trace and its cause, the scope, and one next step."""
+"""The text report of `tidegauge check` on one spec: the verdict, the trace and its cause, the scope, and a next step.
+
+The short form fits one screen, and `--verbose` gives the long form. Besides its verdicts, an `Outcome` has `_findings`
+(the caveats that qualify them), `_account` (notes from the proof and the search), and `witnesses` (conditions that some
+run should reach), of which the user's queries are `sought`. `surprise` gives the expectation that a verdict
+contradicts.
+"""
 
 from __future__ import annotations
 
@@ -68,25 +74,32 @@ def check_report(
     if outcome.explored.stopped is Stopped.SCENARIO:
         from tidegauge.checker._commands.report.one_screen.counterexample import scenario_lines
 
-        first = wrapped(headline(spec, outcome, _with_first=False), width, style)
-        return (*first, *labelled("bounds", bounds_text(spec), width), *scenario_lines(spec, outcome, stored, width))
-    first = wrapped(_short_headline(spec, outcome) if _short else headline(spec, outcome), width, style)
-    return (*first, *below_headline(spec, outcome, stored, width, _short))
+        headline_lines = wrapped(headline(spec, outcome, _with_first=False), width, style)
+        return (
+            *headline_lines,
+            *labelled("bounds", bounds_text(spec), width),
+            *scenario_lines(spec, outcome, stored, width),
+        )
+    headline_lines = wrapped(_short_headline(spec, outcome) if _short else headline(spec, outcome), width, style)
+    return (*headline_lines, *below_headline(spec, outcome, stored, width, _short))
 
 
 def _short_headline(spec: Spec, outcome: Outcome) -> str:
-    """That of a proof only names the kinds of caveat, since the verdicts and a list of the caveats follow."""
+    """For a proof, name only the kinds of caveat, since the verdicts and a list of the caveats follow."""
     if not is_proof(outcome):
         return headline(spec, outcome, _with_first=not (outcome.explored.stopped in AT_FIRST and _traces(outcome)))
-    found = outcome._findings(spec)
-    kinds = {"an assumption": found.text(CaveatKind.ASSUMES), "fixes for known bugs": found.text(CaveatKind.FIXES)}
-    kinds["undeclared restrictions" if found.undeclared else "restrictions"] = " ".join(found.restricted)
-    given = listed([kind for kind, text in kinds.items() if text])
+    findings = outcome._findings(spec)
+    kinds = {
+        "an assumption": findings.text(CaveatKind.ASSUMES),
+        "fixes for known bugs": findings.text(CaveatKind.FIXES),
+    }
+    kinds["undeclared restrictions" if findings.undeclared else "restrictions"] = " ".join(findings.restricted)
+    caveat_list = listed([kind for kind, text in kinds.items() if text])
     sentences = (
-        f"{shown_name(spec)}: HOLDS{given and f', with {given}'}.",
-        found.text(CaveatKind.WEAKENED),
+        f"{shown_name(spec)}: HOLDS{caveat_list and f', with {caveat_list}'}.",
+        findings.text(CaveatKind.WEAKENED),
         learned_text(outcome._account.learned, None),
-        *objections(found.caveats(Shown.HEADLINE)),
+        *objections(findings.caveats(Shown.HEADLINE)),
     )
     return " ".join(filter(None, sentences))
 
@@ -94,7 +107,6 @@ def _short_headline(spec: Spec, outcome: Outcome) -> str:
 def below_headline(
     spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int, is_short: bool
 ) -> tuple[Line, ...]:
-    """The report without its headline."""
     return (*(_short_body if is_short else _long_body)(spec, outcome, stored, width),)
 
 
@@ -108,8 +120,8 @@ def _short_body(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
         yield from counterexample.failure_lines(spec, traces, width)
         failure = [BLANK, *counterexample.counterexample_lines(spec, traces, width), *_base_lines(spec, outcome, width)]
         advice = [*counterexample.command_lines(spec, traces, stored, width)]
-    elif found := _found_lemmas(outcome, width):
-        advice = found
+    elif lemma_lines := _found_lemmas(outcome, width):
+        advice = lemma_lines
     yield from failure
     for part in ([*_verdicts(spec, outcome, width)], [*scope_lines(spec, outcome, width)]):
         if part:
@@ -126,14 +138,20 @@ def _verdicts(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     if outcome.verdict is Verdict.HOLDS and not outcome.sought:
         yield from verdict_lines(spec, outcome, width)
         return
-    violated = [each for each in outcome.invariants if each.trace]
-    shown = [each for each in outcome.invariants if each not in unchecked(outcome)]
+    violated = [invariant for invariant in outcome.invariants if invariant.trace]
+    shown = [invariant for invariant in outcome.invariants if invariant not in unchecked(outcome)]
     # A violation is plainly unexpected, unless the spec expects one of another length.
-    expected = {name: each for name, each in spec.expect.items() if each.steps is not None or not violated}
+    expected = {
+        name: expectation for name, expectation in spec.expect.items() if expectation.steps is not None or not violated
+    }
     spec = replace(spec, expect=expected)
     if len(violated) == 1 and not (violated[0].trap or surprise(spec, violated[0])):
         shown.remove(violated[0])
-    glosses = {each.trace.predicate.name: gloss(spec, each.trace.predicate) for each in violated if each.trace}
+    glosses = {
+        invariant.trace.predicate.name: gloss(spec, invariant.trace.predicate)
+        for invariant in violated
+        if invariant.trace
+    }
     yield from found_lines(spec, replace(outcome, invariants=(*shown,)), width, _glosses=glosses)
 
 
@@ -166,37 +184,37 @@ def _found_lemmas(outcome: Outcome, width: int) -> list[Line]:
 
 def _failed_proof(outcome: Outcome, width: int) -> tuple[list[Line], list[Line]]:
     """Why induction failed, if it did, and then what is ruled out and what to do next."""
-    account = outcome._account
-    ruled_out = [*_ruled_out(account.ruled_out, width)]
-    is_reviewed = account.is_reviewed and account.failure
-    if not (is_reviewed or account.counterexample):
+    notes = outcome._account
+    ruled_out = [*_ruled_out(notes.ruled_out, width)]
+    is_reviewed = notes.is_reviewed and notes.failure
+    if not (is_reviewed or notes.counterexample):
         return [], ruled_out
     from tidegauge.checker._commands.report.proofs.induction import induction_lines, review_lines
 
     if is_reviewed:
-        *review, advice = account.to_write
+        *review, advice = notes.to_write
         return [BLANK, *review_lines(review, width)], [*ruled_out, BLANK, *review_lines([advice], width)]
-    lines = [*induction_lines(account.counterexample, width)]
-    if account.to_write:
+    lines = [*induction_lines(notes.counterexample, width)]
+    if notes.to_write:
         lines.append(BLANK)
-    for text in account.to_write:
+    for text in notes.to_write:
         lines += wrapped(text.strip(), width, margin="  " if text.startswith(" ") else "")
     advice = "If the first state is unreachable, add a lemma that excludes it."
-    if account.false_lemmas:
+    if notes.false_lemmas:
         advice = "Kafka's lemmas do not fit this design. Write your own, or try --method search at smaller bounds."
     return lines, [*ruled_out, BLANK, *wrapped(advice, width)]
 
 
-def _ruled_out(found: RuledOut | None, width: int) -> Iterator[Line]:
-    if found:
-        yield from (BLANK, *wrapped(found.text, width))
-    if found and found.spec:
+def _ruled_out(ruled_out: RuledOut | None, width: int) -> Iterator[Line]:
+    if ruled_out:
+        yield from (BLANK, *wrapped(ruled_out.text, width))
+    if ruled_out and ruled_out.spec:
         yield from wrapped(
             "Every edited action, a crash and an election run there. To gate on that size alone, put these lines in "
             "the spec, in place of its bounds:",
             width,
         )
-        yield from (BLANK, *(line(f"  {each}") for each in found.spec.splitlines()))
+        yield from (BLANK, *(line(f"  {text}") for text in ruled_out.spec.splitlines()))
 
 
 def _analyses(outcome: Outcome, width: int) -> Iterator[Line]:
@@ -209,13 +227,13 @@ def _analyses(outcome: Outcome, width: int) -> Iterator[Line]:
 
 def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
     """The verdict in a sentence or two."""
-    fallen = [found for found in outcome.invariants if found.verdict is Verdict.VIOLATED]
-    reasons = " ".join(e.text for e in outcome.reasons if _with_first or e.stopped not in AT_FIRST)
+    violated = [invariant for invariant in outcome.invariants if invariant.verdict is Verdict.VIOLATED]
+    reasons = " ".join(reason.text for reason in outcome.reasons if _with_first or reason.stopped not in AT_FIRST)
     sought = _sought_in_words(outcome)
     match outcome.verdict:
-        case Verdict.VIOLATED if fallen:
+        case Verdict.VIOLATED if violated:
             return " ".join(
-                filter(None, (f"{shown_name(spec)}: VIOLATED. {violations_text(fallen)}.", sought, reasons))
+                filter(None, (f"{shown_name(spec)}: VIOLATED. {violations_text(violated)}.", sought, reasons))
             )
         case Verdict.VIOLATED if outcome.explored.stopped is Stopped.SCENARIO:
             return f"{shown_name(spec)}: FAILED in a scenario, so no property was checked."
@@ -234,18 +252,20 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
 
 def _caveats(spec: Spec, outcome: Outcome) -> str:
     size = None if outcome._account.guesses else spec  # guesses may hold for all sizes
-    found = outcome._findings(spec)
+    findings = outcome._findings(spec)
     learned = learned_text(outcome._account.learned, size)
-    return " ".join(filter(None, (found.caveat, learned, *objections(found.caveats(Shown.HEADLINE)))))
+    return " ".join(filter(None, (findings.caveat, learned, *objections(findings.caveats(Shown.HEADLINE)))))
 
 
-def _holds(found: Sequence[InvariantOutcome]) -> str:
-    """`LeaderInIsr holds in every reachable state, AskingEnds whatever happens`."""
-    kinds: dict[str, list[str]] = {}
-    for each in sorted(found, key=lambda each: each.is_about_runs):
-        everywhere = "in every behaviour" if each.is_about_runs else "in every reachable state"
-        kinds.setdefault(scope_text(each._bounds) or everywhere, []).append(each.name)
-    return ", and ".join(f"{listed(names)} {agreeing(len(names), 'hold')} {where}" for where, names in kinds.items())
+def _holds(invariants: Sequence[InvariantOutcome]) -> str:
+    """Return a text such as `LeaderInIsr holds in every reachable state, and AskingEnds holds in every behaviour`."""
+    names_by_scope: dict[str, list[str]] = {}
+    for invariant in sorted(invariants, key=lambda invariant: invariant.is_about_runs):
+        everywhere = "in every behaviour" if invariant.is_about_runs else "in every reachable state"
+        names_by_scope.setdefault(scope_text(invariant._bounds) or everywhere, []).append(invariant.name)
+    return ", and ".join(
+        f"{listed(names)} {agreeing(len(names), 'hold')} {where}" for where, names in names_by_scope.items()
+    )
 
 
 def _sought_in_words(outcome: Outcome) -> str:
@@ -263,10 +283,10 @@ def _sought_in_words(outcome: Outcome) -> str:
 
 def violations_text(fallen: Sequence[InvariantOutcome]) -> str:
     """`WeakIsr and StrongIsr are violated in 10 steps, LeaderInIsr is violated in 12`."""
-    lengths = sorted({found.steps or 0 for found in fallen})
+    lengths = sorted({invariant.steps or 0 for invariant in fallen})
     parts = []
     for position, length in enumerate(lengths):
-        names = [found.name for found in fallen if (found.steps or 0) == length]
+        names = [invariant.name for invariant in fallen if (invariant.steps or 0) == length]
         steps = str(length) if position else steps_text(length)
         parts.append(f"{listed(names)} {agreeing(len(names), 'are')} violated in {steps}")
     return ", ".join(parts)
@@ -277,30 +297,34 @@ def model_lines(spec: Spec, width: int, *, _without: Sequence[str] = (), _of: Ou
     yield from labelled("rules", spec.title, width)
     yield from labelled("source", spec.source, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
-    found = _of._findings(spec) if _of else Findings((*caveats_of(spec),))
-    yield from conditions(spec, _of, found, width, ("fixes", *_without))
+    findings = _of._findings(spec) if _of else Findings((*caveats_of(spec),))
+    yield from conditions(spec, _of, findings, width, ("fixes", *_without))
 
 
 def found_lines(
     spec: Spec, outcome: Outcome, width: int, *, _glosses: Mapping[str, str] | None = None
 ) -> Iterator[Line]:
     """The result of each property and each query, beside its name, or below it if names are long."""
-    rows = [_invariant_row(spec, found, stored_unit(outcome)) for found in outcome.invariants]
+    rows = [_invariant_row(spec, invariant, stored_unit(outcome)) for invariant in outcome.invariants]
     rows += [_sought_row(outcome, name) for name in outcome.sought]
     titles = {name: f"{name} ({text})" for name, text in (_glosses or {}).items() if text}
-    lines = grid([[plain(titles.get(name, name)), *found] for (name, _), *found in rows])
-    holding = (each.name for each in outcome.invariants if each.verdict is Verdict.HOLDS)
+    lines = grid([[plain(titles.get(name, name)), *cells] for (name, _), *cells in rows])
+    holding = (invariant.name for invariant in outcome.invariants if invariant.verdict is Verdict.HOLDS)
     skips = {name: outcome._findings(spec).text(CaveatKind.SKIPS, name=name) for name in holding}
-    skips |= {each.name: " ".join(each._provisos) for each in outcome.invariants if each._provisos}
+    skips |= {invariant.name: " ".join(invariant._provisos) for invariant in outcome.invariants if invariant._provisos}
     limits = outcome._findings(spec).text(CaveatKind.IN_FLIGHT)
-    shown = spec.stated_bounds()
-    scopes = {each.name: scope_text(each._bounds) for each in outcome.invariants if dict(each._bounds) != shown}
-    for ((name, _), *found), whole in zip(rows, lines, strict=True):
-        if len(whole.text) <= width:
-            yield whole
+    stated_bounds = spec.stated_bounds()
+    scopes = {
+        invariant.name: scope_text(invariant._bounds)
+        for invariant in outcome.invariants
+        if dict(invariant._bounds) != stated_bounds
+    }
+    for ((name, _), *cells), full_line in zip(rows, lines, strict=True):
+        if len(full_line.text) <= width:
+            yield full_line
         else:
             yield from wrapped(titles.get(name, name), width, margin="  ")
-            yield from grid([found], margin="    ")
+            yield from grid([cells], margin="    ")
         yield from wrapped(scopes.get(name, ""), width, Style.FAINT, "    ")
         yield from wrapped(f"with {limits}" if limits and name in skips else "", width, Style.FAINT, "    ")
         yield from wrapped(skips.get(name, ""), width, Style.WARNING, "    ")
@@ -318,24 +342,26 @@ def _sought_row(outcome: Outcome, name: str) -> list[Piece]:
     return [plain(name), ("inconclusive: not reached so far", Style.WARNING)]
 
 
-def _invariant_row(spec: Spec, found: InvariantOutcome, unit: str) -> list[Piece]:
-    confined = _confined(found.trap, unit) if found.trap else ""
+def _invariant_row(spec: Spec, invariant: InvariantOutcome, unit: str) -> list[Piece]:
+    confined = _confined(invariant.trap, unit) if invariant.trap else ""
     words = {
-        Verdict.HOLDS: f"holds; {found.remark}" if found.remark else "holds",
-        Verdict.VIOLATED: f"violated in {steps_text(found.steps or 0)}{confined}",
-        Verdict.INCONCLUSIVE: f"inconclusive: {found.remark or 'no violation found so far'}",
+        Verdict.HOLDS: f"holds; {invariant.remark}" if invariant.remark else "holds",
+        Verdict.VIOLATED: f"violated in {steps_text(invariant.steps or 0)}{confined}",
+        Verdict.INCONCLUSIVE: f"inconclusive: {invariant.remark or 'no violation found so far'}",
     }
-    row = [plain(found.name), (words[found.verdict], STYLE_OF[found.verdict])]
-    if found.unexercised:
-        row[1] = (found.unexercised.text, Style.WARNING)
-    if found.verdict is Verdict.INCONCLUSIVE and found._bounds:
+    row = [plain(invariant.name), (words[invariant.verdict], STYLE_OF[invariant.verdict])]
+    if invariant.unexercised:
+        row[1] = (invariant.unexercised.text, Style.WARNING)
+    if invariant.verdict is Verdict.INCONCLUSIVE and invariant._bounds:
         row[1] = ("inconclusive for all sizes", Style.WARNING)
-    elif found.verdict is Verdict.INCONCLUSIVE and spec.method == SIZELESS:
+    elif invariant.verdict is Verdict.INCONCLUSIVE and spec.method == SIZELESS:
         row[1] = ("inconclusive", Style.WARNING)
-    elif found.method == PROOF:
-        scope = "" if found.unexercised else f" {scope_text(found._bounds).partition(' (')[0] or 'within bounds'}"
+    elif invariant.method == PROOF:
+        scope = (
+            "" if invariant.unexercised else f" {scope_text(invariant._bounds).partition(' (')[0] or 'within bounds'}"
+        )
         row[1] = (row[1][0].replace("holds", f"holds, proved{scope}", 1), row[1][1])
-    expected = surprise(spec, found)
+    expected = surprise(spec, invariant)
     return [*row, (f"the spec expects: {expected}", Style.WARNING)] if expected else row
 
 
@@ -345,7 +371,7 @@ def _confined(trap: int, unit: str) -> str:
 
 def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """The shortest trace, and where it and the others are stored."""
-    fallen = [found.trace for found in outcome.invariants if found.trace]
+    counterexamples = [invariant.trace for invariant in outcome.invariants if invariant.trace]
     traces = _traces(outcome)
     if not traces:
         yield from _witnesses(spec, outcome.reached, stored)
@@ -353,52 +379,58 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     from tidegauge.checker._explain.lanes import tell_in_full  # usually there is no trace, so start-up is faster
     from tidegauge.checker._explain.story import Telling, same_story
 
-    alike = fallen or traces
-    together = [replace(trace, _spec=spec) for trace in traces if trace in alike and same_story(trace, traces[0])]
+    candidates = counterexamples or traces
+    shown_traces = [
+        replace(trace, _spec=spec) for trace in traces if trace in candidates and same_story(trace, traces[0])
+    ]
     yield BLANK
-    yield from tell_in_full(together, shown_name(spec), telling=Telling(width))
-    if same := _base_lines(spec, outcome, width):
-        yield from (BLANK, *same)
-    others = [trace for trace in traces if trace not in together]
+    yield from tell_in_full(shown_traces, shown_name(spec), telling=Telling(width))
+    if base_note := _base_lines(spec, outcome, width):
+        yield from (BLANK, *base_note)
+    others = [trace for trace in traces if trace not in shown_traces]
     yield from _files(spec, [trace for trace in traces if trace.predicate.name in stored], others, stored)
 
 
 def _traces(outcome: Outcome) -> list[Trace]:
     """The counterexamples, the shortest first, and then the traces of queries."""
-    fallen = [found.trace for found in outcome.invariants if found.trace]
-    sought = [trace for trace in outcome.reached if trace.predicate.name in outcome.sought]
-    return [trace for some in (fallen, sought) for trace in sorted(some, key=lambda trace: len(trace.steps))]
+    counterexamples = [invariant.trace for invariant in outcome.invariants if invariant.trace]
+    query_traces = [trace for trace in outcome.reached if trace.predicate.name in outcome.sought]
+    return [
+        trace
+        for group in (counterexamples, query_traces)
+        for trace in sorted(group, key=lambda trace: len(trace.steps))
+    ]
 
 
 def _base_lines(spec: Spec, outcome: Outcome, width: int) -> list[Line]:
-    names = [found.name for found in outcome.invariants if also_in_base(found.trace, spec)]
-    same = f"The base {spec.document.base} has the same counterexample to {listed(names)} at these bounds"
+    names = [invariant.name for invariant in outcome.invariants if also_in_base(invariant.trace, spec)]
+    text = f"The base {spec.document.base} has the same counterexample to {listed(names)} at these bounds"
     if not names:
         return []
-    return wrapped(f"{same}, so the changed rules are not to blame.", width, Style.WARNING)
+    return wrapped(f"{text}, so the changed rules are not to blame.", width, Style.WARNING)
 
 
 def _endings(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """All shortest counterexamples, if they were asked for: one for each state in which they end."""
-    for name, found in outcome.endings.items():
+    for name, endings in outcome.endings.items():
         yield BLANK
-        yield from wrapped(f"{name} has {_how_many(found)}", width, Style.HEADING)
-        keys = [name, *(f"{name}-{place}" for place in range(2, len(found.examples) + 1))]
-        rows = [(stored[key], ending) for key, ending in zip(keys, found.examples, strict=True) if key in stored]
-        if found.states > 1:
+        yield from wrapped(f"{name} has {_how_many(endings)}", width, Style.HEADING)
+        keys = [name, *(f"{name}-{number}" for number in range(2, len(endings.examples) + 1))]
+        rows = [(stored[key], ending) for key, ending in zip(keys, endings.examples, strict=True) if key in stored]
+        if endings.states > 1:
             yield from grid([[plain(str(path)), faint(count_text(ending.ways, "traces"))] for path, ending in rows])
-        if name in stored and found.ways > 1:
+        if name in stored and endings.ways > 1:
             yield line("Export them as one graph:", Style.HEADING)
             yield line(f"  {drawing_all(spec, stored[name])}")
 
 
-def _how_many(found: Endings) -> str:
-    """`3 shortest counterexamples that differ in more than names. They end in 2 states:`"""
-    what = f"{count_text(found.ways, 'shortest counterexamples')} up to symmetry."
-    if found.states == 1:
-        return what if found.ways == 1 else f"{what} All end in one state."
-    some = "" if len(found.examples) == found.states else f", of which {len(found.examples)} are saved"
-    return f"{what} They end in {found.states:,} states{some}:"
+def _how_many(endings: Endings) -> str:
+    """Return a text such as `3 shortest counterexamples up to symmetry. They end in 2 states:`."""
+    total_text = f"{count_text(endings.ways, 'shortest counterexamples')} up to symmetry."
+    if endings.states == 1:
+        return total_text if endings.ways == 1 else f"{total_text} All end in one state."
+    saved_text = "" if len(endings.examples) == endings.states else f", of which {len(endings.examples)} are saved"
+    return f"{total_text} They end in {endings.states:,} states{saved_text}:"
 
 
 def _witnesses(spec: Spec, reached: Sequence[Trace], stored: Mapping[str, Path]) -> Iterator[Line]:
@@ -417,14 +449,16 @@ def _files(spec: Spec, traces: Sequence[Trace], others: Sequence[Trace], stored:
     if not traces:
         return
     paths = {trace.predicate.name: stored[trace.predicate.name] for trace in traces}
-    first = next(iter(paths.values()))
+    first_path = next(iter(paths.values()))
     yield BLANK
     yield line("Stored:", Style.HEADING)
-    yield from grid([[plain(str(paths[t.predicate.name])), faint(steps_text(len(t.steps)))] for t in traces])
+    yield from grid(
+        [[plain(str(paths[trace.predicate.name])), faint(steps_text(len(trace.steps)))] for trace in traces]
+    )
     other_paths = [paths[trace.predicate.name] for trace in others if trace.predicate.name in paths]
     yield line("Show the other traces:" if other_paths else "Show the full state after each step:", Style.HEADING)
     yield from (line(f"  {explaining(spec, path)}") for path in other_paths)
     if not other_paths:
-        yield line(f"  {explaining(spec, first, full=True)}")
+        yield line(f"  {explaining(spec, first_path, full=True)}")
     yield line("Export an interactive page:", Style.HEADING)
-    yield line(f"  {exporting(spec, first)}")
+    yield line(f"  {exporting(spec, first_path)}")

@@ -1,4 +1,9 @@
-"""The report of `compare`: a table of results for each section, a legend, and totals."""
+"""The text report of `tidegauge compare`: a table of verdicts for each section of specs, a legend, and totals.
+
+A `Row` is a spec with its outcome. `surprise` gives the expectation that a verdict contradicts. An invariant is "not
+exercised" if it holds, but the bounds never reach the case that it is about. The HTML and sweep reports reuse the
+parts.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +69,7 @@ def _lines(
         yield BLANK
         yield from fitting_table(section, width)
         yield BLANK
-    yield from legend_lines(rows, width, all(fitting_form(each, width) is Form.WIDE for each in sections(rows)))
+    yield from legend_lines(rows, width, all(fitting_form(section, width) is Form.WIDE for section in sections(rows)))
     yield BLANK
     notes = [remark for row in rows for remark in remarks(row)]
     notes += [(text, Style.WARNING) for text in meaning_notes(rows)]
@@ -78,10 +83,10 @@ def _lines(
 
 def sections(rows: Sequence[Row]) -> list[list[Row]]:
     """One table for each title."""
-    found: dict[str, list[Row]] = {}
+    rows_by_title: dict[str, list[Row]] = {}
     for row in rows:
-        found.setdefault(title_of([row]), []).append(row)
-    return list(found.values())
+        rows_by_title.setdefault(title_of([row]), []).append(row)
+    return list(rows_by_title.values())
 
 
 def title_of(section: Sequence[Row]) -> str:
@@ -106,18 +111,20 @@ def legend_lines(rows: Sequence[Row], width: int, worded: bool = False) -> Itera
 
 def legend(rows: Sequence[Row], worded: bool = False) -> Iterator[tuple[Piece, str]]:
     """Each sign that occurs in the tables, with its meaning. `worded` tables spell out their results."""
-    results = [found for row in rows for found in row.outcome.invariants]
+    results = [invariant for row in rows for invariant in row.outcome.invariants]
     meanings = {Verdict.HOLDS: ("holds", "in every reachable state within the bounds")}
     if not worded:
         shortest = "" if any(row.outcome.method == SIZELESS for row in rows) else "shortest "
         meanings[Verdict.VIOLATED] = ("9", f"violated: the number of steps in a {shortest}counterexample")
         meanings[Verdict.INCONCLUSIVE] = (OPEN, "inconclusive: no violation found, but the search is incomplete")
-    if any(found.method == PROOF for found in results):
+    if any(invariant.method == PROOF for invariant in results):
         yield (PROVED, Style.GOOD), "holds within the bounds, by induction"
     for verdict, (sign, meaning) in meanings.items():
-        if any(found.verdict is verdict and found.method != PROOF for found in results):
+        if any(invariant.verdict is verdict and invariant.method != PROOF for invariant in results):
             yield (sign, STYLE_OF[verdict]), meaning
-    for text in dict.fromkeys(f"{found.name} {found.unexercised.text}" for found in results if found.unexercised):
+    for text in dict.fromkeys(
+        f"{invariant.name} {invariant.unexercised.text}" for invariant in results if invariant.unexercised
+    ):
         yield ("note" if worded else UNEXERCISED, Style.WARNING), text
     if any(row.outcome._account.replayed for row in rows):
         yield faint(REPLAYED), "a listed or shipped run, which may not be a shortest one"
@@ -127,21 +134,21 @@ def legend(rows: Sequence[Row], worded: bool = False) -> Iterator[tuple[Piece, s
         yield faint(UNASKED), "not checked or not used by this spec"
     if any(row.outcome.symmetry.order > 1 for row in rows):
         yield faint("states"), "as stored, after proved symmetry and reductions"
-    if any(surprise(row.spec, found) for row in rows for found in row.outcome.invariants):
+    if any(surprise(row.spec, invariant) for row in rows for invariant in row.outcome.invariants):
         yield (MARK, Style.WARNING), "not what the spec expects"
 
 
 def _asked(row: Row) -> list[str]:
-    return [found.name for found in row.outcome.invariants]
+    return [invariant.name for invariant in row.outcome.invariants]
 
 
 def remarks(row: Row) -> Iterator[tuple[str, Style]]:
-    """Whatever must not go unnoticed."""
-    for found in row.outcome.invariants:
-        expected = surprise(row.spec, found)
+    """Yield the warnings about a row: unexpected verdicts, and the notes that no cell shows."""
+    for invariant in row.outcome.invariants:
+        expected = surprise(row.spec, invariant)
         if expected:
-            steps = "" if found.steps is None else f" in {steps_text(found.steps)}"
-            text = f"{row.spec.name}: {found.name} {found.verdict.value}{steps}; the spec expects: {expected}."
+            steps = "" if invariant.steps is None else f" in {steps_text(invariant.steps)}"
+            text = f"{row.spec.name}: {invariant.name} {invariant.verdict.value}{steps}; the spec expects: {expected}."
             yield f"{MARK} {text}", Style.WARNING
     yield from ((text, Style.WARNING) for text in reasons(row))
 
@@ -164,13 +171,19 @@ def totals(rows: Sequence[Row], seconds: float | None) -> str:
     """`5 specs, 15 properties: 8 hold, 7 are violated. 3.2 s.`"""
     if not rows:
         return "No spec was checked."
-    verdicts = [found.verdict for row in rows for found in row.outcome.invariants]
+    verdicts = [invariant.verdict for row in rows for invariant in row.outcome.invariants]
     counts = {verdict: verdicts.count(verdict) for verdict in Verdict}
     tally = listed([f"{count} {_have(verdict, count)}" for verdict, count in counts.items() if count])
-    idle = sum(bool(found.unexercised) for row in rows for found in row.outcome.invariants)
-    weak = f" Of those that hold, {idle} {agreeing(idle, 'are')} not exercised." if idle else ""
+    unexercised_count = sum(bool(invariant.unexercised) for row in rows for invariant in row.outcome.invariants)
+    unexercised_text = (
+        f" Of those that hold, {unexercised_count} {agreeing(unexercised_count, 'are')} not exercised."
+        if unexercised_count
+        else ""
+    )
     took = "" if seconds is None else f" Took {seconds_text(seconds)}."
-    return f"{count_text(len(rows), 'specs')}, {count_text(len(verdicts), 'properties')}: {tally}.{weak}{took}"
+    return (
+        f"{count_text(len(rows), 'specs')}, {count_text(len(verdicts), 'properties')}: {tally}.{unexercised_text}{took}"
+    )
 
 
 def reuse_text(cached: Sequence[bool]) -> str:

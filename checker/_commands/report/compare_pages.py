@@ -1,6 +1,7 @@
-"""A comparison as a folder of pages: the table, and a page for each counterexample.
+"""Writes the result of `tidegauge compare` as HTML: an index with the table, and a page for each counterexample.
 
-Like the pages, the table is one file without scripts or anything fetched, and the same for the same findings.
+The index has no scripts and fetches nothing, and the same results give the same bytes. `surprise` gives the expectation
+that a verdict contradicts, if any.
 """
 
 from __future__ import annotations
@@ -38,65 +39,68 @@ Names = Mapping[tuple[str, str], str]
 def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dict[str, str]:
     """The files of the folder, by name. `index.html` has the table, and above it the `notes` on what no cell shows.
     They default to the notes that `compare` prints."""
-    names = page_names(rows)
+    file_names = page_names(rows)
     pages = {
-        names[row.spec.name, invariant]: page(reread(text, row.spec), INDEX)
+        file_names[row.spec.name, invariant]: page(reread(text, row.spec), INDEX)
         for row in rows
         for invariant, text in row.traces.items()
     }
     texts = [text for row in rows for text in reasons(row)] if notes is None else notes
     texts = [*texts, *meaning_notes(rows)]
-    return {INDEX: _index(rows, names, list(dict.fromkeys(texts))), **pages}
+    return {INDEX: _index(rows, file_names, list(dict.fromkeys(texts))), **pages}
 
 
-def _index(rows: Sequence[Row], names: Names, notes: Sequence[str]) -> str:
+def _index(rows: Sequence[Row], file_names: Names, notes: Sequence[str]) -> str:
     return filled(
         "report/compare_pages.html",
         sign=SIGN,
         totals=totals(rows, None),
-        surprises=sum(bool(surprise(row.spec, found)) for row in rows for found in row.outcome.invariants),
+        surprises=sum(bool(surprise(row.spec, invariant)) for row in rows for invariant in row.outcome.invariants),
         notes=notes,
-        tables=[_table(section, names) for section in sections(rows)],
+        tables=[_table(section, file_names) for section in sections(rows)],
         legend=[(sign, meaning) for (sign, _), meaning in legend(rows) if sign != MARK],  # the page spells this out
     )
 
 
-def _table(rows: Sequence[Row], names: Names) -> dict[str, Any]:
+def _table(rows: Sequence[Row], file_names: Names) -> dict[str, Any]:
     """A section; its bounds stand above it if they are those of all rows, else in each row."""
-    asked = properties(rows)
-    shared = same_bounds(rows)
+    property_names = properties(rows)
+    has_same_bounds = same_bounds(rows)
     return {
         "title": title_of(rows),
-        "bounds": bounds_text(rows[0].spec) if shared else "",
-        "properties": asked,
-        "rows": [_row(row, names, asked, "" if shared else bounds_text(row.spec)) for row in rows],
+        "bounds": bounds_text(rows[0].spec) if has_same_bounds else "",
+        "properties": property_names,
+        "rows": [
+            _row(row, file_names, property_names, "" if has_same_bounds else bounds_text(row.spec)) for row in rows
+        ],
     }
 
 
-def _row(row: Row, names: Names, asked: Sequence[str], bounds: str) -> dict[str, Any]:
-    cells = dict(_cells(row, names))
+def _row(row: Row, file_names: Names, property_names: Sequence[str], bounds: str) -> dict[str, Any]:
+    cells = dict(_cells(row, file_names))
     return {
         "name": row.spec.name,
         "below": [text for text in (row.spec.title, rules_text(row.spec), bounds) if text],
-        "cells": [cells.get(name, {**_NOT_ASKED, "name": name}) for name in asked],
+        "cells": [cells.get(name, {**_NOT_ASKED, "name": name}) for name in property_names],
         "explored": explored_text(row.outcome),
     }
 
 
-def _cells(row: Row, names: Names) -> Iterator[tuple[str, dict[str, str]]]:
+def _cells(row: Row, file_names: Names) -> Iterator[tuple[str, dict[str, str]]]:
     """The cell of each property. That of a violated one also has the file of its page and a text for screen readers."""
-    for found in row.outcome.invariants:
-        crashes = row.crashes.get(found.name, 0)
-        steps = steps_text(found.steps or 0) + (f", {crashes} of them a crash" if crashes else "")
+    for invariant in row.outcome.invariants:
+        crashes = row.crashes.get(invariant.name, 0)
+        steps = steps_text(invariant.steps or 0) + (f", {crashes} of them a crash" if crashes else "")
         yield (
-            found.name,
+            invariant.name,
             {
-                "name": found.name,
-                "verdict": "inconclusive" if found.unexercised else found.verdict.value,
-                "expected": surprise(row.spec, found),
-                "text": verdict_text(row, found).strip() + (f" {REPLAYED}" if row.outcome._account.replayed else ""),
-                "page": names.get((row.spec.name, found.name), ""),
-                "label": f"{steps}: how {found.name} is violated in {row.spec.name}",
+                "name": invariant.name,
+                "verdict": "inconclusive" if invariant.unexercised else invariant.verdict.value,
+                "expected": surprise(row.spec, invariant),
+                "text": verdict_text(row, invariant).strip()
+                + (f" {REPLAYED}" if row.outcome._account.replayed else ""),
+                "page": file_names.get((row.spec.name, invariant.name), ""),
+                "label": f"{steps}: how {invariant.name} is violated in {row.spec.name}",
             },
         )
 

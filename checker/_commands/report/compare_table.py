@@ -1,4 +1,8 @@
-"""The table of a comparison: a row for each spec, in the most explicit form that fits the screen."""
+"""Lays out the table of `tidegauge compare`, with a row for each spec and a column for each property.
+
+It tries each `Form` in turn, and takes the most explicit one that fits the terminal. A cell is a `Piece`, which is a
+pair of a text and its style.
+"""
 
 from __future__ import annotations
 
@@ -19,10 +23,11 @@ from tidegauge.checker.spec.wording import bounds_text, rules_of, rules_text
 MARK: Final = "!"
 #: Follows a number of steps, once for each crash among them.
 CRASH: Final = "†"
-#: Follows `holds` if the invariant was not exercised.
+#: Follows `holds` if the bounds never reach the case that the invariant is about.
 UNEXERCISED: Final = "*"
 #: A property that the spec does not check, or a bound that it does not use.
 UNASKED: Final = "·"
+# an inconclusive result
 OPEN: Final = "?"
 PROVED: Final = "proved"
 REPLAYED: Final = "replayed"
@@ -67,7 +72,7 @@ def fitting_form(rows: Sequence[Row], width: int) -> Form:
 
 
 def _fits(lines: Sequence[Line], width: int) -> bool:
-    return all(len(each.text) <= width for each in lines)
+    return all(len(line.text) <= width for line in lines)
 
 
 def same_bounds(rows: Sequence[Row]) -> bool:
@@ -77,19 +82,23 @@ def same_bounds(rows: Sequence[Row]) -> bool:
 
 def shared_bounds(rows: Sequence[Row]) -> dict[str, int | str]:
     """The bounds that all rows agree on; the others get a column."""
-    used = [row.spec.stated_bounds() for row in rows]
-    return {name: value for name, value in used[0].items() if all(each.get(name) == value for each in used)}
+    bounds_by_row = [row.spec.stated_bounds() for row in rows]
+    return {
+        name: value
+        for name, value in bounds_by_row[0].items()
+        if all(bounds.get(name) == value for bounds in bounds_by_row)
+    }
 
 
 def shared_changes(rows: Sequence[Row]) -> dict[str, str]:
     """The features that options have changed alike in all rows."""
     changes = [row.spec.changed_features for row in rows]
-    return {name: rule for name, rule in changes[0].items() if all(each.get(name) == rule for each in changes)}
+    return {name: rule for name, rule in changes[0].items() if all(features.get(name) == rule for features in changes)}
 
 
 def properties(rows: Sequence[Row]) -> list[str]:
     """Every property that some row checks, the most widely checked first."""
-    names = [found.name for row in rows for found in row.outcome.invariants]
+    names = [invariant.name for row in rows for invariant in row.outcome.invariants]
     return sorted(dict.fromkeys(names), key=lambda name: -names.count(name))
 
 
@@ -100,13 +109,13 @@ def _table(rows: Sequence[Row], form: Form, width: int) -> list[Line]:
     results = [_results(rows, name, form) for name in properties(rows)]
     sizes = [*_bounds(rows), _states(rows)]
     if form is Form.WIDE:
-        whole = _wide(rows, [labels, *results, *sizes], width)
-        return whole if _fits(whole, width) else _wide(rows, [labels, *results, *sizes[:-1]], width)
+        full_table = _wide(rows, [labels, *results, *sizes], width)
+        return full_table if _fits(full_table, width) else _wide(rows, [labels, *results, *sizes[:-1]], width)
     room = width - labels.width - 1
     parts = _split([*results, *sizes], room)
     if len(parts) > 1:
         parts = [*_split(results, room), *_split(sizes, room)]
-    return [each for part in parts for each in (BLANK, *_stacked(rows, labels, part, width, part is parts[-1]))][1:]
+    return [line for part in parts for line in (BLANK, *_stacked(rows, labels, part, width, part is parts[-1]))][1:]
 
 
 # Layouts
@@ -122,7 +131,7 @@ def _wide(rows: Sequence[Row], columns: Sequence[_Column], width: int) -> list[L
 def _split(columns: Sequence[_Column], room: int) -> list[list[_Column]]:
     parts: list[list[_Column]] = []
     for column in columns:
-        if not parts or sum(each.width + 1 for each in (*parts[-1], column)) > room:
+        if not parts or sum(member.width + 1 for member in (*parts[-1], column)) > room:
             parts.append([])
         parts[-1].append(column)
     return parts
@@ -132,7 +141,7 @@ def _stacked(
     rows: Sequence[Row], labels: _Column, columns: Sequence[_Column], width: int, with_rules: bool
 ) -> Iterator[Line]:
     """Each heading has a line of its own that leads to its column, so that none is abbreviated."""
-    starts = [sum(each.width + 1 for each in columns[:place]) for place in range(len(columns))]
+    starts = [sum(column.width + 1 for column in columns[:index]) for index in range(len(columns))]
     needed = (len(column.heading) + 1 - start for column, start in zip(columns, starts, strict=True))
     margin = max(labels.width + 2, len(labels.heading) + 1, *needed)
     if len(columns) > 1 and margin + starts[-1] + columns[-1].width > width:
@@ -147,7 +156,9 @@ def _stacked(
     yield Line((faint(f"{labels.heading:{margin}}{bars}"),))
     for number, row in enumerate(rows):
         if any(column.cells[number] for column in columns):
-            *cells, last = ((each.cell(number)[0].ljust(each.width + 1), each.cell(number)[1]) for each in columns)
+            *cells, last = (
+                (column.cell(number)[0].ljust(column.width + 1), column.cell(number)[1]) for column in columns
+            )
             yield Line((plain(labels.cell(number)[0].ljust(margin)), *cells, (last[0].rstrip(), last[1])))
             if with_rules:
                 yield from _rules(rows, row, width)
@@ -158,7 +169,7 @@ def _listed(rows: Sequence[Row], width: int) -> Iterator[Item]:
         yield from wrapped(row.spec.name, width)
         yield from _rules(rows, row, width)
         yield from wrapped(f"{bounds_text(row.spec)}; {explored_text(row.outcome)}", width, Style.FAINT, "    ")
-        yield from ([plain(found.name), _cell(row, found)] for found in row.outcome.invariants)
+        yield from ([plain(invariant.name), _cell(row, invariant)] for invariant in row.outcome.invariants)
 
 
 def _laid_out(items: Sequence[Item], margin: str = "") -> list[Line]:
@@ -178,20 +189,26 @@ def _labels(rows: Sequence[Row]) -> _Column:
 
 
 def _results(rows: Sequence[Row], name: str, form: Form) -> _Column:
-    def cell(row: Row, found: InvariantOutcome) -> Piece:
-        text, style = _cell(row, found)
-        return worded_cell(row, found) if form is Form.WIDE else (text.strip().ljust(CELL), style)
+    def cell(row: Row, invariant: InvariantOutcome) -> Piece:
+        text, style = _cell(row, invariant)
+        return worded_cell(row, invariant) if form is Form.WIDE else (text.strip().ljust(CELL), style)
 
     return _Column(
-        name, [next((cell(row, each) for each in row.outcome.invariants if each.name == name), None) for row in rows]
+        name,
+        [
+            next((cell(row, invariant) for invariant in row.outcome.invariants if invariant.name == name), None)
+            for row in rows
+        ],
     )
 
 
 def _bounds(rows: Sequence[Row]) -> Iterator[_Column]:
-    used = [row.spec.stated_bounds() for row in rows]
+    bounds_by_row = [row.spec.stated_bounds() for row in rows]
     stated = {*shared_bounds(rows), *rows[0].spec.varied}
-    for name in dict.fromkeys(name for each in used for name in each if name not in stated):
-        yield _Column(name.replace("_", " "), [faint(str(each[name])) if name in each else None for each in used])
+    for name in dict.fromkeys(name for bounds in bounds_by_row for name in bounds if name not in stated):
+        yield _Column(
+            name.replace("_", " "), [faint(str(bounds[name])) if name in bounds else None for bounds in bounds_by_row]
+        )
 
 
 def _states(rows: Sequence[Row]) -> _Column:
@@ -216,11 +233,11 @@ def _rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
 
 def verdict_cells(row: Row) -> list[Piece]:
     """`holds`, `10` (steps), `9†` (with a crash) or `?` for each property, marked if the spec does not expect it."""
-    return [_cell(row, found) for found in row.outcome.invariants]
+    return [_cell(row, invariant) for invariant in row.outcome.invariants]
 
 
-def _cell(row: Row, found: InvariantOutcome) -> Piece:
-    return _marked(verdict_text(row, found), row, found)
+def _cell(row: Row, invariant: InvariantOutcome) -> Piece:
+    return _marked(verdict_text(row, invariant), row, invariant)
 
 
 def worded_cell(row: Row, found: InvariantOutcome) -> Piece:
@@ -230,13 +247,13 @@ def worded_cell(row: Row, found: InvariantOutcome) -> Piece:
     return _marked("holds, not exercised" if found.unexercised else _word(found), row, found)
 
 
-def _word(found: InvariantOutcome) -> str:
-    return PROVED if found.method == PROOF else found.verdict.value
+def _word(invariant: InvariantOutcome) -> str:
+    return PROVED if invariant.method == PROOF else invariant.verdict.value
 
 
-def _marked(text: str, row: Row, found: InvariantOutcome) -> Piece:
-    mark = MARK if surprise(row.spec, found) else ""
-    return text + mark, Style.WARNING if found.unexercised else STYLE_OF[found.verdict]
+def _marked(text: str, row: Row, invariant: InvariantOutcome) -> Piece:
+    mark = MARK if surprise(row.spec, invariant) else ""
+    return text + mark, Style.WARNING if invariant.unexercised else STYLE_OF[invariant.verdict]
 
 
 def verdict_text(row: Row, found: InvariantOutcome) -> str:
@@ -251,12 +268,12 @@ def verdict_text(row: Row, found: InvariantOutcome) -> str:
 
 def explored_text(outcome: Outcome) -> str:
     """`123,311 states`; of an incomplete search `over 123,311 states`."""
-    is_proved = not outcome.explored.distinct and {each.method for each in outcome.invariants} == {PROOF}
+    is_proved = not outcome.explored.distinct and {invariant.method for invariant in outcome.invariants} == {PROOF}
     return "proved" if is_proved else f"{_size_text(outcome)} states"
 
 
 def _size_text(outcome: Outcome) -> str:
-    if outcome.method == SIZELESS:  # which makes several searches
+    if outcome.method == SIZELESS:  # a check for all sizes makes several searches
         return "uncounted"
     over = "" if outcome.explored.is_sufficient else "over "
     return f"{over}{outcome.explored.distinct:,}"

@@ -90,16 +90,16 @@ def _show_in_colour(lines: Iterable[Line]) -> None:
             point_at_nothing(sys.stdout)
 
     console = Forgiving(highlight=False, markup=False, emoji=False, soft_wrap=True)
-    for each in lines:
+    for line in lines:
         with _telling_of_failure():
-            console.print(Text.assemble(*_linked(each)))
+            console.print(Text.assemble(*_linked(line)))
 
 
-def _linked(shown: Line) -> Iterator[tuple[str, str]]:
-    """Its pieces in their styles; where a source is named, a terminal that has links leads there."""
-    for piece, style in shown.pieces:
-        for text, address in pieces(one_line(piece)):
-            yield text, f"{_STYLES[style]} link {address}".strip() if address else _STYLES[style]
+def _linked(line: Line) -> Iterator[tuple[str, str]]:
+    """Yield the pieces of a line with their rich styles, and make each cited source a terminal hyperlink."""
+    for piece, style in line.pieces:
+        for text, url in pieces(one_line(piece)):
+            yield text, f"{_STYLES[style]} link {url}".strip() if url else _STYLES[style]
 
 
 def write_document(text: str) -> None:
@@ -132,13 +132,13 @@ def point_at_nothing(stream: TextIO) -> None:
 # Progress
 
 
-#: The names of phases are also keys in JSON, so they stay.
+#: Plainer words for some phases. The phases keep their names, which are keys in JSON.
 _PLAINLY = {
     "staging": "translating the model",
     "comparing stagings": "checking the model's translation",
     "shrinking": "shortening the counterexample",
 }
-#: How the stages of a plan begin that have passed, have failed or wait.
+#: A check sends its plan as a checklist. These signs begin the stages that have passed, have failed or wait.
 _NOT_RUNNING = ("✓", "✗", "·")
 
 
@@ -205,19 +205,19 @@ class ProgressLine(Observer):
     @property
     def parts(self) -> tuple[str, ...]:
         """The current phase, then the size of the search, its rate of growth, and the plan."""
-        found = self._progress
+        progress = self._progress
         phase = one_line(f"{self._spec}{_PLAINLY.get(self._phase, self._phase)}")
         clock = seconds_text(time.monotonic() - self._started)
         plan = list(map(one_line, self._plan.splitlines()))
         # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.
-        if found is None or (plan and (found.elapsed < HEARTBEAT_SECONDS or not plan[-1].startswith("…"))):
-            return (f"{phase}{f', {found.distinct:,} states' if found else self._done}, {clock}", *plan)
-        level = f"level {found.level} with {found.frontier:,} to go"
-        forecast_lines = _forecast_text(found.forecast) if found.forecast else ()
+        if progress is None or (plan and (progress.elapsed < HEARTBEAT_SECONDS or not plan[-1].startswith("…"))):
+            return (f"{phase}{f', {progress.distinct:,} states' if progress else self._done}, {clock}", *plan)
+        level = f"level {progress.level} with {progress.frontier:,} to go"
+        forecast_lines = _forecast_text(progress.forecast) if progress.forecast else ()
         return (
-            f"{phase}{self._share(found)}",
-            f"{level}, {found.distinct:,} stored, {found.generated:,} successors",
-            f"{rate_text(found.rate)} a second, {bytes_text(found.resident)}, {clock}",
+            f"{phase}{self._share(progress)}",
+            f"{level}, {progress.distinct:,} stored, {progress.generated:,} successors",
+            f"{rate_text(progress.rate)} a second, {bytes_text(progress.resident)}, {clock}",
             *forecast_lines,
             *plan,
         )
@@ -227,32 +227,36 @@ class ProgressLine(Observer):
         first, *others = self.parts
         rows = []
         if self._plan and self._results:
-            others = [each for each in others if not each.startswith(_NOT_RUNNING)]
+            others = [text for text in others if not text.startswith(_NOT_RUNNING)]
             longest = max(map(len, self._results))
             rows = [f"  {one_line(name):{longest}}  {result}" for name, result in self._results.items()]
-        return [*wrap(first, width), *(each for part in others for each in wrap(part, width, margin="  ")), *rows]
+        return [*wrap(first, width), *(text for part in others for text in wrap(part, width, margin="  ")), *rows]
 
-    def _share(self, found: Progress) -> str:
+    def _share(self, progress: Progress) -> str:
         """`57 %` if the number of states is known, else a range. The total is at least the number stored, and once
         levels shrink, they are assumed to keep shrinking."""
         if self._expected:
-            return f", {min(99, 100 * found.distinct // self._expected)} % done"
-        if found.forecast is None:
+            return f", {min(99, 100 * progress.distinct // self._expected)} % done"
+        if progress.forecast is None:
             return ""
-        least, most = (min(100, 100 * found.distinct // states) for states in reversed(found.forecast.states))
+        least, most = (min(100, 100 * progress.distinct // states) for states in reversed(progress.forecast.states))
         return f", {least} to {most} % done"
 
 
-def _forecast_text(found: Forecast) -> Iterator[str]:
+def _forecast_text(forecast: Forecast) -> Iterator[str]:
     """What to expect, and what to do if that is too much."""
     states, seconds, size = (
-        _range_text(*map(text, each))
-        for text, each in ((rate_text, found.states), (seconds_text, found.seconds), (bytes_text, found.size))
+        _range_text(*map(formatter, limits))
+        for formatter, limits in (
+            (rate_text, forecast.states),
+            (seconds_text, forecast.seconds),
+            (bytes_text, forecast.size),
+        )
     )
-    yield f"expected: {states} in all, {seconds} more, {size}{' of disk' if found.on_disk else ''}"
-    if not found.fits and found.on_disk:
+    yield f"expected: {states} in all, {seconds} more, {size}{' of disk' if forecast.on_disk else ''}"
+    if not forecast.fits and forecast.on_disk:
         yield "this will not fit on the disk: choose smaller bounds or another disk"
-    elif not found.fits:
+    elif not forecast.fits:
         yield "this will not fit into memory: choose smaller bounds, or use --scratch DIR"
 
 
@@ -268,26 +272,26 @@ def _range_text(least: str, most: str) -> str:
 @contextlib.contextmanager
 def live_progress(quiet: bool = False) -> Iterator[ProgressLine]:
     """Show progress on the error stream while the block runs: live on a terminal, else as plain lines now and then."""
-    shown = ProgressLine()
+    progress = ProgressLine()
     if quiet:
-        shown._is_quiet = True
-        yield shown
+        progress._is_quiet = True
+        yield progress
     elif _is_styled(sys.stderr):
-        with _live(shown):
-            yield shown
+        with _live(progress):
+            yield progress
     else:
-        with _heartbeat(shown):
-            yield shown
+        with _heartbeat(progress):
+            yield progress
 
 
 @contextlib.contextmanager
-def _live(shown: ProgressLine) -> Iterator[None]:
+def _live(progress: ProgressLine) -> Iterator[None]:
     from rich.console import Console as RichConsole
     from rich.live import Live
     from rich.text import Text
 
     def render() -> Text:
-        return Text("\n".join(shown.lines(console.width)), style="dim", no_wrap=True, overflow="ellipsis")
+        return Text("\n".join(progress.lines(console.width)), style="dim", no_wrap=True, overflow="ellipsis")
 
     console = RichConsole(stderr=True, highlight=False, markup=False, emoji=False)
 
@@ -302,7 +306,7 @@ def _live(shown: ProgressLine) -> Iterator[None]:
 
     with contextlib.ExitStack() as running:
         running.enter_context(live())
-        shown._hidden = hidden
+        progress._hidden = hidden
         yield
 
 
@@ -317,15 +321,15 @@ def show_cursor() -> None:
 
 
 @contextlib.contextmanager
-def _heartbeat(shown: ProgressLine) -> Iterator[None]:
-    """A thread, as some phases report nothing by themselves."""
+def _heartbeat(progress: ProgressLine) -> Iterator[None]:
+    """Print the progress at intervals. This needs a thread, since some phases report nothing by themselves."""
     ended = threading.Event()
 
     def beat() -> None:
         printed: Sequence[str] = ()
         while not ended.wait(HEARTBEAT_SECONDS):
-            parts = [each for each in shown.parts if each not in printed]
-            printed = [each for each in shown.parts if each.lstrip().startswith(_NOT_RUNNING)]
+            parts = [part for part in progress.parts if part not in printed]
+            printed = [part for part in progress.parts if part.lstrip().startswith(_NOT_RUNNING)]
             with contextlib.suppress(OSError, ValueError):
                 sys.stderr.write("tidegauge: " + "\ntidegauge:   ".join(parts) + "\n")
                 sys.stderr.flush()

@@ -1,4 +1,9 @@
-"""The reports of `check --coverage` and `--threats`: which conditions decide, and which properties mutants violate."""
+"""The text and JSON reports of `check --coverage` and `check --threats`, which show whether a `holds` means much.
+
+Coverage counts, for each condition (conjunct) of a guard, how often it is evaluated (`asked`), false, and the only
+false one (`alone`). A condition that is never alone is redundant, and is listed in `undecided`. Threats are mutants
+(small changes to the model) that violate an invariant. An invariant without one may be too weak.
+"""
 
 from __future__ import annotations
 
@@ -67,33 +72,40 @@ def coverage_report(outcome: Outcome, width: int) -> Iterator[Line]:
 
 def _headline(coverage: Coverage, outcome: Outcome) -> str:
     """`Coverage of all 737,794 states:`"""
-    unfolded = f" ({outcome.explored.distinct:,} up to symmetry)" if outcome.symmetry.order > 1 else ""
+    symmetry_note = f" ({outcome.explored.distinct:,} up to symmetry)" if outcome.symmetry.order > 1 else ""
     if coverage.complete:
-        return f"Coverage of all {count_text(coverage.states, 'states')}{unfolded}:"
-    return f"Partial coverage of {count_text(coverage.states, 'states')}{unfolded}; all counts are lower bounds:"
+        return f"Coverage of all {count_text(coverage.states, 'states')}{symmetry_note}:"
+    return f"Partial coverage of {count_text(coverage.states, 'states')}{symmetry_note}; all counts are lower bounds:"
 
 
 def _table(
     actions: Sequence[tuple[str, int, Sequence[_Count]]], headings: Sequence[str], coverage: Coverage, width: int
 ) -> Iterator[Line]:
-    """Under the title of each action, which may never have been taken, its conditions with a column for each
-    heading."""
+    """Format a table from (title, times taken, conditions) for each action. Each heading names a field of the
+    counts.
+    """
     rows = [count for _, _, counts in actions for count in counts]
-    places = max((len(_where(count.conjunct)) for count in rows), default=0)
-    numbers = [max((len(heading), *_lengths(rows, heading))) for heading in headings]
-    counted = sum(2 + number for number in numbers)
-    places = min(places, max(width - 4 - counted, 20))
-    left = 4 + places + counted + 2
-    beside = width - left if width - left >= LEAST_SOURCE else 0
-    heads = "".join(f"  {heading:>{number}}" for heading, number in zip(headings, numbers, strict=True))
+    location_width = max((len(_where(count.conjunct)) for count in rows), default=0)
+    column_widths = [max((len(heading), *_lengths(rows, heading))) for heading in headings]
+    counts_width = sum(2 + column_width for column_width in column_widths)
+    location_width = min(location_width, max(width - 4 - counts_width, 20))
+    used_width = 4 + location_width + counts_width + 2
+    source_width = width - used_width if width - used_width >= LEAST_SOURCE else 0
+    heads = "".join(
+        f"  {heading:>{column_width}}" for heading, column_width in zip(headings, column_widths, strict=True)
+    )
     yield BLANK
-    yield line(f"    {'':{places}}{heads}", Style.FAINT)
+    yield line(f"    {'':{location_width}}{heads}", Style.FAINT)
     for title, taken, counts in actions:
         yield from wrapped(title, width, _style(taken, coverage), margin="  ")
         for count in counts:
-            found = [getattr(count, heading) for heading in headings]
-            figures = "".join(f"  {each:>{number},}" for each, number in zip(found, numbers, strict=True))
-            yield from _row(count.conjunct, places, (figures, _style(min(found), coverage)), beside, width)
+            values = [getattr(count, heading) for heading in headings]
+            figures = "".join(
+                f"  {value:>{column_width},}" for value, column_width in zip(values, column_widths, strict=True)
+            )
+            yield from _row(
+                count.conjunct, location_width, (figures, _style(min(values), coverage)), source_width, width
+            )
 
 
 def _lengths(rows: Sequence[_Count], heading: str) -> list[int]:
@@ -111,13 +123,13 @@ def _action(action: ActionCount) -> str:
     return f"{name}: enabled in {count_text(action.enabled, 'states')}, {steps_text(action.taken)} taken"
 
 
-def _row(conjunct: Conjunct, places: int, numbers: Piece, beside: int, width: int) -> Iterator[Line]:
+def _row(conjunct: Conjunct, location_width: int, numbers: Piece, source_width: int, width: int) -> Iterator[Line]:
     """Place and counts, with the condition beside them or below."""
-    pieces: list[Piece] = [plain(f"    {end_of(_where(conjunct), places):{places}}"), numbers]
-    if beside:
-        pieces.append(plain(f"  {cut(_condition(conjunct), beside)}"))
+    pieces: list[Piece] = [plain(f"    {end_of(_where(conjunct), location_width):{location_width}}"), numbers]
+    if source_width:
+        pieces.append(plain(f"  {cut(_condition(conjunct), source_width)}"))
     yield Line(tuple(pieces))
-    if not beside:
+    if not source_width:
         yield line(cut(_condition(conjunct), width - 8), Style.FAINT, " " * 8)
 
 
@@ -139,19 +151,19 @@ def _never(coverage: Coverage, width: int) -> Iterator[Line]:
         yield line("No condition is redundant.", Style.GOOD)
         return
     yield from wrapped(NEVER, width, Style.HEADING)
-    always = [count for count in coverage.undecided if count.false == 0]
+    always_true = [count for count in coverage.undecided if count.false == 0]
     others = [count for count in coverage.undecided if count.false]
-    yield from _listed("Never false:", always, width)
+    yield from _listed("Never false:", always_true, width)
     yield from _listed("False only where another condition of the step is false too:", others, width)
 
 
 def _listed(title: str, counts: Sequence[_Count], width: int) -> Iterator[Line]:
     if counts:
         yield from wrapped(title, width, margin="  ")
-        left = width - 6 - max(len(count.conjunct.action) for count in counts)
-        places = [end_of(_where(count.conjunct), left) for count in counts]
-        room = left - 2 - max(map(len, places))
-        yield from grid([_named(*each, room) for each in zip(counts, places, strict=True)], margin="    ")
+        free_width = width - 6 - max(len(count.conjunct.action) for count in counts)
+        places = [end_of(_where(count.conjunct), free_width) for count in counts]
+        room = free_width - 2 - max(map(len, places))
+        yield from grid([_named(*entry, room) for entry in zip(counts, places, strict=True)], margin="    ")
 
 
 def _named(count: _Count, place: str, room: int) -> list[Piece]:
@@ -209,7 +221,7 @@ def coverage_document(coverage: Coverage | None) -> dict[str, Any]:
         "coverage": {
             "states": coverage.states,
             "complete": coverage.complete,
-            "actions": [_action_document(each) for each in coverage.actions],
+            "actions": [_action_document(action) for action in coverage.actions],
             "never_decide": [_conjunct_document(count.conjunct) for count in coverage.undecided],
         }
     }

@@ -1,4 +1,8 @@
-"""The report of `diff`: how two specs differ, and what one of them allows and the other forbids."""
+"""The text and JSON reports of `tidegauge diff`: how two specs differ, and what one allows that the other forbids.
+
+A `Difference` has a result for each direction (`ways`), which may have `found` a forbidden trace. The other spec either
+disables its last step by false guards (`obstacles`), gives it another effect (`disagreements`), or has no such step.
+"""
 
 from __future__ import annotations
 
@@ -37,13 +41,13 @@ def diff_report(difference: Difference, width: int) -> tuple[Line, ...]:
 def _lines(difference: Difference, width: int) -> Iterator[Line]:
     names = [row.spec.name for row in difference.rows]
     yield from _table("Rules and bounds", difference.settings, names)
-    for which in (0, 1):
-        if difference.actions[which]:
-            yield from wrapped(f"Only {names[which]} has the actions {listed(difference.actions[which])}.", width)
+    for side in (0, 1):
+        if difference.actions[side]:
+            yield from wrapped(f"Only {names[side]} has the actions {listed(difference.actions[side])}.", width)
             yield BLANK
     yield from _table("Verdicts", difference.verdicts, names)
     if notes := meaning_notes(difference.rows):
-        yield from (each for text in notes for each in wrapped(text, width, Style.WARNING))
+        yield from (note_line for text in notes for note_line in wrapped(text, width, Style.WARNING))
         yield BLANK
     if difference.incomparable:
         yield from wrapped(f"Their steps cannot be compared: {difference.incomparable}.", width, Style.WARNING)
@@ -72,45 +76,53 @@ def _table(title: str, pairs: Mapping[str, Sequence[str | int | None]], names: S
     yield BLANK
 
 
-def _way(difference: Difference, names: Sequence[str], which: int, width: int) -> Iterator[Line]:
-    way = difference.ways[which]
-    able = names[which]
-    unable = names[1 - which]
+def _way(difference: Difference, names: Sequence[str], side: int, width: int) -> Iterator[Line]:
+    way = difference.ways[side]
+    allower = names[side]
+    forbidder = names[1 - side]
     if way.unmatched:
         states = count_text(way.unmatched, "initial states")
-        yield from wrapped(f"{able} has {states} that {unable} lacks.", width, Style.HEADING)
+        yield from wrapped(f"{allower} has {states} that {forbidder} lacks.", width, Style.HEADING)
     if way.found is None:
-        seen = count_text(way.distinct, "pairs of states")
+        explored = count_text(way.distinct, "pairs of states")
         if way.stopped:
-            none = f"No trace of {able} that {unable} forbids was found in {seen}"
-            text = f"{none}, but the search is not complete: {way.stopped.text}."
+            no_trace = f"No trace of {allower} that {forbidder} forbids was found in {explored}"
+            text = f"{no_trace}, but the search is not complete: {way.stopped.text}."
             yield from wrapped(text, width, Style.WARNING)
         else:
-            yield from wrapped(f"Every trace of {able} is allowed by {unable} ({seen}: complete).", width, Style.GOOD)
+            yield from wrapped(
+                f"Every trace of {allower} is allowed by {forbidder} ({explored}: complete).", width, Style.GOOD
+            )
         return
     trace = way.found.trace
     count = steps_text(len(trace.steps))
-    yield from wrapped(f"Shortest trace that {able} allows and {unable} forbids ({count}):", width, Style.HEADING)
+    yield from wrapped(f"Shortest trace that {allower} allows and {forbidder} forbids ({count}):", width, Style.HEADING)
     yield BLANK
     yield from tell_briefly(trace, width)
-    yield from _why(way.found, able, unable, width)
+    yield from _why(way.found, allower, forbidder, width)
 
 
-def _why(forbidden: Forbidden, able: str, unable: str, width: int) -> Iterator[Line]:
+def _why(forbidden: Forbidden, allower: str, forbidder: str, width: int) -> Iterator[Line]:
     if forbidden.disagreements:
-        yield from wrapped(f"In {unable} the last step has a different effect:", width)
-        rows: list[list[Piece]] = [[plain(""), faint(able), faint(unable)]]
+        yield from wrapped(f"In {forbidder} the last step has a different effect:", width)
+        rows: list[list[Piece]] = [[plain(""), faint(allower), faint(forbidder)]]
         yield from grid(
-            [*rows, *([plain(d.path), plain(d.allowed), plain(d.forbidding)] for d in forbidden.disagreements)]
+            [
+                *rows,
+                *(
+                    [plain(variable.path), plain(variable.allowed), plain(variable.forbidding)]
+                    for variable in forbidden.disagreements
+                ),
+            ]
         )
     elif forbidden.obstacles:
-        yield from wrapped(f"In {unable} the last step is disabled by this guard:", width)
+        yield from wrapped(f"In {forbidder} the last step is disabled by this guard:", width)
         for obstacle in forbidden.obstacles:
             yield from wrapped(obstacle.text, width, margin="  ")
             if obstacle.place is not None:
                 yield from wrapped(obstacle.place.portable, width, Style.FAINT, margin="    ")
     else:
-        yield from wrapped(f"{unable} has no such step at all.", width)
+        yield from wrapped(f"{forbidder} has no such step at all.", width)
 
 
 def diff_document(difference: Difference) -> dict[str, Any]:
@@ -155,11 +167,11 @@ def _trace_document(forbidden: Forbidden) -> dict[str, Any]:
             for step, before, after in states
         ],
         "obstacles": [
-            {"requires": each.text, "place": each.place.portable if each.place else None}
-            for each in forbidden.obstacles
+            {"requires": obstacle.text, "place": obstacle.place.portable if obstacle.place else None}
+            for obstacle in forbidden.obstacles
         ],
         "disagreements": [
-            {"path": each.path, "allowed": each.allowed, "forbidding": each.forbidding}
-            for each in forbidden.disagreements
+            {"path": variable.path, "allowed": variable.allowed, "forbidding": variable.forbidding}
+            for variable in forbidden.disagreements
         ],
     }

@@ -31,6 +31,8 @@ def print_note(text: str) -> None:
 
 
 def for_error_stream(text: str) -> str:
-    """Wrapped on a terminal. In a log it stays one line, for grep, and so that a user's text never starts a line."""
+    """Wrap the text on a terminal. In a log it stays one line, for grep, and so that a user's text never starts a
+    line.
+    """
     width = min(terminal_columns(), WIDEST)
     return "\n  ".join(wrap(text, max(width - 2, 1))) if len(text) > width and sys.stderr.isatty() else text

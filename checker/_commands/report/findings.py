@@ -1,7 +1,7 @@
-"""What every report of the gate gives for a finding: its location, its name and its severity.
+"""The locations, titles and statuses that all reports of a gate (the CI check of specs) use.
 
-Paths are those of the user's repository (the work tree around the working directory, else the working directory), so
-that the same findings give the same bytes wherever the repository lies.
+A finding is the result for one expectation of a spec. Paths are relative to the user's git work tree, or else to the
+working directory, so that the same findings give the same bytes wherever the repository is.
 """
 
 from __future__ import annotations
@@ -102,7 +102,7 @@ def totals(gate: Gate) -> str:
     if not gate.specs:
         return "No specs were selected."
     statuses = [status(judged) for judged in gate.specs]
-    tally = ", ".join([_status_text(statuses.count(each), each) for each in STATUSES if each in statuses])
+    tally = ", ".join([_status_text(statuses.count(value), value) for value in STATUSES if value in statuses])
     cached = sum(judged.cached for judged in gate.specs)
     return f"{count_text(len(statuses), 'specs')}: {tally}.{f' {cached} cached.' if cached else ''}"
 

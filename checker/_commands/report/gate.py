@@ -1,4 +1,7 @@
-"""The report of `gate`: passed or failed, a sentence for each spec, and details of what is not as expected."""
+"""The text and JSON reports of `tidegauge gate`, the CI check that compares specs with their expectations.
+
+The text says whether the gate passed, has a sentence for each spec, and then the details of what was not expected.
+"""
 
 from __future__ import annotations
 
@@ -32,13 +35,15 @@ def gate_report(
 def _lines(
     gate: Gate, stored: TraceFolder, repository: Repository, width: int, seconds: float | None
 ) -> Iterator[Line]:
-    found = entries(gate, repository)
+    spec_entries = entries(gate, repository)
     yield line(heading(gate), Style.BAD if gate.exit_code else Style.GOOD)
-    rows = grid([[(each.status, _STYLES[each.status]), plain(each.name), faint(each.time)] for each in found], "")
-    for each, row in zip(found, rows, strict=True):
-        yield from (row, *wrapped(each.sentence, width, margin="  "))
-    for each in (each for each in found if each.items):
-        yield from _details(each, stored.get(each.name, {}), width)
+    rows = grid(
+        [[(entry.status, _STYLES[entry.status]), plain(entry.name), faint(entry.time)] for entry in spec_entries], ""
+    )
+    for entry, row in zip(spec_entries, rows, strict=True):
+        yield from (row, *wrapped(entry.sentence, width, margin="  "))
+    for entry in (entry for entry in spec_entries if entry.items):
+        yield from _details(entry, stored.get(entry.name, {}), width)
     yield BLANK
     for text in notes(gate):
         yield from wrapped(text, width)
@@ -67,33 +72,33 @@ def gate_document(gate: Gate, stored: TraceFolder, repository: Repository) -> di
         "schema": SCHEMA,
         "exit_code": gate.exit_code,
         "summary": totals(gate),
-        "specs": [_spec(judged, stored.get(judged.name, {}), repository) for judged in gate.specs],
+        "specs": [_spec(spec_result, stored.get(spec_result.name, {}), repository) for spec_result in gate.specs],
         "skipped": list(gate.skipped),
         "remarks": list(gate.remarks),
     }
 
 
-def _spec(judged: SpecResult, stored: Mapping[str, Path], repository: Repository) -> dict[str, Any]:
+def _spec(spec_result: SpecResult, stored: Mapping[str, Path], repository: Repository) -> dict[str, Any]:
     result = None
-    if judged.spec is not None and judged.outcome is not None:
-        result = result_document(judged.spec, judged.outcome, stored)
+    if spec_result.spec is not None and spec_result.outcome is not None:
+        result = result_document(spec_result.spec, spec_result.outcome, stored)
         del result["schema"]
     return {
-        "spec": judged.name,
-        "file": repository.path(judged.file) or readable(judged.file),
-        "status": status(judged),
-        "exit_code": judged.exit_code,
-        "cached": judged.cached,
-        "seconds": round(judged.seconds, 6),
-        "findings": [_finding_document(judged, finding, repository) for finding in judged.findings],
-        "notices": [_finding_document(judged, notice, repository) for notice in judged.notices],
+        "spec": spec_result.name,
+        "file": repository.path(spec_result.file) or readable(spec_result.file),
+        "status": status(spec_result),
+        "exit_code": spec_result.exit_code,
+        "cached": spec_result.cached,
+        "seconds": round(spec_result.seconds, 6),
+        "findings": [_finding_document(spec_result, finding, repository) for finding in spec_result.findings],
+        "notices": [_finding_document(spec_result, notice, repository) for notice in spec_result.notices],
         "result": result,
     }
 
 
-def _finding_document(judged: SpecResult, finding: Finding, repository: Repository) -> dict[str, Any]:
-    place = place_in_spec(judged, finding)
-    trace = counterexample(judged, finding)
+def _finding_document(spec_result: SpecResult, finding: Finding, repository: Repository) -> dict[str, Any]:
+    place = place_in_spec(spec_result, finding)
+    trace = counterexample(spec_result, finding)
     sentences = trace.sentences() if trace else ()
     return {
         "about": finding.about.value,

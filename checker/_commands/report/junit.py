@@ -1,7 +1,8 @@
-"""The gate as JUnit XML, in the form that Jenkins' junit-10.xsd describes: a suite for each spec, a case for each
-invariant, and one each for counts, witnesses and idle actions where there is something to judge.
+"""Writes the result of a gate (the CI check of specs) as JUnit XML, following Jenkins' junit-10.xsd.
 
-An unexpected result is a failure. An inconclusive one is an error, because test tools have no such status.
+Each spec is a suite, and each invariant a case. State counts, witnesses (conditions that some run must reach) and never
+enabled actions make one case each. An unexpected result is a failure. An inconclusive result is an error, because test
+tools have no such status.
 """
 
 from __future__ import annotations
@@ -20,33 +21,42 @@ _TOGETHER: Final = {About.COUNT: "counts", About.WITNESS: "witnesses", About.ACT
 
 def junit(gate: Gate, repository: Repository) -> str:
     """The text of the file."""
-    suites = [_suite(judged, repository) for judged in gate.specs]
+    suites = [_suite(spec_result, repository) for spec_result in gate.specs]
     root = ET.Element("testsuites", name="tidegauge gate")
     for name in ("tests", "failures", "errors"):
         root.set(name, str(sum(int(suite.get(name, "0")) for suite in suites)))
-    root.set("time", _seconds(sum(judged.seconds for judged in gate.specs)))
+    root.set("time", _seconds(sum(spec_result.seconds for spec_result in gate.specs)))
     root.extend(suites)
     ET.indent(root)
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{ET.tostring(root, encoding="unicode")}\n'
 
 
-def _suite(judged: SpecResult, repository: Repository) -> ET.Element:
-    cases = [_case(judged, name, findings, repository) for name, findings in _grouped(judged.findings)]
+def _suite(spec_result: SpecResult, repository: Repository) -> ET.Element:
+    cases = [_case(spec_result, name, findings, repository) for name, findings in _grouped(spec_result.findings)]
     if cases:
-        cases[0].set("time", _seconds(judged.seconds))  # one search judges them all
-    suite = ET.Element("testsuite", name=one_line(judged.name), tests=str(len(cases)))
+        cases[0].set("time", _seconds(spec_result.seconds))  # one search judges them all
+    suite = ET.Element("testsuite", name=one_line(spec_result.name), tests=str(len(cases)))
     suite.set("failures", str(sum(case.find("failure") is not None for case in cases)))
     suite.set("errors", str(sum(case.find("error") is not None for case in cases)))
     suite.set("skipped", "0")
-    suite.set("time", _seconds(judged.seconds))
+    suite.set("time", _seconds(spec_result.seconds))
     properties = ET.SubElement(suite, "properties")
-    for name, value in (("file", repository.path(judged.file) or judged.name), ("cached", str(judged.cached).lower())):
+    for name, value in (
+        ("file", repository.path(spec_result.file) or spec_result.name),
+        ("cached", str(spec_result.cached).lower()),
+    ):
         ET.SubElement(properties, "property", name=name, value=one_line(value))
-    if assumed := judged.spec and judged.outcome and judged.outcome._findings(judged.spec).text(CaveatKind.ASSUMES):
+    if (
+        assumed := spec_result.spec
+        and spec_result.outcome
+        and spec_result.outcome._findings(spec_result.spec).text(CaveatKind.ASSUMES)
+    ):
         ET.SubElement(properties, "property", name="assumes", value=assumed)
     suite.extend(cases)
-    if judged.notices:
-        ET.SubElement(suite, "system-out").text = "".join(_body(judged, each, repository) for each in judged.notices)
+    if spec_result.notices:
+        ET.SubElement(suite, "system-out").text = "".join(
+            _body(spec_result, notice, repository) for notice in spec_result.notices
+        )
     return suite
 
 
@@ -58,22 +68,22 @@ def _grouped(findings: Sequence[Finding]) -> Iterator[tuple[str, list[Finding]]]
     yield from cases.items()
 
 
-def _case(judged: SpecResult, name: str, findings: Sequence[Finding], repository: Repository) -> ET.Element:
-    case = ET.Element("testcase", name=one_line(name), classname=one_line(judged.name), time=_seconds(0))
-    surprises = [finding for finding in findings if not finding.passed]
-    if surprises:
-        decided = [finding for finding in surprises if finding.kind not in (Kind.INCONCLUSIVE, Kind.ERROR)]
-        first = (decided or surprises)[0]
-        element = ET.SubElement(case, "failure" if decided else "error", type=first.kind.value)
-        element.set("message", one_line("; ".join(finding.sentence for finding in surprises)))
-        element.text = printable("\n".join(_body(judged, finding, repository) for finding in surprises))
+def _case(spec_result: SpecResult, name: str, findings: Sequence[Finding], repository: Repository) -> ET.Element:
+    case = ET.Element("testcase", name=one_line(name), classname=one_line(spec_result.name), time=_seconds(0))
+    unexpected = [finding for finding in findings if not finding.passed]
+    if unexpected:
+        failures = [finding for finding in unexpected if finding.kind not in (Kind.INCONCLUSIVE, Kind.ERROR)]
+        first = (failures or unexpected)[0]
+        element = ET.SubElement(case, "failure" if failures else "error", type=first.kind.value)
+        element.set("message", one_line("; ".join(finding.sentence for finding in unexpected)))
+        element.text = printable("\n".join(_body(spec_result, finding, repository) for finding in unexpected))
     return case
 
 
-def _body(judged: SpecResult, finding: Finding, repository: Repository) -> str:
-    trace = counterexample(judged, finding)
-    place = shown_place(place_in_spec(judged, finding), repository)
-    return one_line(f"{place}: {finding.sentence}") + "\n" + (f"\n{story(judged, trace)}" if trace else "")
+def _body(spec_result: SpecResult, finding: Finding, repository: Repository) -> str:
+    trace = counterexample(spec_result, finding)
+    place = shown_place(place_in_spec(spec_result, finding), repository)
+    return one_line(f"{place}: {finding.sentence}") + "\n" + (f"\n{story(spec_result, trace)}" if trace else "")
 
 
 def _seconds(seconds: float) -> str:

@@ -1,4 +1,4 @@
-"""How reports label a finding or a place."""
+"""Short labels that several reports share, for a source location and for a finding of the gate (the CI check)."""
 
 from __future__ import annotations
 
@@ -6,11 +6,12 @@ from tidegauge.checker._commands.suite.judgement import Finding, SpecResult
 
 
 def end_of(place: str, room: int) -> str:
-    """As much of a place as fits, which keeps its file and line."""
+    """Cut a location from the left to `room` columns, but no fewer than 20, so that its file name and line stay."""
     return place if len(place) <= max(room, 20) else f"…{place[1 - max(room, 20) :]}"
 
 
 def is_warning(judged: SpecResult, finding: Finding) -> bool:
+    """Whether to show a finding as a warning: it is inconclusive, or a notice, which does not fail the gate."""
     return finding.is_inconclusive or finding in judged.notices
 
 

@@ -30,16 +30,16 @@ def list_report(
 ) -> tuple[Line, ...]:
     """The whole report; `examples` are specs of protocols other than Kafka's. Titles go below the names unless all fit
     beside them."""
-    every = (*specs, *examples)
+    all_specs = (*specs, *examples)
     if _is_summary:
-        return _summary(every, width)
+        return _summary(all_specs, width)
     headings = [(heading, Style.HEADING) for heading in ("spec", "expected", "title")]
-    rows = [headings, *([plain(spec.name), _expected(spec), faint(spec.title)] for spec in every)]
+    rows = [headings, *([plain(spec.name), _expected(spec), faint(spec.title)] for spec in all_specs)]
     lines = grid(rows, margin="")
-    if any(len(each.text) > width for each in lines):
+    if any(len(line.text) > width for line in lines):
         heading, *names = grid([row[:2] for row in rows], margin="")
         lines = [heading]
-        for name, spec in zip(names, every, strict=True):
+        for name, spec in zip(names, all_specs, strict=True):
             lines += [name, *wrapped(spec.title, width, Style.FAINT, "  ")]
     hint = "Check one with tidegauge check SPEC, or filter with tidegauge list FILTER."
     return (*lines, BLANK, *wrapped(hint, width, Style.FAINT))
@@ -48,9 +48,11 @@ def list_report(
 def _summary(specs: Sequence[Spec], width: int) -> tuple[Line, ...]:
     """One screen: the specs of the overview, and a line for each folder."""
     rows = [spec for spec in specs if spec.name.startswith(("strong/policy-", "current/kafka"))]
-    sizes = Counter(spec.name.partition("/")[0] for spec in specs)
-    names = [name for name in dict.fromkeys((*_FOLDERS, *sizes)) if name in sizes]
-    folders = [[plain(f"{name}/"), plain(f"{sizes[name]:3} specs"), faint(_FOLDERS.get(name, ""))] for name in names]
+    spec_counts = Counter(spec.name.partition("/")[0] for spec in specs)
+    names = [name for name in dict.fromkeys((*_FOLDERS, *spec_counts)) if name in spec_counts]
+    folders = [
+        [plain(f"{name}/"), plain(f"{spec_counts[name]:3} specs"), faint(_FOLDERS.get(name, ""))] for name in names
+    ]
     hint = "For titles, run tidegauge list FOLDER or tidegauge list WORDS."
     return (
         *grid([[plain(spec.name), _expected(spec)] for spec in rows], margin=""),

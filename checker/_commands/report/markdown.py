@@ -1,4 +1,7 @@
-"""The gate as Markdown, for the summary page of a CI job: a table of specs, then whatever is not as expected."""
+"""Writes the result of a gate (the CI check of specs) as Markdown, for the summary page of a CI job.
+
+A table has a row for each spec, and a section follows for each spec with unexpected findings or notices.
+"""
 
 from __future__ import annotations
 
@@ -19,33 +22,33 @@ _MARKS: Final = {"passed": "✅", "failed": "❌", "inconclusive": "❔", "error
 
 def markdown(gate: Gate, repository: Repository) -> str:
     """The text of the page."""
-    stories = True
-    text = "".join(f"{line}\n" for line in _lines(gate, repository, stories))
+    with_traces = True
+    text = "".join(f"{line}\n" for line in _lines(gate, repository, with_traces))
     if len(text.encode()) > MOST_BYTES:
-        text = "".join(f"{line}\n" for line in _lines(gate, repository, not stories))
+        text = "".join(f"{line}\n" for line in _lines(gate, repository, not with_traces))
     return text
 
 
-def _lines(gate: Gate, repository: Repository, stories: bool) -> Iterator[str]:
-    found = entries(gate, repository)
+def _lines(gate: Gate, repository: Repository, with_traces: bool) -> Iterator[str]:
+    spec_entries = entries(gate, repository)
     yield from (f"## {heading(gate)}", "")
-    if found:
+    if spec_entries:
         yield from ("| | spec | result | time |", "|---|---|---|---|")
-    for each in found:
-        yield f"| {_MARKS[each.status]} {each.status} | {code(each.name)} | {escaped(each.sentence)} | {each.time} |"
+    for entry in spec_entries:
+        yield f"| {_MARKS[entry.status]} {entry.status} | {code(entry.name)} | {escaped(entry.sentence)} | {entry.time} |"
     yield ""
-    for each in (each for each in found if each.items):
-        yield from _details(each, stories)
+    for entry in (entry for entry in spec_entries if entry.items):
+        yield from _details(entry, with_traces)
     yield from (f"{escaped(text)}\n" for text in (*notes(gate), f"tidegauge gate: {totals(gate)}"))
 
 
-def _details(entry: Entry, stories: bool) -> Iterator[str]:
+def _details(entry: Entry, with_traces: bool) -> Iterator[str]:
     yield from (f"### {_MARKS[entry.status]} {code(entry.name)}", "")
     for label, finding, place, _ in entry.items:
         subject = "" if finding.about is About.SPEC else f"{code(finding.name)} "
         yield f"- **{label}**: {subject}{escaped(finding.text)} ({code(place)})"
     yield ""
-    shown_traces = entry.traces if stories else ()
+    shown_traces = entry.traces if with_traces else ()
     for trace in shown_traces:
         text = text_of(entry.lines(trace, 100))
         yield from (f"<details open><summary>Counterexample to {code_in_html(trace.predicate.name)}</summary>", "")

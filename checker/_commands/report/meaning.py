@@ -1,4 +1,7 @@
-"""What the good verdicts of several specs assume and skip, each said once."""
+"""The footnotes of a report on several specs: what their `holds` verdicts assume, and what they skip.
+
+Specs that share a caveat share one sentence, such as "What holds in a and b assumes that …".
+"""
 
 from __future__ import annotations
 
@@ -13,20 +16,24 @@ from tidegauge.checker.spec._internal.meaning import scope_text
 
 
 def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
-    """A gate also has what `check` says of the rules, since its reader sees no other report."""
-    said: dict[tuple[str, str], dict[str, None]] = {}  # the specs, by the text before and after their names
+    """Return the notes. A result of the CI check (`SpecResult`) also gets the caveats about its rules that `check`
+    would print, since its reader sees no other report.
+    """
+    specs_by_text: dict[tuple[str, str], dict[str, None]] = {}  # the specs, by the text before and after their names
     skips: dict[str, str] = {}
-    for each in results:
-        invariants = each.outcome.invariants if each.outcome else ()
-        holding = [found for found in invariants if found.verdict is Verdict.HOLDS]
-        if (spec := each.spec) and each.outcome and holding:
-            findings = each.outcome._findings(spec)
+    for spec_result in results:
+        invariants = spec_result.outcome.invariants if spec_result.outcome else ()
+        holding = [invariant for invariant in invariants if invariant.verdict is Verdict.HOLDS]
+        if (spec := spec_result.spec) and spec_result.outcome and holding:
+            findings = spec_result.outcome._findings(spec)
             texts = [
                 ("What holds in ", f" assumes that {text}.") for text in [findings.text(CaveatKind.ASSUMES)] if text
             ]
-            if isinstance(each, Row):
-                live = (one for one in holding if one.is_about_runs and one._bounds)
-                texts += [("In ", f", {one.name} is checked only {scope_text(one._bounds)}.") for one in live]
+            if isinstance(spec_result, Row):
+                bounded_liveness = (prop for prop in holding if prop.is_about_runs and prop._bounds)
+                texts += [
+                    ("In ", f", {prop.name} is checked only {scope_text(prop._bounds)}.") for prop in bounded_liveness
+                ]
             else:
                 merges = (
                     "" if findings.text(CaveatKind.WEAKENED) else findings.text(CaveatKind.MERGES)
@@ -37,13 +44,13 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                     spec.notes,
                 )
                 rules += tuple(
-                    one.text for one in findings.caveats(CaveatKind.SIZES, Shown.ASIDE) if not one.kind.notice
+                    caveat.text for caveat in findings.caveats(CaveatKind.SIZES, Shown.ASIDE) if not caveat.kind.notice
                 )
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
-            provisos = (" ".join(one._provisos) for one in holding if one._provisos)
-            for text in (*texts, *(("Within bounds, ", f" can always recover. {one}") for one in provisos)):
-                said.setdefault(text, {})[spec.name] = None
-            skipped = {one.name: findings.text(CaveatKind.SKIPS, name=one.name) for one in holding}
+            provisos = (" ".join(prop._provisos) for prop in holding if prop._provisos)
+            for text in (*texts, *(("Within bounds, ", f" can always recover. {proviso}") for proviso in provisos)):
+                specs_by_text.setdefault(text, {})[spec.name] = None
+            skipped = {prop.name: findings.text(CaveatKind.SKIPS, name=prop.name) for prop in holding}
             skips = {name: text for name, text in skipped.items() if text} | skips
-    notes = [f"{before}{listed([*names])}{after}" for (before, after), names in said.items()]
+    notes = [f"{before}{listed([*names])}{after}" for (before, after), names in specs_by_text.items()]
     return [*notes, *(f"{name} {text}." for name, text in sorted(skips.items()))]

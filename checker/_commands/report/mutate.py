@@ -1,4 +1,8 @@
-"""The report of `mutate`: what catches each mutant and how, or that it survives and why that is harmless."""
+"""The text and JSON reports of `tidegauge mutate`, which tests whether the specs notice small changes to a model.
+
+Each such mutant is caught, undecided or a survivor. A survivor is explained if an entry (`Equivalent`) says why it is
+harmless. An entry is wrong if its mutant is caught after all (`refuted`), or no longer exists (`stale`).
+"""
 
 from __future__ import annotations
 
@@ -39,10 +43,10 @@ def _lines(report: MutationReport, width: int) -> Iterator[Line]:
     for spec, assumed in report._assumes.items():
         yield from wrapped(f"Survival in {spec} assumes that {assumed}.", width, Style.WARNING)
     for spec, names in report.broken.items():
-        fall = agreeing(len(names), "are")
-        judge = "it cannot catch" if len(names) == 1 else "they cannot catch"
+        verb = agreeing(len(names), "are")
+        consequence = "it cannot catch" if len(names) == 1 else "they cannot catch"
         yield from wrapped(
-            f"{listed(names)} {fall} already violated in {spec}, so {judge} mutants there.", width, Style.WARNING
+            f"{listed(names)} {verb} already violated in {spec}, so {consequence} mutants there.", width, Style.WARNING
         )
     yield from _section("Caught", report.killed, width)
     yield from _explanations(report.explained, width)
@@ -116,11 +120,11 @@ def _explanations(results: Sequence[MutantResult], width: int) -> Iterator[Line]
     yield line("Survive, explained:", Style.HEADING)
     entries = dict.fromkeys(result.equivalent for result in results if result.equivalent is not None)
     for entry in entries:
-        mine = [result for result in results if result.equivalent is entry]
-        actions = listed(list(dict.fromkeys(result.mutant.action for result in mine)))
+        entry_results = [result for result in results if result.equivalent is entry]
+        actions = listed(list(dict.fromkeys(result.mutant.action for result in entry_results)))
         yield line(f"  {actions}")
-        yield from mutant_lines(mine[0].mutant, width)
-        differs = any(result.spec for result in mine)
+        yield from mutant_lines(entry_results[0].mutant, width)
+        differs = any(result.spec for result in entry_results)
         kind = "different states, no violation" if differs else "the same states in every spec"
         yield from wrapped(f"{kind}: {entry.why}", width, Style.FAINT, margin=" " * 6)
 

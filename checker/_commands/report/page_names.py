@@ -1,4 +1,4 @@
-"""The file of each counterexample's page."""
+"""Chooses the file name of each counterexample's page in the HTML reports of `compare` and `gate`."""
 
 from __future__ import annotations
 
@@ -10,12 +10,16 @@ from tidegauge.checker._core.trace.trace_file import file_name
 
 
 def page_names(rows: Sequence[Row]) -> dict[tuple[str, str], str]:
-    """Names of files, which no two pages share: `a/b` and `a-b` are two specs."""
+    """Return a unique name for each (spec, invariant). Specs such as `a/b` and `a-b` would clash, so one gets a
+    number.
+    """
     names: dict[tuple[str, str], str] = {}
     for row in rows:
         for invariant in row.traces:
             stem = PurePath(file_name(row.spec, invariant)).stem
-            taken = {name.casefold() for name in names.values()}
-            fitting = (f"{stem}{suffix}.html" for suffix in ("", *(f"-{n}" for n in range(2, len(taken) + 3))))
-            names[row.spec.name, invariant] = next(name for name in fitting if name.casefold() not in taken)
+            used_names = {name.casefold() for name in names.values()}
+            candidates = (
+                f"{stem}{suffix}.html" for suffix in ("", *(f"-{number}" for number in range(2, len(used_names) + 3)))
+            )
+            names[row.spec.name, invariant] = next(name for name in candidates if name.casefold() not in used_names)
     return names

@@ -1,4 +1,8 @@
-"""The report of `prove`: which permutations were tried, what z3 showed for each part, and what prevented a proof."""
+"""The text report of `tidegauge prove`, which proves that a protocol is symmetric before a search relies on that.
+
+It lists each permutation of a scalarset (interchangeable names, such as the replicas) that was tried, what z3 showed
+for each part of the protocol, and what prevented a proof.
+"""
 
 from __future__ import annotations
 
@@ -74,10 +78,12 @@ def _finding(proof: SymmetryReport) -> str:
         return "there is nothing to permute"
     if group.is_trivial:
         return "no symmetry was proved, so none will be used"
-    whole = {(part.scalarset, len(part.members)) for part in group.components}
-    everything = whole == {(each.name, each.count) for each in scalarsets if each.count > 1}
-    if everything:
-        names = listed([each.name.lower() for each in scalarsets])
+    proved_sets = {(part.scalarset, len(part.members)) for part in group.components}
+    is_fully_symmetric = proved_sets == {
+        (scalarset.name, scalarset.count) for scalarset in scalarsets if scalarset.count > 1
+    }
+    if is_fully_symmetric:
+        names = listed([scalarset.name.lower() for scalarset in scalarsets])
         return f"symmetry is proved for all {group.order:,} permutations ({group.name}) of {names}s"
     return f"symmetry is proved for only {group.order:,} permutations ({group.name})"
 

@@ -1,4 +1,8 @@
-"""Which reductions were used and which were dropped, for `check` and `prove`."""
+"""Reports which state-space reductions were proved sound and which were dropped, for `check` and `prove`.
+
+A normaliser resets values that no longer matter (dead-variable reduction). Late steps could as well have come earlier,
+and are skipped (partial-order reduction). Lemmas only support the proofs of the others.
+"""
 
 from __future__ import annotations
 
@@ -13,19 +17,21 @@ from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
 
 def reductions_document(results: Sequence[ReductionResult]) -> list[dict[str, Any]]:
     """Version 1 of the format requires `factor`. Only its lower bound is known without the unreduced search."""
-    return [{**each.to_json(), "proved": each.finding is Finding.PROVED, "factor": 1} for each in results]
+    return [
+        {**reduction.to_json(), "proved": reduction.finding is Finding.PROVED, "factor": 1} for reduction in results
+    ]
 
 
 def reduction_summary(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
     """A line or two, or nothing if the search was not reduced."""
-    used = [each for each in results if each.is_used]
-    normalisers = sum(each.kind == "normaliser" for each in used)
-    parts = [each.name.replace("_", " ") for each in used if each.kind != "normaliser"]
+    used = [reduction for reduction in results if reduction.is_used]
+    normalisers = sum(reduction.kind == "normaliser" for reduction in used)
+    parts = [reduction.name.replace("_", " ") for reduction in used if reduction.kind != "normaliser"]
     if normalisers:
         parts.append(count_text(normalisers, "normalisers"))
     if results:
         yield from labelled("reductions", f"{listed(parts)}, proved" if parts else "none proved", width)
-    yield from _dropped([each for each in results if each.kind != "lemma"], width)
+    yield from _dropped([reduction for reduction in results if reduction.kind != "lemma"], width)
 
 
 def reduction_report(results: Sequence[ReductionResult], threshold: int, width: int) -> Iterator[Line]:
@@ -34,9 +40,13 @@ def reduction_report(results: Sequence[ReductionResult], threshold: int, width: 
         return
     yield BLANK
     yield from wrapped(f"Reductions proved for searches of over {threshold:,} states:", width, Style.HEADING)
-    proved = [each for each in results if each.finding is Finding.PROVED]
-    for kind in dict.fromkeys(each.kind for each in proved):
-        names = "skipped" if kind == "late steps" else ", ".join(each.name for each in proved if each.kind == kind)
+    proved = [reduction for reduction in results if reduction.finding is Finding.PROVED]
+    for kind in dict.fromkeys(reduction.kind for reduction in proved):
+        names = (
+            "skipped"
+            if kind == "late steps"
+            else ", ".join(reduction.name for reduction in proved if reduction.kind == kind)
+        )
         yield from labelled(f"{kind.removesuffix('s')}s", names, width)
     yield from _dropped(results, width)
     yield from reduction_suggestions(results, width)
@@ -44,10 +54,10 @@ def reduction_report(results: Sequence[ReductionResult], threshold: int, width: 
 
 def _dropped(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
     reasons: dict[str, list[str]] = {}
-    for each in results:
-        if each.finding is not Finding.PROVED:
-            verb = "refuted by" if each.finding is Finding.REFUTED else "undecided:"
-            place = f", {each.place}" if each.place else ""
-            reasons.setdefault(f"{verb} {each.about}{place}", []).append(each.name)
+    for reduction in results:
+        if reduction.finding is not Finding.PROVED:
+            verb = "refuted by" if reduction.finding is Finding.REFUTED else "undecided:"
+            place = f", {reduction.place}" if reduction.place else ""
+            reasons.setdefault(f"{verb} {reduction.about}{place}", []).append(reduction.name)
     text = "; ".join(f"{', '.join(names)} ({reason})" for reason, names in reasons.items())
     yield from labelled("dropped", text, width, Style.FAINT)

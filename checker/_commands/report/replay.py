@@ -11,12 +11,14 @@ from tidegauge.model.errors import TraceError, UndecidedTraceError
 
 
 def confirmed(path: Path, trace: Trace, width: int) -> list[Line]:
-    """The trace still ends in the same violation, or reaches the same witness; a walk only has to be possible."""
+    """Report a successful replay. The trace ends in a violation, or in a witness (a condition to reach), or is a
+    plain walk, whose steps only have to be possible.
+    """
     steps = f"Its {steps_text(len(trace.steps))} can be taken" if trace.steps else "It has no steps"
     if trace.is_walk:
         return wrapped(f"{path}: still possible. {steps}.", width, Style.GOOD)
-    what, end = ("still possible", "reached") if trace.is_of_witness else ("still a counterexample", "violated")
-    return wrapped(f"{path}: {what}. {steps}, and at the end {trace.predicate.name} is {end}.", width, Style.GOOD)
+    status, ending = ("still possible", "reached") if trace.is_of_witness else ("still a counterexample", "violated")
+    return wrapped(f"{path}: {status}. {steps}, and at the end {trace.predicate.name} is {ending}.", width, Style.GOOD)
 
 
 def refused(path: Path, error: TraceError, width: int) -> Iterator[Line]:

@@ -1,7 +1,8 @@
-"""The documents that other programs read: of one check, of a comparison, of a proof, of the shipped specs.
+"""Builds the JSON documents of `check`, `simulate`, `compare`, `prove` and `list`.
 
-Their form is fixed by `docs/result.schema.json` and by the name and number under `schema`; keys may be added to a
-version, never changed or removed. All but the times are the same on every run.
+`docs/result.schema.json` describes each key. A version of a schema may gain keys, but never change or lose any, and all
+values but the times are the same on every run. An outcome's `_findings` are the caveats on its verdicts, `_account` has
+notes from the proof and the search, and `witnesses` are the conditions that some run should reach.
 """
 
 from __future__ import annotations
@@ -45,16 +46,16 @@ def json_text(document: Mapping[str, Any]) -> str:
 
 def json_pieces(document: Mapping[str, Any]) -> Iterator[str]:
     """`json_text` in pieces. A value of the document that is an iterator becomes an array, one item at a time."""
-    for place, (key, value) in enumerate(document.items()):
-        yield f"{',' if place else '{'}\n  {_indented(key, 1)}: "
+    for index, (key, value) in enumerate(document.items()):
+        yield f"{',' if index else '{'}\n  {_indented(key, 1)}: "
         if not isinstance(value, Iterator):
             yield _indented(value, 1)
             continue
-        before = "["
+        separator = "["
         for item in value:
-            yield f"{before}\n    {_indented(item, 2)}"
-            before = ","
-        yield "[]" if before == "[" else "\n  ]"
+            yield f"{separator}\n    {_indented(item, 2)}"
+            separator = ","
+        yield "[]" if separator == "[" else "\n  ]"
     yield "\n}\n" if document else "{}\n"
 
 
@@ -65,9 +66,9 @@ def _indented(value: object, level: int) -> str:
 def result_document(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """What `check` found. `stored` says where the trace of each violated invariant is."""
     document = {"schema": RESULT, **_result(outcome._spec or spec, outcome, stored)}
-    for found in outcome.invariants:
-        if base := also_in_base(found.trace, outcome._spec or spec):
-            document["invariants"][found.name]["also_in_base"] = base
+    for invariant in outcome.invariants:
+        if base := also_in_base(invariant.trace, outcome._spec or spec):
+            document["invariants"][invariant.name]["also_in_base"] = base
     if outcome.coverage or outcome.threats:
         from tidegauge.checker._commands.report.coverage import coverage_document, threats_document
 
@@ -97,7 +98,7 @@ def comparison_document(rows: Sequence[Row], stored: Mapping[str, Mapping[str, P
     """What `compare` found: a result for each spec, with what was expected. `stored` is by spec and invariant."""
     return {
         "schema": COMPARISON,
-        "invariants": list(dict.fromkeys(found.name for row in rows for found in row.outcome.invariants)),
+        "invariants": list(dict.fromkeys(invariant.name for row in rows for invariant in row.outcome.invariants)),
         "results": [compared_document(row, stored.get(row.spec.name, {})) for row in rows],
     }
 
@@ -131,8 +132,8 @@ def list_document(specs: Sequence[Spec]) -> dict[str, Any]:
     }
 
 
-def _model(spec: Spec, found: Findings | None = None) -> dict[str, Any]:
-    assumption = found.text(CaveatKind.ASSUMES) if found else assumption_of(spec)
+def _model(spec: Spec, findings: Findings | None = None) -> dict[str, Any]:
+    assumption = findings.text(CaveatKind.ASSUMES) if findings else assumption_of(spec)
     return {
         "spec": spec.name,
         **spec.model_document(),
@@ -148,10 +149,10 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
         **_model(spec, findings),
         "verdict": outcome.verdict.value,
         "method": outcome.method,
-        "merged_steps": [each.text for each in findings.caveats(CaveatKind.MERGED)],
+        "merged_steps": [caveat.text for caveat in findings.caveats(CaveatKind.MERGED)],
         "warnings": findings.warnings,
         "caveats": [
-            {"kind": str(each.kind), "name": each.name, "text": str(each)} for each in findings.caveats(*Shown)
+            {"kind": str(caveat.kind), "name": caveat.name, "text": str(caveat)} for caveat in findings.caveats(*Shown)
         ],
         **findings.document(),
         "explored": _explored(outcome),
@@ -167,11 +168,17 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
         "not_seen": list(outcome._unseen),
         "doubts": [reason.text for reason in outcome.reasons],
     }
-    for found in outcome.invariants:
-        document["invariants"][found.name]["method"] = None if found.verdict is Verdict.INCONCLUSIVE else found.method
-        may_be_long = found.method == QUICK or outcome.method in (QUICK, SIZELESS)
-        if found.verdict is Verdict.VIOLATED and may_be_long and (found._is_stall or not found.is_about_runs):
-            document["invariants"][found.name]["shortest"] = found.method != QUICK
+    for invariant in outcome.invariants:
+        document["invariants"][invariant.name]["method"] = (
+            None if invariant.verdict is Verdict.INCONCLUSIVE else invariant.method
+        )
+        may_be_long = invariant.method == QUICK or outcome.method in (QUICK, SIZELESS)
+        if (
+            invariant.verdict is Verdict.VIOLATED
+            and may_be_long
+            and (invariant._is_stall or not invariant.is_about_runs)
+        ):
+            document["invariants"][invariant.name]["shortest"] = invariant.method != QUICK
     for name, _, _, failure in outcome._scenarios:
         path = stored.get(f"scenario_{name}")
         document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}
@@ -181,8 +188,12 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
         document["sizes"] = sizes
     if outcome._account.guesses:
         document["guessed_lemmas"] = outcome._account.guesses
-    if less := outcome._account.ruled_out:
-        document["ruled_out"] = {"bounds": dict(less.bounds), "states": less.states, "spec": less.spec or None}
+    if ruled_out := outcome._account.ruled_out:
+        document["ruled_out"] = {
+            "bounds": dict(ruled_out.bounds),
+            "states": ruled_out.states,
+            "spec": ruled_out.spec or None,
+        }
     if outcome._account.failure:
         document["induction_failure"] = outcome._account.failure
     if outcome._account.counterexample:
@@ -196,7 +207,9 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
 
 def _properties(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {
-        "invariants": {found.name: _invariant(spec, found, stored.get(found.name)) for found in outcome.invariants},
+        "invariants": {
+            invariant.name: _invariant(spec, invariant, stored.get(invariant.name)) for invariant in outcome.invariants
+        },
         "witnesses": dict(outcome.witnesses),
         "witness_traces": {name: stored[name].as_posix() for name in outcome.witnesses if name in stored},
         **_sought(outcome, stored),
@@ -207,14 +220,14 @@ def _properties(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dic
 
 def _endings(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     """The key `endings`, if all shortest counterexamples were asked for."""
-    found = {}
+    by_invariant = {}
     for name, endings in outcome.endings.items():
         documents = []
-        for place, ending in enumerate(endings.examples, start=1):
-            path = stored.get(name if place == 1 else f"{name}-{place}")
+        for number, ending in enumerate(endings.examples, start=1):
+            path = stored.get(name if number == 1 else f"{name}-{number}")
             documents.append({"ways": ending.ways, "trace": None if path is None else path.as_posix()})
-        found[name] = {"ways": endings.ways, "states": endings.states, "told": documents}
-    return {"endings": found} if found else {}
+        by_invariant[name] = {"ways": endings.ways, "states": endings.states, "told": documents}
+    return {"endings": by_invariant} if by_invariant else {}
 
 
 def _sought(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
@@ -223,8 +236,8 @@ def _sought(outcome: Outcome, stored: Mapping[str, Path]) -> dict[str, Any]:
     for name in outcome.sought:
         steps = outcome.witnesses.get(name)
         path = stored.get(name)
-        found = "inconclusive" if steps is None else "reached"
-        answer = "never" if name in outcome.unreachable else found
+        status = "inconclusive" if steps is None else "reached"
+        answer = "never" if name in outcome.unreachable else status
         answers[name] = {"answer": answer, "steps": steps, "trace": None if path is None else path.as_posix()}
     return {"sought": answers} if answers else {}
 
@@ -242,25 +255,26 @@ def _explored(outcome: Outcome) -> dict[str, Any]:
     }
 
 
-def _invariant(spec: Spec, found: InvariantOutcome, path: Path | None) -> dict[str, Any]:
-    scope = "holds_within" if found.verdict is Verdict.INCONCLUSIVE else "scope"
-    # Programs read these two as numbers.
-    cluster = {name: spec.all_bounds()[name] for name in CLUSTER} if is_for_any_cluster(found._bounds) else {}
+def _invariant(spec: Spec, invariant: InvariantOutcome, path: Path | None) -> dict[str, Any]:
+    scope = "holds_within" if invariant.verdict is Verdict.INCONCLUSIVE else "scope"
+    # Programs read the replicas and min ISR as numbers, even if the proof covers any number.
+    cluster = {name: spec.all_bounds()[name] for name in CLUSTER} if is_for_any_cluster(invariant._bounds) else {}
     return {
-        "verdict": found.verdict.value,
-        "steps": found.steps,
+        "verdict": invariant.verdict.value,
+        "steps": invariant.steps,
         "trace": None if path is None else path.as_posix(),
-        **({} if found.trap is None else {"trap": found.trap}),
-        **_exercise(found),
-        **({"provisos": list(found._provisos)} if found._provisos else {}),
-        **({scope: dict(found._bounds) | cluster} if found._bounds else {}),
+        **({} if invariant.trap is None else {"trap": invariant.trap}),
+        **_exercise(invariant),
+        **({"provisos": list(invariant._provisos)} if invariant._provisos else {}),
+        **({scope: dict(invariant._bounds) | cluster} if invariant._bounds else {}),
         **({"any_cluster": True} if cluster else {}),
     }
 
 
-def _exercise(found: InvariantOutcome) -> dict[str, Any]:
-    if (missing := found.unexercised) is None:
-        return {} if found.exercise is None else {"exercised": True}
+def _exercise(invariant: InvariantOutcome) -> dict[str, Any]:
+    """Say whether the bounds reach the situation that the invariant is about, and if not, which bound to raise."""
+    if (missing := invariant.unexercised) is None:
+        return {} if invariant.exercise is None else {"exercised": True}
     return {"exercised": False, "note": missing.text, "situation": missing.situation, "raise": missing.bound or None}
 
 
@@ -269,7 +283,7 @@ def compared_document(row: Row, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {
         **_result(row.spec, row.outcome, stored),
         "expect": {name: _expected(expected) for name, expected in row.spec.expect.items()},
-        "as_expected": not any(surprise(row.spec, found) for found in row.outcome.invariants),
+        "as_expected": not any(surprise(row.spec, invariant) for invariant in row.outcome.invariants),
     }
 
 

@@ -1,8 +1,7 @@
-"""The gate as SARIF 2.1.0: what is not as expected, at the lines of the specs, with counterexamples as code flows.
+"""Writes the unexpected findings of a gate (the CI check of specs) as SARIF 2.1.0, with counterexamples as code flows.
 
-There is a rule for each property, and one each for counts, witnesses, idle actions, and specs that could not be judged.
-Files of the user's repository have paths relative to it (`%SRCROOT%`); the model's, where they are not part of it,
-relative to the installed tidegauge (`TIDEGAUGE`).
+There is a rule for each property, and four more in `_OTHER_RULES`. Paths are relative to the user's repository
+(`%SRCROOT%`), or, for files outside it, to the installed tidegauge (`TIDEGAUGE`).
 """
 
 from __future__ import annotations
@@ -39,9 +38,13 @@ _HELP: Final = {
 def sarif(gate: Gate, repository: Repository) -> str:
     """The text of the file."""
     rules = _rules(gate)
-    numbers = {rule["id"]: number for number, rule in enumerate(rules)}
-    shown = ((judged, finding) for judged in gate.specs for finding in (*judged.surprises, *judged.notices))
-    results = [_result(judged, finding, numbers, repository) for judged, finding in shown]
+    rule_indices = {rule["id"]: number for number, rule in enumerate(rules)}
+    findings = (
+        (spec_result, finding)
+        for spec_result in gate.specs
+        for finding in (*spec_result.surprises, *spec_result.notices)
+    )
+    results = [_result(spec_result, finding, rule_indices, repository) for spec_result, finding in findings]
     run = {
         "tool": {"driver": _driver(rules)},
         "originalUriBaseIds": _bases(),
@@ -82,10 +85,10 @@ def _bases() -> Json:
 def _rules(gate: Gate) -> list[Json]:
     """A rule for each property of each spec, whether it holds or not, and the other rules."""
     properties: dict[str, Json] = {}
-    for judged in gate.specs:
-        names = judged.spec.invariants if judged.spec else ()
+    for spec_result in gate.specs:
+        names = spec_result.spec.invariants if spec_result.spec else ()
         for name in names:
-            predicate = judged.predicates.get(name)
+            predicate = spec_result.predicates.get(name)
             properties.setdefault(name, _rule(name, predicate.summary if predicate else ""))
     others = {name: _rule(name, text) for name, text in _HELP.values()}
     return [*dict(sorted(properties.items())).values(), *others.values()]
@@ -110,42 +113,42 @@ def _rule_of(finding: Finding) -> str:
 # Results
 
 
-def _result(judged: SpecResult, finding: Finding, numbers: Mapping[str, int], repository: Repository) -> Json:
+def _result(spec_result: SpecResult, finding: Finding, rule_indices: Mapping[str, int], repository: Repository) -> Json:
     rule = _rule_of(finding)
     result = {
         "ruleId": rule,
-        "ruleIndex": numbers[rule],
-        "level": "warning" if is_warning(judged, finding) else "error",
-        "message": _message(f"{judged.name}: {finding.sentence}"),
-        "locations": [_location(place_in_spec(judged, finding), repository)],
-        "partialFingerprints": {"tidegauge/1": key_of(judged.name, finding.about.value, finding.name)[:32]},
-        "properties": {"spec": judged.name, "kind": finding.kind.value, "title": title(judged, finding)},
+        "ruleIndex": rule_indices[rule],
+        "level": "warning" if is_warning(spec_result, finding) else "error",
+        "message": _message(f"{spec_result.name}: {finding.sentence}"),
+        "locations": [_location(place_in_spec(spec_result, finding), repository)],
+        "partialFingerprints": {"tidegauge/1": key_of(spec_result.name, finding.about.value, finding.name)[:32]},
+        "properties": {"spec": spec_result.name, "kind": finding.kind.value, "title": title(spec_result, finding)},
     }
     if finding.about is About.INVARIANT:
-        related = list(_related(judged, finding, repository))
+        related = list(_related(spec_result, finding, repository))
         result |= {"relatedLocations": related} if related else {}
-        trace = counterexample(judged, finding)
-        result |= {"codeFlows": [_flow(judged, finding, trace, repository)]} if trace and trace.steps else {}
+        trace = counterexample(spec_result, finding)
+        result |= {"codeFlows": [_flow(spec_result, finding, trace, repository)]} if trace and trace.steps else {}
     return result
 
 
-def _related(judged: SpecResult, finding: Finding, repository: Repository) -> Iterator[Json]:
+def _related(spec_result: SpecResult, finding: Finding, repository: Repository) -> Iterator[Json]:
     """The line of the property, and the file of the custom policy."""
-    predicate = judged.predicates.get(finding.name)
+    predicate = spec_result.predicates.get(finding.name)
     related = [(predicate.place if predicate else None, f"The property {finding.name}")]
-    policy = judged.spec.policy if judged.spec else None
+    policy = spec_result.spec.policy if spec_result.spec else None
     related.append((None if policy is None else SourceLocation(str(policy), 0), "The truncation policy"))
     places = [(place, text) for place, text in related if place is not None]
     for number, (place, text) in enumerate(places, start=1):
         yield {"id": number, **_location(place, repository), "message": _message(text)}
 
 
-def _flow(judged: SpecResult, finding: Finding, trace: Trace, repository: Repository) -> Json:
+def _flow(spec_result: SpecResult, finding: Finding, trace: Trace, repository: Repository) -> Json:
     """One location for each step: the line of its action, with the sentence that the step says."""
     steps = zip(trace.sentences(), trace.places(), strict=True)
     locations = []
     for number, (sentence, place) in enumerate(steps, start=1):
-        location = _location(place or place_in_spec(judged, finding), repository)
+        location = _location(place or place_in_spec(spec_result, finding), repository)
         locations.append({"location": {**location, "message": _message(sentence)}, "executionOrder": number})
     return {"message": _message(trace.reason().text or finding.sentence), "threadFlows": [{"locations": locations}]}
 

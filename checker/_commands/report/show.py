@@ -1,4 +1,8 @@
-"""The output of `show`: an index, the variables, then the source of each action and property."""
+"""The output of `tidegauge show`: an index, the variables, then the Python source of each action and property.
+
+A protocol's `_stagers` has an entry for each part with source. From these, a `Listing` finds the functions that each
+part runs. Witnesses are conditions that some run must reach.
+"""
 
 from __future__ import annotations
 
@@ -24,10 +28,10 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
     selected = protocol.selecting(spec.invariants, spec.reachable)
     variables = variables_of(protocol)
     sections = {
-        "Actions": [each.name for each in protocol.actions],
-        "Invariants": [each.name for each in selected.invariants],
-        "Terminal states": [each.name for each in protocol.terminal if NO_DEADLOCK in spec.invariants],
-        "Liveness properties": [each.name for each in selected.progress],
+        "Actions": [part.name for part in protocol.actions],
+        "Invariants": [part.name for part in selected.invariants],
+        "Terminal states": [part.name for part in protocol.terminal if NO_DEADLOCK in spec.invariants],
+        "Liveness properties": [part.name for part in selected.progress],
         "Witnesses": list(selected.witness_names),
     }
     yield from wrapped(f"{spec.name}: {spec.title}", width, Style.HEADING)
@@ -39,7 +43,7 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
     yield from (*_rule("Variables", width), *_variables(protocol, variables, width))
     # NoDeadlock has no source, nor has the default initial state.
     yield from _parts(
-        spec, protocol, [n for n in chain([INITIAL], *sections.values()) if n in protocol._stagers], width
+        spec, protocol, [name for name in chain([INITIAL], *sections.values()) if name in protocol._stagers], width
     )
 
 
@@ -63,7 +67,7 @@ def _parts(spec: Spec, protocol: Protocol, names: Sequence[str], width: int) -> 
 def _grouped(variables: Sequence[Variable]) -> list[str]:
     """`quorum.(leader, isr)`: the fields of one record together."""
     names = []
-    for owner, group in groupby((each.path.rpartition(".") for each in variables), key=lambda parts: parts[0]):
+    for owner, group in groupby((variable.path.rpartition(".") for variable in variables), key=lambda parts: parts[0]):
         fields = ", ".join(field for _, _, field in group)
         names.append(f"{owner}.({fields})" if owner else fields)
     return names
@@ -72,19 +76,21 @@ def _grouped(variables: Sequence[Variable]) -> list[str]:
 def _variables(protocol: Protocol, variables: Sequence[Variable], width: int) -> Iterator[Line]:
     for scalarset in protocol.scalarsets:
         yield from wrapped(f"{scalarset.name} = {{{', '.join(scalarset.members)}}}", width, Style.FAINT)
-    for each in variables:
-        head, *rest = wrapped(f"{each.path}: {domain_text(each.domain)}", width - len(_MARGIN))
-        yield from (head, *(line(more.text, margin=_MARGIN) for more in rest))
-        yield from wrapped(each.meaning, width, Style.FAINT, _MARGIN)
+    for variable in variables:
+        head, *rest = wrapped(f"{variable.path}: {domain_text(variable.domain)}", width - len(_MARGIN))
+        yield from (head, *(line(continuation.text, margin=_MARGIN) for continuation in rest))
+        yield from wrapped(variable.meaning, width, Style.FAINT, _MARGIN)
 
 
 def _signature(protocol: Protocol, name: str) -> str:
     action = protocol.action_named.get(name)
     if action is None:
         return name
-    shown = without_keys(action, {each.name: domain_text(each.domain) for each in action.parameters})
-    shown |= {each: f"message {kind.name}" for each, kind in action._messages.items()}
-    return f"{name}({', '.join(f'{each}: {text}' for each, text in shown.items())})"
+    parameter_types = without_keys(
+        action, {parameter.name: domain_text(parameter.domain) for parameter in action.parameters}
+    )
+    parameter_types |= {parameter: f"message {kind.name}" for parameter, kind in action._messages.items()}
+    return f"{name}({', '.join(f'{parameter}: {text}' for parameter, text in parameter_types.items())})"
 
 
 def _rule(title: str, width: int) -> list[Line]:
@@ -99,11 +105,11 @@ def _sources(protocol: Protocol, name: str, listing: Listing, shown: set[Functio
         yield from wrapped(protocol.action_named[name].summary, width)
     if (action := protocol.action_named.get(name)) and action.fairness:
         yield line(f"Fairness: {action.fairness.value}", Style.FAINT)
-    if action and (calls := listing.calls_of(name, ["state", *(each.name for each in action.parameters)])):
-        yield from (line("Each step runs:"), *(line(each, margin=_MARGIN) for each in calls))
-    above = dict.fromkeys(each.name for each in functions if each in shown)
+    if action and (calls := listing.calls_of(name, ["state", *(parameter.name for parameter in action.parameters)])):
+        yield from (line("Each step runs:"), *(line(call, margin=_MARGIN) for call in calls))
+    above = dict.fromkeys(function.name for function in functions if function in shown)
     yield from wrapped(f"Shown above: {', '.join(above)}" if above else "", width, Style.FAINT)
-    yield from chain.from_iterable(_source(each) for each in functions if each not in shown)
+    yield from chain.from_iterable(_source(function) for function in functions if function not in shown)
     shown.update(functions)
 
 

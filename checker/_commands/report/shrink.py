@@ -1,4 +1,7 @@
-"""The report of `shrink`: what could be removed from a spec, what is left, and how certain that is."""
+"""The report of `tidegauge shrink`, which restores safe rules and lowers bounds while a spec stays violated.
+
+It lists those changes and the spec that is left, and says how certain it is that this spec is minimal.
+"""
 
 from __future__ import annotations
 
@@ -37,8 +40,8 @@ def _lines(shrunk: Shrunk, text: str, width: int) -> Iterator[Line]:
     if shrunk.restored or shrunk.spec.features:
         yield from labelled("restored", _changes(shrunk.restored) or "no rule", width)
     yield from labelled("lowered", _changes(shrunk.lowered) or "no bound", width)
-    left = [f"{name}={rule}" for name, rule in shrunk.spec.features.items()]
-    yield from labelled("left", "; ".join(filter(None, (listed(left), bounds_text(shrunk.spec)))), width)
+    remaining_rules = [f"{name}={rule}" for name, rule in shrunk.spec.features.items()]
+    yield from labelled("left", "; ".join(filter(None, (listed(remaining_rules), bounds_text(shrunk.spec)))), width)
     yield BLANK
     yield from wrapped(_certainty(shrunk), width, Style.WARNING if shrunk.undecided else Style.FAINT)
     if text:

@@ -1,4 +1,7 @@
-"""The report and the JSON document of `check --stretch`."""
+"""The text and JSON reports of `check --stretch`, which checks what holds again with each bound raised by one.
+
+A `Stretch` has the verdicts for one raised bound. They follow the usual report, whose headline gets the worst verdict.
+"""
 
 from __future__ import annotations
 
@@ -35,9 +38,9 @@ def stretch_report(
     spec: Spec, outcome: Outcome, stretches: Sequence[Stretch], stored: _Stored, width: int, verbose: bool
 ) -> tuple[Line, ...]:
     """The report at the spec's bounds, under the worst verdict, and then the larger bounds."""
-    first = wrapped(_headline(spec, outcome, stretches), width, STYLE_OF[worst_verdict(outcome, stretches)])
-    own = below_headline(outcome._spec or spec, outcome, stored.get(spec.name, {}), width, not verbose)
-    return (*first, *own, *_larger(stretches, stored, width))
+    headline_lines = wrapped(_headline(spec, outcome, stretches), width, STYLE_OF[worst_verdict(outcome, stretches)])
+    base_report = below_headline(outcome._spec or spec, outcome, stored.get(spec.name, {}), width, not verbose)
+    return (*headline_lines, *base_report, *_larger(stretches, stored, width))
 
 
 def _headline(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch]) -> str:
@@ -45,21 +48,21 @@ def _headline(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch]) -> str
     changes = list(_changes(stretches))
     if verdict is outcome.verdict:
         return " ".join((headline(spec, outcome), *changes))
-    own = "Everything holds" if outcome.verdict is Verdict.HOLDS else "The check is inconclusive"
-    found = " ".join(changes or _unknowns(stretches))
-    return f"{spec.name}: {verdict.value.upper()} one bound further. {found} {own} at the spec's own bounds."
+    base_text = "Everything holds" if outcome.verdict is Verdict.HOLDS else "The check is inconclusive"
+    details = " ".join(changes or _unknowns(stretches))
+    return f"{spec.name}: {verdict.value.upper()} one bound further. {details} {base_text} at the spec's own bounds."
 
 
 def _changes(stretches: Sequence[Stretch]) -> Iterator[str]:
-    for each in stretches:
-        if violated := [found for name, found in each.found.items() if each.result(name) == CHANGED]:
-            yield f"With {in_words(each.changes)}, {violations_text(violated)}."
+    for stretch in stretches:
+        if violated := [invariant for name, invariant in stretch.found.items() if stretch.result(name) == CHANGED]:
+            yield f"With {in_words(stretch.changes)}, {violations_text(violated)}."
 
 
 def _unknowns(stretches: Sequence[Stretch]) -> Iterator[str]:
-    for each in stretches:
-        if unknown := [name for name in each.found if each.result(name) == UNKNOWN]:
-            yield f"With {in_words(each.changes)}, nothing is known of {listed(unknown)}."
+    for stretch in stretches:
+        if unknown := [name for name in stretch.found if stretch.result(name) == UNKNOWN]:
+            yield f"With {in_words(stretch.changes)}, nothing is known of {listed(unknown)}."
 
 
 def _larger(stretches: Sequence[Stretch], stored: _Stored, width: int) -> Iterator[Line]:
@@ -68,31 +71,35 @@ def _larger(stretches: Sequence[Stretch], stored: _Stored, width: int) -> Iterat
     if not stretches:
         yield from wrapped("No property holds, so no bound was stretched.", width)
         return
-    for each in stretches:
-        states = f" ({count_text(each.states, 'states')} searched)" if each.states else ""
-        yield from wrapped(f"With {in_words(each.changes)}{states}:", width, Style.HEADING)
-        yield from grid([[plain(name), _cell(each, name)] for name in each.found])
-        yield from (text for reason in each.reasons for text in wrapped(reason, width, Style.FAINT, "  "))
+    for stretch in stretches:
+        states = f" ({count_text(stretch.states, 'states')} searched)" if stretch.states else ""
+        yield from wrapped(f"With {in_words(stretch.changes)}{states}:", width, Style.HEADING)
+        yield from grid([[plain(name), _cell(stretch, name)] for name in stretch.found])
+        yield from (text for reason in stretch.reasons for text in wrapped(reason, width, Style.FAINT, "  "))
     yield BLANK
     yield from wrapped(_conclusion(stretches), width, Style.HEADING)
-    commands = [explaining(each.spec, path) for each in stretches for path in stored.get(each.spec.name, {}).values()]
+    commands = [
+        explaining(stretch.spec, path) for stretch in stretches for path in stored.get(stretch.spec.name, {}).values()
+    ]
     yield from (line(f"  {command}") for command in commands)
 
 
 def _cell(stretch: Stretch, name: str) -> Piece:
-    found = stretch.found[name]
+    invariant = stretch.found[name]
     words = {
-        CHANGED: f"CHANGED: violated in {steps_text(found.steps or 0)}",
+        CHANGED: f"CHANGED: violated in {steps_text(invariant.steps or 0)}",
         PROVED: "holds, proved by induction",
         SEARCHED: "holds, searched completely",
         UNKNOWN: "unknown",
     }
-    return words[stretch.result(name)], STYLE_OF[found.verdict]
+    return words[stretch.result(name)], STYLE_OF[invariant.verdict]
 
 
 def _conclusion(stretches: Sequence[Stretch]) -> str:
     changed, unknown = (
-        listed([each.bound.replace("_", " ") for each in stretches if result in map(each.result, each.found)])
+        listed(
+            [stretch.bound.replace("_", " ") for stretch in stretches if result in map(stretch.result, stretch.found)]
+        )
         for result in (CHANGED, UNKNOWN)
     )
     if changed:
@@ -107,23 +114,23 @@ def stretch_document(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch],
     document["doubts"] += _unknowns(stretches)
     document["stretch"] = [
         {
-            "bound": each.bound,
-            "bounds": {**each.spec.all_bounds(), **each.changes},
-            "states": each.states,
-            "invariants": {name: _property(each, name, stored) for name in each.found},
-            "reasons": list(each.reasons),
+            "bound": stretch.bound,
+            "bounds": {**stretch.spec.all_bounds(), **stretch.changes},
+            "states": stretch.states,
+            "invariants": {name: _property(stretch, name, stored) for name in stretch.found},
+            "reasons": list(stretch.reasons),
         }
-        for each in stretches
+        for stretch in stretches
     ]
     return document
 
 
 def _property(stretch: Stretch, name: str, stored: _Stored) -> dict[str, Any]:
-    found = stretch.found[name]
+    invariant = stretch.found[name]
     path = stored.get(stretch.spec.name, {}).get(name)
     return {
         "result": stretch.result(name),
-        "verdict": found.verdict.value,
-        "steps": found.steps,
+        "verdict": invariant.verdict.value,
+        "steps": invariant.steps,
         "trace": None if path is None else path.as_posix(),
     }

@@ -1,4 +1,4 @@
-"""A declaration to try, for the reports of reductions and of `certify`."""
+"""Prints Python code that the user can paste into a model, after `certify` or the proof of a reduction suggests it."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ def suggestion_lines(suggestion: Suggestion, width: int) -> Iterator[Line]:
     yield from wrapped(suggestion.text, width)
     if suggestion.declaration:
         yield BLANK
-        yield from (line(each) for each in suggestion.declaration.splitlines())
+        yield from (line(source_line) for source_line in suggestion.declaration.splitlines())
 
 
 def reduction_suggestions(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
-    for each in results:
-        if each.suggestion:
-            yield from (BLANK, *suggestion_lines(each.suggestion, width))
+    for reduction in results:
+        if reduction.suggestion:
+            yield from (BLANK, *suggestion_lines(reduction.suggestion, width))

@@ -1,4 +1,7 @@
-"""The report of `check` on a sweep: a table of sizes, and the smallest at which each invariant is violated."""
+"""The text and JSON reports of `check` on a sweep, which is one spec checked at several sizes (points).
+
+A table has the verdicts at each size, and a list has the smallest sizes at which each invariant is violated.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,7 @@ def sweep_report(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]], width: 
 
 
 def sweep_document(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]]) -> dict[str, Any]:
-    """The same for programs."""
+    """Return the report as JSON data."""
     return {
         "schema": SWEEP,
         "spec": sweep.spec.name,
@@ -84,10 +87,10 @@ def _table(sweep: Sweep) -> list[Line]:
 def _smallest(sweep: Sweep, name: str) -> Piece:
     """`2 nodes (3 steps)`; and whether something smaller may have been missed."""
     smallest = sweep.smallest(name)
-    open_ones = sweep.with_verdict(name, Verdict.INCONCLUSIVE)
-    caveat = f"; inconclusive: {_sizes(sweep, open_ones)}" if open_ones else ""
+    undecided_rows = sweep.with_verdict(name, Verdict.INCONCLUSIVE)
+    caveat = f"; inconclusive: {_sizes(sweep, undecided_rows)}" if undecided_rows else ""
     if not smallest:
-        return (f"none of these{caveat}", STYLE_OF[Verdict.INCONCLUSIVE if open_ones else Verdict.HOLDS])
+        return (f"none of these{caveat}", STYLE_OF[Verdict.INCONCLUSIVE if undecided_rows else Verdict.HOLDS])
     points = ", or ".join(f"{in_words(sweep.point(row))} ({_steps(row, name)})" for row in smallest)
     return (points + caveat, STYLE_OF[Verdict.VIOLATED])
 
@@ -101,7 +104,7 @@ def _steps(row: Row, name: str) -> str:
 
 
 def _outcome(row: Row, name: str) -> InvariantOutcome:
-    return next(each for each in row.outcome.invariants if each.name == name)
+    return next(invariant for invariant in row.outcome.invariants if invariant.name == name)
 
 
 def _next(sweep: Sweep, stored: Mapping[str, Mapping[str, Path]]) -> Iterator[Line]:

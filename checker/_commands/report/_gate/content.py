@@ -1,4 +1,8 @@
-"""What the terminal, the Markdown summary and the page all say about a gate."""
+"""The content that the terminal, Markdown and HTML reports of a gate (the CI check of specs) have in common.
+
+An `Entry` sums up one spec. Its items are the findings that differ from the spec's expectations (`surprises`), and the
+notices, which only warn. Two traces have the `same_story` if a report need show only one of them.
+"""
 
 from __future__ import annotations
 
@@ -48,63 +52,75 @@ class Entry:
         self.name = judged.name
         self.time = time_text(judged)
         self.status = status_label(status(judged))
-        found = sorted((*judged.surprises, *judged.notices), key=lambda each: is_warning(judged, each))
-        self.folded = [each for each in found if _follows_from_violation(judged, each)]
-        self.items = [_item(judged, each, repository) for each in found if each not in self.folded]
-        # A loss matters more than a stall, however short.
-        traces = sorted(judged.counterexamples.values(), key=lambda each: (bool(each._stall), len(each.steps)))
-        self._all = [replace(each, _spec=judged.spec) for each in traces]
-        self.traces = [one for at, one in enumerate(self._all) if not any(same_story(one, e) for e in traces[:at])]
+        findings = sorted((*judged.surprises, *judged.notices), key=lambda finding: is_warning(judged, finding))
+        self.folded = [finding for finding in findings if _follows_from_violation(judged, finding)]
+        self.items = [_item(judged, finding, repository) for finding in findings if finding not in self.folded]
+        # Lost data matters more than a stuck state, however short the trace to that.
+        traces = sorted(judged.counterexamples.values(), key=lambda trace: (bool(trace._stall), len(trace.steps)))
+        self._all = [replace(trace, _spec=judged.spec) for trace in traces]
+        self.traces = [
+            trace
+            for index, trace in enumerate(self._all)
+            if not any(same_story(trace, earlier) for earlier in traces[:index])
+        ]
 
     @property
     def undecided(self) -> str:
-        names = [each.name for each in self.folded if each.name in self.judged.predicates]
+        names = [finding.name for finding in self.folded if finding.name in self.judged.predicates]
         return f"Not decided, since the check stopped at the counterexample: {listed(names)}." if names else ""
 
     def lines(self, trace: Trace, width: int) -> Iterator[Line]:
         from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines, failure_lines
 
         assert self.judged.spec is not None
-        traces = [each for each in self._all if same_story(each, trace)]
+        traces = [other_trace for other_trace in self._all if same_story(other_trace, trace)]
         yield from failure_lines(self.judged.spec, traces, width)
         yield from counterexample_lines(self.judged.spec, traces, width)
 
     @property
     def sentence(self) -> str:
+        """The spec's summary: its first violation with the cause, else its first unexpected finding, else what
+        passed.
+        """
         spec = self.judged.spec
         outcome = self.judged.outcome
-        violated = [each.name for each in self.judged.surprises if each.kind is Kind.VIOLATED]
-        if spec and (trace := next((each for each in self._all if each.predicate.name in violated), None)):
+        violated = [finding.name for finding in self.judged.surprises if finding.kind is Kind.VIOLATED]
+        if spec and (
+            trace := next((candidate for candidate in self._all if candidate.predicate.name in violated), None)
+        ):
             meaning = gloss(spec, trace.predicate)
             cause = cause_of(trace)
-            what = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
+            violation = (
+                f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
+            )
             if trace.is_about_runs:
-                stuck = [f"Stuck at {_VALUES.sub('', each)}" for each in trace.reason().missing]
-                stuck = stuck or [_first(e.finding.fact) for e in self.items if e.finding.kind is Kind.RESTRICTED]
+                stuck = [f"Stuck at {_VALUES.sub('', text)}" for text in trace.reason().missing]
+                stuck = stuck or [
+                    _first(item.finding.fact) for item in self.items if item.finding.kind is Kind.RESTRICTED
+                ]
                 cause_lines = cause.sentences if cause else ()
                 diff = [f"`{text}`" for text in cause_lines if text[:2] in ("- ", "+ ")]
-                return " ".join((f"{what}.", _first(trace.ending), *stuck, *diff[:2]))
-            return f"{what}: {cause.summary}." if cause else f"{what}."
+                return " ".join((f"{violation}.", _first(trace.ending), *stuck, *diff[:2]))
+            return f"{violation}: {cause.summary}." if cause else f"{violation}."
         if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._decided()):
             return f"{decided} {_first(self.items[0].finding.sentence)}"
         if self.judged.surprises or not (spec and outcome):
-            return "".join(_first(each.finding.sentence) for each in self.items[:1])
+            return "".join(_first(item.finding.sentence) for item in self.items[:1])
         return self._decided() or "."
 
     def _decided(self) -> str:
-        """The properties that are as expected."""
         spec = self.judged.spec
         outcome = self.judged.outcome
         if not (spec and outcome):
             return ""
         names: dict[str, list[str]] = {}
-        unexpected = {each.name for each in self.judged.surprises}
-        for each in (each for each in outcome.invariants if each.name not in unexpected):
-            expected = f"violated, as expected ({steps_text(each.steps or 0)})"
-            text = holds_text(spec, each) if each.verdict is Verdict.HOLDS else expected
-            names.setdefault(text, []).append(each.name)
-        parts = [f"{listed(some)}: {text}" for text, some in names.items()]
-        parts += [each.fact for each in self.judged.findings if each.name == "proof" and each.passed]
+        unexpected = {finding.name for finding in self.judged.surprises}
+        for invariant in (invariant for invariant in outcome.invariants if invariant.name not in unexpected):
+            expected = f"violated, as expected ({steps_text(invariant.steps or 0)})"
+            text = holds_text(spec, invariant) if invariant.verdict is Verdict.HOLDS else expected
+            names.setdefault(text, []).append(invariant.name)
+        parts = [f"{listed(group)}: {text}" for text, group in names.items()]
+        parts += [finding.fact for finding in self.judged.findings if finding.name == "proof" and finding.passed]
         if outcome._scenarios:
             parts.append(f"{count_text(len(outcome._scenarios), 'scenarios')} passed")
         return f"{'; '.join(parts)}." if parts else ""
@@ -117,7 +133,9 @@ def _first(sentences: str) -> str:
 def _follows_from_violation(judged: SpecResult, finding: Finding) -> bool:
     if not (judged.outcome and judged.counterexamples and (stopped := judged.outcome.explored.stopped)):
         return False
-    is_over = stopped in _AT_A_VIOLATION or all(each.verdict is Verdict.VIOLATED for each in judged.outcome.invariants)
+    is_over = stopped in _AT_A_VIOLATION or all(
+        invariant.verdict is Verdict.VIOLATED for invariant in judged.outcome.invariants
+    )
     return is_over and finding.is_inconclusive and any(why in finding.fact for why in (stopped.text, "not checked"))
 
 
@@ -129,25 +147,30 @@ def _item(judged: SpecResult, finding: Finding, repository: Repository) -> Item:
 
 
 def entries(gate: Gate, repository: Repository) -> list[Entry]:
-    """The worst first."""
+    """Return an entry for each spec, the worst result first."""
     order = (*PRECEDENCE, ExitCode.PASSED)
-    return [Entry(each, repository) for each in sorted(gate.specs, key=lambda each: order.index(each.exit_code))]
+    return [
+        Entry(spec_result, repository)
+        for spec_result in sorted(gate.specs, key=lambda spec_result: order.index(spec_result.exit_code))
+    ]
 
 
 def heading(gate: Gate) -> str:
-    failed = sum(bool(each.exit_code) for each in gate.specs)
+    failed = sum(bool(spec_result.exit_code) for spec_result in gate.specs)
     specs = count_text(len(gate.specs), "specs")
-    how = f" {agreeing(failed, 'are')} inconclusive" if gate.exit_code is ExitCode.INCONCLUSIVE else ""
-    return f"FAILED: {failed} of {specs}{how}" if failed else f"PASSED: {specs}"
+    qualifier = f" {agreeing(failed, 'are')} inconclusive" if gate.exit_code is ExitCode.INCONCLUSIVE else ""
+    return f"FAILED: {failed} of {specs}{qualifier}" if failed else f"PASSED: {specs}"
 
 
 def notes(gate: Gate) -> Iterator[str]:
     """What was left out, and what qualifies the good verdicts."""
-    why = "hidden or not a spec", "a machine that no spec names"
-    yield from (f"Skipped ({why[file.lower().endswith('.py')]}): {file}" for file in gate.skipped)
-    passed = [each.outcome for each in gate.specs if each.outcome and not each.surprises]
-    if missing := [found.unexercised for outcome in passed for found in outcome.invariants if found.unexercised]:
-        bounds = " or ".join(dict.fromkeys(each.bound for each in missing if each.bound))
-        hold = f"{count_text(len(missing), 'invariants')} {agreeing(len(missing), 'hold')}"
+    skip_reasons = "hidden or not a spec", "a machine that no spec names"
+    yield from (f"Skipped ({skip_reasons[file.lower().endswith('.py')]}): {file}" for file in gate.skipped)
+    passed = [spec_result.outcome for spec_result in gate.specs if spec_result.outcome and not spec_result.surprises]
+    if unexercised := [
+        invariant.unexercised for outcome in passed for invariant in outcome.invariants if invariant.unexercised
+    ]:
+        bounds = " or ".join(dict.fromkeys(gap.bound for gap in unexercised if gap.bound))
+        hold = f"{count_text(len(unexercised), 'invariants')} {agreeing(len(unexercised), 'hold')}"
         yield f"{hold}, not exercised at these bounds{bounds and f' (raise {bounds})'}. --strict fails on that."
     yield from (*meaning_notes(gate.specs), *gate.remarks)

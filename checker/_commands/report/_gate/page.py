@@ -1,4 +1,7 @@
-"""The gate as a folder of pages. Its index has no scripts or times, so the same findings give the same bytes."""
+"""Writes the result of a gate (the CI check of specs) as HTML: an index, and a page for each counterexample.
+
+The index has no scripts or times, so the same findings give the same bytes.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +21,22 @@ from tidegauge.checker._core.trace.trace_file import reread
 
 
 def gate_pages(gate: Gate, repository: Repository) -> dict[str, str]:
-    found = entries(gate, repository)
-    names = page_names(rows(gate))
+    """Return the text of each page, by file name."""
+    spec_entries = entries(gate, repository)
+    file_names = page_names(rows(gate))
     stored = {(row.spec.name, name): reread(text, row.spec) for row in rows(gate) for name, text in row.traces.items()}
     pictures = {}
-    for key, trace in (((each.name, trace.predicate.name), trace) for each in found for trace in each.traces):
-        stored[key] = replace(stored[key], trace=trace)  # which knows the rules to compare it with
+    for key, trace in (((entry.name, trace.predicate.name), trace) for entry in spec_entries for trace in entry.traces):
+        # this copy knows its spec, which is needed to explain the cause
+        stored[key] = replace(stored[key], trace=trace)
         pictures[key] = svg(stored[key])
-    shown = {"heading": heading(gate), "entries": found, "notes": list(notes(gate)), "pictures": pictures}
-    index = filled("report/_gate/page.html", sign=SIGN, has_failed=bool(gate.exit_code), pages=names, **shown)
-    return {INDEX: index, **{names[key]: page(each, INDEX) for key, each in stored.items()}}
+    template_values = {
+        "heading": heading(gate),
+        "entries": spec_entries,
+        "notes": list(notes(gate)),
+        "pictures": pictures,
+    }
+    index = filled(
+        "report/_gate/page.html", sign=SIGN, has_failed=bool(gate.exit_code), pages=file_names, **template_values
+    )
+    return {INDEX: index, **{file_names[key]: page(stored_trace, INDEX) for key, stored_trace in stored.items()}}

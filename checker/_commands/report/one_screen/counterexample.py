@@ -1,4 +1,8 @@
-"""What the short form says of a trace: its steps, what is wrong at the end, and the commands that show more."""
+"""Prints a counterexample in the short reports of `check` and `gate`: what fails, the steps, and their cause.
+
+Several properties often fail by the same steps (`same_story`), which are then shown once. The cause names the step at
+which things went wrong, and may quote the user's edit as a diff. A `Timeline` is the trace prepared for display.
+"""
 
 from __future__ import annotations
 
@@ -30,19 +34,19 @@ _ROOM: Final = 17
 
 def failure_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
     """What is wrong at the end of the first trace, for each property that it is the counterexample of."""
-    together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
-    timeline = without_diagram(together[0], spec.name)
-    for each in together:
-        if each.is_counterexample:
-            yield from _failure(spec, each, timeline, max(width, NARROWEST), is_alone=len(traces) == 1)
+    same_traces = [replace(trace, _spec=spec) for trace in traces if same_story(trace, traces[0])]
+    timeline = without_diagram(same_traces[0], spec.name)
+    for trace in same_traces:
+        if trace.is_counterexample:
+            yield from _failure(spec, trace, timeline, max(width, NARROWEST), is_alone=len(traces) == 1)
 
 
 def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
     """The steps of the first trace, and its cause."""
-    together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
-    trace = together[0]
+    same_traces = [replace(candidate, _spec=spec) for candidate in traces if same_story(candidate, traces[0])]
+    trace = same_traces[0]
     width = max(width, NARROWEST)
-    cause = next(filter(None, map(cause_of, together)), None)
+    cause = next(filter(None, map(cause_of, same_traces)), None)
     timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
     opening = traits_of(spec.protocol_source).abridged(timeline._opening)
     yield from step_table(timeline, [opening, *_sentences(spec, trace, timeline)], width)
@@ -55,7 +59,7 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Ite
 
 def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """Each scenario that has failed, with its run."""
-    for name, trace, place, failure in (each for each in outcome._scenarios if each.failure):
+    for name, trace, place, failure in (scenario for scenario in outcome._scenarios if scenario.failure):
         yield from (BLANK, *wrapped(f"The scenario {name} fails at {place}:", width, Style.HEADING))
         if trace.steps:
             yield from (*counterexample_lines(spec, [trace], width), *failure_lines(spec, [trace], width))
@@ -72,21 +76,21 @@ def _cause(cause: Cause, width: int) -> list[Line]:
     else:
         texts = (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
     lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
-    starts = []  # of the steps
+    step_starts = []
     diff = [*filter(is_of_diff, texts)]
     for text in texts:
         if text.startswith(("Step ", "Stuck ")):
-            starts.append(len(lines))
+            step_starts.append(len(lines))
         lines += paragraph(_without_common_end(text, diff, width - 4), width)
-    while len(lines) > _ROOM and starts[1:]:
-        del lines[starts.pop() :]
+    while len(lines) > _ROOM and step_starts[1:]:
+        del lines[step_starts.pop() :]
     return lines
 
 
 def _without_common_end(text: str, diff: Sequence[str], width: int) -> str:
     """Cut a line of a diff to the width, if a line with the other sign ends in the same way."""
     end = text[width - 8 :]  # with a little of what stays, so that a difference at the cut is not hidden
-    if text in diff and any(each[0] != text[0] and each.endswith(end) for each in diff):
+    if text in diff and any(diff_line[0] != text[0] and diff_line.endswith(end) for diff_line in diff):
         return cut(text, width)
     return text
 
@@ -97,7 +101,9 @@ def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
     messages = networks(trace.protocol.variables)
     for frame, step in zip_longest(timeline.frames[1:], trace._attempted.steps):
         if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
-            changes = [f"{each.path}={each.after}" for each in frame.changes if each.path.split(".")[0] not in messages]
+            changes = [
+                f"{change.path}={change.after}" for change in frame.changes if change.path.split(".")[0] not in messages
+            ]
             yield " → ".join(filter(None, (frame.sentence, ", ".join(changes))))
         elif timeline.cause and timeline.cause.step == frame.number and not timeline.cause.steps:
             yield frame.sentence
@@ -106,13 +112,17 @@ def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
 
 
 def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone: bool) -> Iterator[Line]:
-    """If the trace `is_alone`, the headline has named its property."""
+    """Say which records are lost, or how the run is stuck, or else which condition is false. If the trace
+    `is_alone`, the headline has already named its property.
+    """
     name = trace.predicate.name
     reason = trace.reason()
-    who: dict[str, list[str]] = {}
-    for replica, what in losses(replace(timeline, reason=reason), trace):
-        who.setdefault(what.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
-    lost = "; ".join(f"{'each of ' if len(names) > 1 else ''}{listed(names)} {what}" for what, names in who.items())
+    replicas_by_loss: dict[str, list[str]] = {}
+    for replica, loss in losses(replace(timeline, reason=reason), trace):
+        replicas_by_loss.setdefault(loss.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
+    lost = "; ".join(
+        f"{'each of ' if len(names) > 1 else ''}{listed(names)} {loss}" for loss, names in replicas_by_loss.items()
+    )
     if lost and gloss(spec, trace.predicate):
         yield from wrapped(f"{lost[0].upper()}{lost[1:]}." if is_alone else f"{name} fails: {lost}.", width)
         return
@@ -121,26 +131,26 @@ def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int, is_alone:
         return
     case = reason.bindings_text and f" for {reason.bindings_text}"
     yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {timeline.ending}", width)
-    values = ", ".join(f"{each.path}={each.value}" for each in reason.readings)
-    is_ours = trace.predicate.place and trace.predicate.place.is_ours
+    values = ", ".join(f"{reading.path}={reading.value}" for reading in reason.readings)
+    is_shipped = trace.predicate.place and trace.predicate.place.is_ours
     parts = [("Required", trace.predicate.summary)]
-    if reason.where and not is_ours:
+    if reason.where and not is_shipped:
         parts += [("Failing", f"{reason.condition} in {reason.where}")]
-    if not (lost and is_ours):
+    if not (lost and is_shipped):
         parts += [("False", reason.comparison), ("Values", values)]
-    for label, text in (*parts, *(("Disabled", each) for each in reason.missing if not trace.is_about_runs)):
+    for label, text in (*parts, *(("Disabled", step) for step in reason.missing if not trace.is_about_runs)):
         yield from wrapped(text and f"{label}: {text}", width, Style.FAINT, "  ")
 
 
 def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path], width: int) -> Iterator[Line]:
     """Each command stays on one line, so that it can be copied."""
-    if first := stored.get(traces[0].predicate.name):
-        others = [each.predicate.name for each in traces if not same_story(each, traces[0])]
-        shown = [explaining(spec, stored[name]) for name in others if name in stored]
-        noun = "traces" if len(shown) > 1 else "trace"
-        what = f"print the other {noun}, and draw this one" if shown else "draw this trace"
-        command = exporting(spec, first, _to=Path("out.svg"))
-        if traits_of(spec.protocol_source).edits() and first == last_counterexample(spec):
+    if first_path := stored.get(traces[0].predicate.name):
+        others = [trace.predicate.name for trace in traces if not same_story(trace, traces[0])]
+        explain_commands = [explaining(spec, stored[name]) for name in others if name in stored]
+        noun = "traces" if len(explain_commands) > 1 else "trace"
+        purpose = f"print the other {noun}, and draw this one" if explain_commands else "draw this trace"
+        command = exporting(spec, first_path, _to=Path("out.svg"))
+        if traits_of(spec.protocol_source).edits() and first_path == last_counterexample(spec):
             command = shlex.join(["tidegauge", "export", project_name(spec), "-o", "out.svg"])
-        yield from wrapped(f"--verbose shows every variable. To {what}:", width, Style.FAINT)
-        yield from map(line, (*shown, command))
+        yield from wrapped(f"--verbose shows every variable. To {purpose}:", width, Style.FAINT)
+        yield from map(line, (*explain_commands, command))

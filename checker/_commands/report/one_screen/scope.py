@@ -1,4 +1,9 @@
-"""The labelled rows of a check's report: what its verdicts assume, and how they were reached."""
+"""The labelled rows of the report of `check`, such as `bounds`, `assumes` and `method`, which give a verdict's scope.
+
+An outcome's `_findings` are the caveats about the model, and its `_account` has notes on how the verdict was reached.
+Witnesses are conditions that some run should reach, and `sought` names those that the user has asked for. `labelled`
+prints no row for an empty text.
+"""
 
 from __future__ import annotations
 
@@ -41,20 +46,20 @@ AT_FIRST: Final = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
 
 def is_proof(outcome: Outcome) -> bool:
     """Whether all properties hold, and some by induction."""
-    is_proved = any(found.method == PROOF for found in outcome.invariants)
+    is_proved = any(invariant.method == PROOF for invariant in outcome.invariants)
     return is_proved and outcome.verdict is Verdict.HOLDS and not outcome.sought
 
 
 def unchecked(outcome: Outcome) -> list[InvariantOutcome]:
     """The properties that have no verdict because the check stopped at another's counterexample."""
-    has_stopped = outcome.explored.stopped in AT_FIRST and any(each.trace for each in outcome.invariants)
-    return [each for each in outcome.invariants if has_stopped and each.verdict is Verdict.INCONCLUSIVE]
+    has_stopped = outcome.explored.stopped in AT_FIRST and any(invariant.trace for invariant in outcome.invariants)
+    return [invariant for invariant in outcome.invariants if has_stopped and invariant.verdict is Verdict.INCONCLUSIVE]
 
 
 def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """The rows of the short report. `--verbose` has those that it leaves out."""
-    found = outcome._findings(spec)
-    has_trace = outcome.is_answered or any(each.trace for each in outcome.invariants)
+    findings = outcome._findings(spec)
+    has_trace = outcome.is_answered or any(invariant.trace for invariant in outcome.invariants)
     if is_proof(outcome):
         is_renamed = spec.name != spec.document.name  # then its name has the changed rules
         yield from labelled("changed", "" if is_renamed else rules_of(spec.changed_features), width)
@@ -67,30 +72,38 @@ def scope_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     if has_trace:
         yield from _of_a_trace(spec, outcome, width)
     elif is_proof(outcome):
-        yield from (*conditions(spec, outcome, found, width, ("bounds",)), *_idleness(outcome, width))
-        yield from labelled("recovery", " ".join(text for each in outcome.invariants for text in each._provisos), width)
+        yield from (*conditions(spec, outcome, findings, width, ("bounds",)), *_idleness(outcome, width))
+        yield from labelled(
+            "recovery", " ".join(text for invariant in outcome.invariants for text in invariant._provisos), width
+        )
         yield from slice_lines(outcome, width, with_count=False)
     else:
         # The headline of a pass has the assumption, and each of its verdicts has the bounds.
         is_pass = outcome.verdict is Verdict.HOLDS and not outcome.sought
-        yield from conditions(spec, outcome, found, width, ("fixes", "assumes", "bounds") if is_pass else ("fixes",))
+        yield from conditions(spec, outcome, findings, width, ("fixes", "assumes", "bounds") if is_pass else ("fixes",))
         yield from labelled("method", method_text(outcome), width)
         yield from (*slice_lines(outcome, width), *statistics(outcome, width, with_time=False))
 
 
 def _of_a_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """Assumptions and restrictions only qualify what holds, and declaring one would not end a violation."""
-    found = outcome._findings(spec)
-    caveats = [each for each in found.found if isinstance(each, Caveat) and each.kind is not CaveatKind.UNDECLARED]
+    findings = outcome._findings(spec)
+    caveats = [
+        finding
+        for finding in findings.found
+        if isinstance(finding, Caveat) and finding.kind is not CaveatKind.UNDECLARED
+    ]
     yield from conditions(spec, outcome, Findings((*caveats,)), width, ("fixes", "merges", "assumes"))
-    if any(each.verdict is Verdict.HOLDS for each in outcome.invariants) and found.found:
+    if any(invariant.verdict is Verdict.HOLDS for invariant in outcome.invariants) and findings.found:
         yield from labelled("assumes", "--verbose lists the limits of what holds.", width)
     if "shorter" in (method := method_text(outcome)):
         yield from labelled("method", method, width)
     yield from slice_lines(outcome, width, with_count=False)
-    if names := [each.name for each in unchecked(outcome)]:
+    if names := [invariant.name for invariant in unchecked(outcome)]:
         yield from labelled("not checked", listed(names), width)
-    elif outcome.explored.distinct and any(each.verdict is Verdict.INCONCLUSIVE for each in outcome.invariants):
+    elif outcome.explored.distinct and any(
+        invariant.verdict is Verdict.INCONCLUSIVE for invariant in outcome.invariants
+    ):
         yield from _explored(outcome, width)
     if outcome.symmetry.notes:
         yield from _symmetry(outcome, width)
@@ -98,23 +111,23 @@ def _of_a_trace(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
 
 
 def conditions(
-    spec: Spec, outcome: Outcome | None, found: Findings, width: int, without: Collection[str]
+    spec: Spec, outcome: Outcome | None, findings: Findings, width: int, without: Collection[str]
 ) -> Iterator[Line]:
     """A row for each kind of finding and for the bounds, except those with the labels in `without`."""
     rows = [
-        ("assumes", found.text(CaveatKind.ASSUMES)),
-        ("fixes", found.text(CaveatKind.FIXES)),
-        ("merges", found.text(CaveatKind.MERGES)),
+        ("assumes", findings.text(CaveatKind.ASSUMES)),
+        ("fixes", findings.text(CaveatKind.FIXES)),
+        ("merges", findings.text(CaveatKind.MERGES)),
         ("bounds", bounds_text(spec)),
-        ("warning", found.text(Shown.WARNING)),
+        ("warning", findings.text(Shown.WARNING)),
         ("starts from", traits_of(spec.protocol_source).initial_text()),
         ("notes", " ".join(spec.notes.split())),
-        ("warning", " ".join(found.code_warnings)),
-        ("custom code", found.intended),
-        ("sizes", found.text(CaveatKind.SIZES)),
+        ("warning", " ".join(findings.code_warnings)),
+        ("custom code", findings.intended),
+        ("sizes", findings.text(CaveatKind.SIZES)),
     ]
     if outcome and outcome._scenarios:
-        rows.append(("scenarios", f"{listed([each.name for each in outcome._scenarios])} passed"))
+        rows.append(("scenarios", f"{listed([scenario.name for scenario in outcome._scenarios])} passed"))
     for label, text in rows:
         if label not in without:
             yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
@@ -139,15 +152,17 @@ def method_text(outcome: Outcome) -> str:
     if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
         return f"replay of {outcome._account.replayed}: a shorter trace may exist"
     if outcome.method == SIZELESS:
-        if any(found.trace for found in outcome.invariants):
+        if any(invariant.trace for invariant in outcome.invariants):
             return f"{SIZELESS}: growing bounds; a shorter trace may exist"
         return f"{SIZELESS}: growing bounds, and induction"
-    if outcome.method == QUICK and any(found.trace and not found.is_about_runs for found in outcome.invariants):
-        is_known = all(found.method != QUICK for found in outcome.invariants)
+    if outcome.method == QUICK and any(
+        invariant.trace and not invariant.is_about_runs for invariant in outcome.invariants
+    ):
+        is_known = all(invariant.method != QUICK for invariant in outcome.invariants)
         return f"{QUICK}: " + ("the trace is a shortest one" if is_known else "a shorter trace may exist")
-    if any(found.method == QUICK for found in outcome.invariants):
+    if any(invariant.method == QUICK for invariant in outcome.invariants):
         return f"{outcome.method}: a shorter trace may exist"
-    proved = sum(found.method == PROOF for found in outcome.invariants)
+    proved = sum(invariant.method == PROOF for invariant in outcome.invariants)
     text = f"{outcome.method}: {proved} of {len(outcome.invariants)} proved by induction"
     if outcome._account.learned:
         text += " with learned lemmas"
@@ -159,6 +174,7 @@ def method_text(outcome: Outcome) -> str:
 
 
 def slice_lines(outcome: Outcome, width: int, with_count: bool = True) -> Iterator[Line]:
+    """Describe the width search, an incomplete search that samples states to find deep traces, if there was one."""
     if (sliced := outcome._account.sliced) is None:
         return
     text = f"{count_text(sliced.states, 'states')}, by width search"
@@ -191,8 +207,8 @@ def _time(outcome: Outcome) -> str:
 
 
 def _phases(outcome: Outcome) -> str:
-    each = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in outcome.phases.items())
-    return f"{seconds_text(sum(outcome.phases.values()))} in all ({each})" if each else ""
+    phase_times = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in outcome.phases.items())
+    return f"{seconds_text(sum(outcome.phases.values()))} in all ({phase_times})" if phase_times else ""
 
 
 def stored_unit(outcome: Outcome) -> str:
@@ -203,14 +219,14 @@ def stored_unit(outcome: Outcome) -> str:
 
 
 def _symmetry(outcome: Outcome, width: int) -> Iterator[Line]:
-    used = outcome.symmetry
-    if used.order > 1:
-        what = f"{used.group}, proved: each stored state represents up to {used.order:,} states"
-        what = f"{used.group}, proved" if outcome.is_reduced else what
+    symmetry = outcome.symmetry
+    if symmetry.order > 1:
+        summary = f"{symmetry.group}, proved: each stored state represents up to {symmetry.order:,} states"
+        summary = f"{symmetry.group}, proved" if outcome.is_reduced else summary
     else:
-        what = "none"
-    yield from labelled("symmetry", what, width)
-    for note in used.notes:
+        summary = "none"
+    yield from labelled("symmetry", summary, width)
+    for note in symmetry.notes:
         for text in note.splitlines():
             yield line(text, Style.FAINT, " " * (LABEL_WIDTH + 2))
 
@@ -227,7 +243,9 @@ def _liveliness(outcome: Outcome, width: int) -> Iterator[Line]:
 def _idleness(outcome: Outcome, width: int) -> Iterator[Line]:
     if missed := [name for name, steps in outcome.witnesses.items() if steps is None and name not in outcome.sought]:
         yield from labelled("not reached", ", ".join(missed), width, Style.WARNING)
-    lacking = dict.fromkeys(found.unexercised.situation for found in outcome.invariants if found.unexercised)
+    lacking = dict.fromkeys(
+        invariant.unexercised.situation for invariant in outcome.invariants if invariant.unexercised
+    )
     yield from labelled("never true", " ".join(lacking), width, Style.WARNING)
     yield from labelled("not enabled", ", ".join(outcome.never_enabled), width, Style.WARNING)
     yield from labelled("not seen", ", ".join(outcome._unseen), width, Style.WARNING)

@@ -1,4 +1,8 @@
-"""A trace as a table: one row a step, with the logs side by side."""
+"""Prints a trace as a table in the short report: a row for each step, with its sentence and each replica's log.
+
+The `Timeline` has a frame for each state, and a frame has a lane for each participant. A lane's `cells` are its log
+records, and its `marks` are offsets such as the high watermark. A ◆ shows a step that causes the violation.
+"""
 
 from __future__ import annotations
 
@@ -17,40 +21,42 @@ _NARROWEST: Final = 32
 
 def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iterator[Line]:
     """`sentences` begins with that of row 0, which may be empty. Logs that stay empty are left out."""
-    logs = [{each.lane.name: _log(each.lane) for each in frame.lanes} for frame in timeline.frames]
-    used = [each.lane for frame in timeline.frames for each in frame.lanes if each.lane.cells is not None]
-    if not any(each.cells for each in used):
-        used = []
-    sizes = {lane.name: max(len(lane.name), *(len(each.get(lane.name, "")) for each in logs)) for lane in used}
+    logs = [{drawn.lane.name: _log(drawn.lane) for drawn in frame.lanes} for frame in timeline.frames]
+    log_lanes = [drawn.lane for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
+    if not any(lane.cells for lane in log_lanes):
+        log_lanes = []
+    log_widths = {lane.name: max(len(lane.name), *(len(row.get(lane.name, "")) for row in logs)) for lane in log_lanes}
     margin = " " * (len(str(len(sentences) - 1)) + 3)
-    room = width - sum(size + 2 for size in sizes.values())
-    columns, room = (sizes, room) if room - len(margin) >= _NARROWEST else ({}, width)
-    legend = _legend(timeline) if used else ""
+    room = width - sum(size + 2 for size in log_widths.values())
+    columns, room = (log_widths, room) if room - len(margin) >= _NARROWEST else ({}, width)
+    legend = _legend(timeline) if log_lanes else ""
     room = min(room, len(margin) + max(_NARROWEST, len(legend), *map(len, sentences)))
     if not columns or len(legend) > room:
         yield from wrapped(legend, width, Style.FAINT)
         legend = ""
     if columns:
         yield _beside([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
-    is_empty = not any(each.lane.cells for each in timeline.frames[0].lanes)
-    for number, text in list(enumerate((sentences[0] or START, *sentences[1:])))[is_empty and not sentences[0] :]:
-        cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
-        now = {name: logs[number].get(name, "") for name in sizes}
-        changed = [name for name in sizes if now[name] != logs[max(number - 1, 0)].get(name, "")]
-        if not (number or is_empty):
-            changed = [*sizes]
+    starts_empty = not any(drawn.lane.cells for drawn in timeline.frames[0].lanes)
+    # Row 0 is skipped if it has neither a record nor a sentence.
+    for number, text in list(enumerate((sentences[0] or START, *sentences[1:])))[starts_empty and not sentences[0] :]:
+        is_cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
+        current_logs = {name: logs[number].get(name, "") for name in log_widths}
+        changed = [name for name in log_widths if current_logs[name] != logs[max(number - 1, 0)].get(name, "")]
+        if not (number or starts_empty):
+            changed = [*log_widths]
         if timeline.loop == number - 1 or timeline.attempt == number:
             yield line(ATTEMPT if timeline.attempt else "Cycle:", Style.HEADING)
         head, *rest = wrap(text, room, margin) or [""]
-        label = f"{'◆' if cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if cause else Style.FAINT
+        label = f"{'◆' if is_cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if is_cause else Style.FAINT
         cells = [
-            (now[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT) for name, size in columns.items()
+            (current_logs[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT)
+            for name, size in columns.items()
         ]
         yield _beside([label, plain(one_line(head.lstrip()))], room, cells)
         yield from map(line, rest)
-        below = sizes if number == len(sentences) - 1 else changed
-        for name in (each for each in below if not columns):
-            yield from wrapped(f"{name}  {now[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
+        logs_below = log_widths if number == len(sentences) - 1 else changed
+        for name in (replica for replica in logs_below if not columns):
+            yield from wrapped(f"{name}  {current_logs[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
 
 
 def _beside(left: list[Piece], room: int, cells: list[Piece]) -> Line:
@@ -63,10 +69,10 @@ def _beside(left: list[Piece], room: int, cells: list[Piece]) -> Line:
 
 def _log(lane: Lane) -> str:
     """`m0/e0✓|m1/e1`, with the sign of each mark at its offset."""
-    cells = [f"{'/'.join(filter(None, (each.text, each.note)))}{each.mark}" for each in lane.cells or ()]
+    cells = [f"{'/'.join(filter(None, (cell.text, cell.note)))}{cell.mark}" for cell in lane.cells or ()]
     cells += "·" * (max((mark.offset for mark in lane.marks), default=0) - len(cells))
     signs = list(zip(MARKS, lane.marks, strict=False))
-    gaps = ("".join(sign for sign, mark in signs if mark.offset == at) or " " for at in range(len(cells) + 1))
+    gaps = ("".join(sign for sign, mark in signs if mark.offset == offset) or " " for offset in range(len(cells) + 1))
     return "".join(gap + cell for gap, cell in zip(gaps, (*cells, ""), strict=True)).strip()
 
 

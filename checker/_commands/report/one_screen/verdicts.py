@@ -1,4 +1,8 @@
-"""The properties that hold, each with its scope."""
+"""Formats the `holds` verdicts in the short reports of `check` and `gate`, each with the sizes that it covers.
+
+A verdict is `unexercised` if the bounds never reach the case that the property is about, and is then shown as a
+warning.
+"""
 
 from __future__ import annotations
 
@@ -13,33 +17,33 @@ from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.wording import bounds_text
 
 
-def holds_text(spec: Spec, found: InvariantOutcome) -> str:
+def holds_text(spec: Spec, invariant: InvariantOutcome) -> str:
     """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min insync 2)`."""
     bounds = bounds_text(spec)
-    scope = scope_text(found._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
-    verdict = "holds, proved" if found.method == PROOF else "holds"
-    if found.unexercised:
-        verdict = f"{found.unexercised.text}; {'proved' if found.method == PROOF else 'checked'}"
-    return f"{verdict} {scope}{found.remark and f'; {found.remark}'}"
+    scope = scope_text(invariant._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
+    verdict = "holds, proved" if invariant.method == PROOF else "holds"
+    if invariant.unexercised:
+        verdict = f"{invariant.unexercised.text}; {'proved' if invariant.method == PROOF else 'checked'}"
+    return f"{verdict} {scope}{invariant.remark and f'; {invariant.remark}'}"
 
 
 def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """A line for each property of a pass. The provisos of a proof are among the rows of its scope."""
-    names = [each.name for each in outcome.invariants]
-    previous = ""
-    for found in outcome.invariants:
-        text = holds_text(spec, found)
-        style = Style.WARNING if found.unexercised else Style.GOOD
+    names = [invariant.name for invariant in outcome.invariants]
+    previous_scope = ""
+    for invariant in outcome.invariants:
+        text = holds_text(spec, invariant)
+        style = Style.WARNING if invariant.unexercised else Style.GOOD
         if limits := outcome._findings(spec).text(CaveatKind.IN_FLIGHT):
             text = f"{text}, with {limits}"
         scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
-        if previous:
-            text = text.replace(previous, "within the same bounds")
-        previous = scope
-        first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
+        if previous_scope:
+            text = text.replace(previous_scope, "within the same bounds")
+        previous_scope = scope
+        first, *rest = wrap(f"{one_line(invariant.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (
-            outcome._findings(spec).text(CaveatKind.SKIPS, name=found.name),
-            surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
+            outcome._findings(spec).text(CaveatKind.SKIPS, name=invariant.name),
+            surprise(spec, invariant) and f"the spec expects: {surprise(spec, invariant)}",
         ):
             yield from wrapped(note, width, Style.WARNING, "    ")

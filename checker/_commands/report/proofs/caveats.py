@@ -1,4 +1,4 @@
-"""Sentences that qualify a proof in its headline."""
+"""The sentences that qualify a proof in the headlines of `check` and `certify`."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ from tidegauge.checker.spec.wording import bounds_text
 
 
 def learned_text(lemmas: int, spec: Spec | None) -> str:
+    """Say how many lemmas were inferred automatically. With a `spec`, add that they are only for its bounds."""
     text = bounds_text(spec) if spec else ""
     bounds = f", for {text} only" if text else ""
     return f"The proof uses {count_text(lemmas, 'learned lemmas')}{bounds}." if lemmas else ""
 
 
 def objections(caveats: Iterable[Caveat]) -> list[str]:
-    return [f"But {each.text}" for each in caveats]
+    return [f"But {caveat.text}" for caveat in caveats]

@@ -1,4 +1,8 @@
-"""A counterexample to induction, as text and as JSON."""
+"""Formats a counterexample to induction as text and as JSON, for `check`, `certify` and `lemmas`.
+
+That is a state, possibly unreachable, with a step from it that breaks a claim or causes a model error (`fault`). The
+user reads it to find the missing lemma. `Lanes` draws the replicas' logs before and after the step.
+"""
 
 from __future__ import annotations
 
@@ -32,20 +36,25 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
     yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
     place = custom_place(protocol, found.step.action)
     step = step_text(protocol, found.step) + (f" at {place}" if place else "")
-    broken = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
-    yield from (*wrapped(f"{broken}.", width), BLANK)
-    unusual = [[faint(c.path), plain(c.after)] for c in differences(protocol, protocol.initial[0], found.before)]
+    failure = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
+    yield from (*wrapped(f"{failure}.", width), BLANK)
+    non_initial_values = [
+        [faint(change.path), plain(change.after)] for change in differences(protocol, protocol.initial[0], found.before)
+    ]
     before = line("  Before (variables not listed have their initial values)")
     if found.predicate is None or found.after is None:
-        yield from (before, *fitted(unusual, width, margin))
+        yield from (before, *fitted(non_initial_values, width, margin))
         return
     # For drawing only: it starts in no initial state, so it is never stored or handed out as a trace.
-    pair = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
-    lanes = Lanes(pair, width, full=True)
-    reason = pair.reason()
-    yield from (*lanes.legend(), before, *lanes.rows(0, margin), *fitted(unusual, width, margin), BLANK)
-    yield from wrapped(f"After: {pair.sentences()[0]}", width, margin="  ")
-    changes = [[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in differences(protocol, *pair.states)]
+    one_step_trace = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
+    lanes = Lanes(one_step_trace, width, full=True)
+    reason = one_step_trace.reason()
+    yield from (*lanes.legend(), before, *lanes.rows(0, margin), *fitted(non_initial_values, width, margin), BLANK)
+    yield from wrapped(f"After: {one_step_trace.sentences()[0]}", width, margin="  ")
+    changes = [
+        [faint(change.path), plain(f"{change.before} -> {change.after}")]
+        for change in differences(protocol, *one_step_trace.states)
+    ]
     yield from (*lanes.rows(1, margin), *fitted(changes, width, margin), BLANK)
     yield from labelled("claim", " ".join(found.predicate.summary.split()), width)
     yield from labelled("fails for", reason.bindings_text, width)
@@ -58,7 +67,7 @@ def review_lines(texts: Sequence[str], width: int) -> Iterator[Line]:
         margin = text[: len(text) - len(text.lstrip())]
         first, *rest = wrap(text.strip(), width - 2, margin)
         yield line(first.strip(), Style.PLAIN if margin else Style.HEADING, margin)
-        yield from wrapped(" ".join(each.strip() for each in rest), width, margin=f"{margin}  ")
+        yield from wrapped(" ".join(part.strip() for part in rest), width, margin=f"{margin}  ")
 
 
 def fitted(rows: Sequence[Sequence[tuple[str, Style]]], width: int, margin: str) -> Iterator[Line]:
