@@ -1,8 +1,11 @@
-"""`tidegauge new`."""
+"""The command `tidegauge new`, which writes a starter project and tells the user what to run next.
+
+Its flags choose what the user will edit: a truncation policy (the default), one rule of Kafka, a new mechanism, or a
+copy of the whole state machine. Each `start` function writes the files of one such project.
+"""
 
 from __future__ import annotations
 
-from functools import partial
 from pathlib import Path
 
 import click
@@ -32,8 +35,14 @@ def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False
         raise UsageError("--rule, --mechanism and --machine cannot be combined", instead="Choose one of them")
     if messages and not machine:
         raise UsageError("--messages chooses a machine", instead="Add --machine")
-    make = partial(start_machine, messages=messages) if machine else start_mechanism if mechanism else start
-    started = make(name) if rule is None else start_rule(name, rule)
+    if rule is not None:
+        project = start_rule(name, rule)
+    elif machine:
+        project = start_machine(name, messages=messages)
+    elif mechanism:
+        project = start_mechanism(name)
+    else:
+        project = start(name)
     console = Console()
-    console.show(new_report(name, started, console.width))
+    console.show(new_report(name, project, console.width))
     return ExitCode.PASSED

@@ -1,7 +1,8 @@
 """Compares Kafka's LeaderEpochFileCache with the model, for every cache and operation within bounds.
 
-The model's answers come from `tidegauge.model.kafka.epoch_cache`, staged once as a protocol whose variables are a cache
-and the arguments, and evaluated for each question.
+This is a part of `tidegauge conform`. A question is a cache with one operation, and `ask` gets Kafka's answers. The
+model's functions are wrapped in a tiny protocol whose variables are the cache, the arguments and the answer, so that a
+question takes one step.
 """
 
 from __future__ import annotations
@@ -41,24 +42,26 @@ class EpochCaches:
     """The caches of `epochs` epochs with start offsets up to `log_size`, and the model's answers."""
 
     def __init__(self, epochs: int = 5, log_size: int = 6) -> None:
-        self._epochs, self._offsets = range(epochs), range(log_size + 1)
+        self._epochs = range(epochs)
+        self._offsets = range(log_size + 1)
         self._protocol = _protocol(epochs, log_size)
         self._steps: Final = {step.action: step for step in self._protocol.steps}
 
     def compare(self, ask: Ask) -> Comparison:
         """Ask Kafka every question and compare the answers."""
         differences: list[Difference] = []
-        caches, asked = list(self.caches()), 0
+        caches = list(self.caches())
+        question_count = 0
         for cache in caches:
             questions = list(self.questions(cache))
-            asked += len(questions)
-            for question, kafka in zip(questions, ask(questions), strict=True):
-                differences += differing(question, kafka, [self.answer(question)])
+            question_count += len(questions)
+            for question, kafka_answer in zip(questions, ask(questions), strict=True):
+                differences += differing(question, kafka_answer, [self.answer(question)])
         bounds = f"{len(self._epochs)} epochs, offsets 0 to {self._offsets[-1]}"
-        return Comparison("epoch caches", bounds, len(caches), "caches", asked, tuple(differences))
+        return Comparison("epoch caches", bounds, len(caches), "caches", question_count, tuple(differences))
 
     def caches(self) -> Iterator[Entries]:
-        """Epochs and start offsets both ascend."""
+        """Yield every cache in which the epochs and their start offsets both ascend."""
         for size in range(len(self._epochs) + 1):
             for epochs in combinations(self._epochs, size):
                 yield from (tuple(zip(epochs, starts, strict=True)) for starts in combinations(self._offsets, size))
@@ -75,6 +78,7 @@ class EpochCaches:
     def answer(self, question: Question) -> list[Any]:
         """The model's answer, in the form of Kafka's: a cache, or an epoch and its end offset."""
         starts = dict(question["cache"])
+        # A state lists the protocol's variables in order, with -1 for no value. The last two receive the answer.
         before = (
             *(starts.get(epoch, -1) for epoch in self._epochs),
             question.get("epoch", -1),
@@ -89,7 +93,8 @@ class EpochCaches:
 
 
 def _protocol(epochs: int, log_size: int) -> Protocol:
-    offset, any_epoch = Range(0, log_size), Range(-1, epochs)
+    offset = Range(0, log_size)
+    any_epoch = Range(-1, epochs)
     return protocol(
         "epoch cache",
         variables={

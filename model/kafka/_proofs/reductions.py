@@ -1,6 +1,13 @@
-"""What a search of the Kafka protocol can leave out: late steps, dead values, and the absolute numbers of epochs.
+"""Declares reductions: what a search of the Kafka protocol can leave out without missing a violation.
+
+A `@late` step could as well have been taken earlier, so the search skips it (partial-order reduction). Other reductions
+reset values that no longer matter (dead-variable reduction), or renumber epochs and records.
 
 Each claim is true of some variants only. The checker proves it for the spec at hand, or drops it.
+
+`state.quorum` is the controller's view of the partition. A variable `own` is the state of one replica.
+`state.visible[offset]` is the record first committed at an offset. `features` has the spec's choice of Kafka's
+behaviours.
 """
 
 from __future__ import annotations
@@ -80,7 +87,10 @@ def follows_old_epoch(state: State, follower: Replica) -> Truth:
 def record_order(state: State, record: RecordId, *, _records: Numbers = RECORDS) -> None:
     """Records are numbered as they are written, so two writes in the other order exchange numbers."""
     require(record + 1 < state.next_record)
-    _records.renumber(state, lambda each: where(each == record, record + 1, where(each == record + 1, record, each)))
+    _records.renumber(
+        state,
+        lambda record_id: where(record_id == record, record + 1, where(record_id == record + 1, record, record_id)),
+    )
 
 
 @renaming
@@ -129,10 +139,10 @@ def old_views(state: State, replica: Replica) -> None:
 
 
 def forget_old_view(state: State, replica: Replica) -> None:
-    own = state.replicas[replica]
+    broker = state.replicas[replica]
     require(is_behind(state, replica))
-    own.leader = where(presumes_leadership(state, replica) & (own.high_watermark > 0), own.leader, none)
-    reset(own, "leader_epoch")
+    broker.leader = where(presumes_leadership(state, replica) & (broker.high_watermark > 0), broker.leader, none)
+    reset(broker, "leader_epoch")
 
 
 # Dead while late steps are taken
@@ -149,20 +159,20 @@ def obsolete_requests(state: State, epoch: Epoch) -> None:
 @normaliser(late_steps="taken")
 def deposed_leaders(state: State, replica: Replica, *, min_insync: int) -> None:
     """A deposed leader can no longer change its ISR: all that matters is whom it waits for, if it can commit at all."""
-    own = state.replicas[replica]
+    broker = state.replicas[replica]
     require(presumes_leadership(state, replica), is_behind(state, replica))
-    own.isr = where(own.isr.size >= min_insync, own.isr.union(own.proposal.isr), set())
-    _forget(own, "proposal", "epoch_start")
+    broker.isr = where(broker.isr.size >= min_insync, broker.isr.union(broker.proposal.isr), set())
+    _forget(broker, "proposal", "epoch_start")
 
 
 @normaliser(late_steps="taken")
 def deposed_positions(state: State, leader: Replica, follower: Replica) -> None:
     """A deposed leader reads a follower's offset only to advance the high watermark."""
-    own = state.replicas[leader]
+    broker = state.replicas[leader]
     require(leader != follower, is_behind(state, leader))
-    waits = own.isr.has(follower) | (features.isr_change == "in-flight" and own.proposal.isr.has(follower))
-    require(~waits | (own.positions[follower] <= own.high_watermark))
-    own.positions[follower] = none
+    waits = broker.isr.has(follower) | (features.isr_change == "in-flight" and broker.proposal.isr.has(follower))
+    require(~waits | (broker.positions[follower] <= broker.high_watermark))
+    broker.positions[follower] = none
 
 
 @normaliser(late_steps="taken")
@@ -186,7 +196,11 @@ def followers_isr(state: State, replica: Replica) -> None:
 def unread_isr(state: State, epoch: Epoch) -> None:
     """The ISR in a request matters only while its leader can still adopt it."""
     request = state.requests[epoch]
-    require(~any_of((request.leader == each) & may_adopt(state.replicas[each], epoch) for each in state.replicas))
+    require(
+        ~any_of(
+            (request.leader == candidate) & may_adopt(state.replicas[candidate], epoch) for candidate in state.replicas
+        )
+    )
     reset(request, "isr")
 
 
@@ -201,29 +215,29 @@ def may_adopt(own: ReplicaState, epoch: Epoch) -> Truth:
 @normaliser
 def passed_epoch_start(state: State, leader: Replica) -> None:
     """Once the high watermark has reached the epoch start, it is the stricter condition."""
-    own = state.replicas[leader]
-    require(own.epoch_start <= own.high_watermark)
-    reset(own, "epoch_start")
+    broker = state.replicas[leader]
+    require(broker.epoch_start <= broker.high_watermark)
+    reset(broker, "epoch_start")
 
 
 @normaliser
 def passed_positions(state: State, leader: Replica, follower: Replica) -> None:
     """A follower's offset that is too low both to commit a record and to join the ISR."""
-    own = state.replicas[leader]
-    position = own.positions[follower]
-    require(leader != follower, position <= own.high_watermark)
-    require((position < own.high_watermark) | (position < own.epoch_start))
-    own.positions[follower] = none
+    broker = state.replicas[leader]
+    position = broker.positions[follower]
+    require(leader != follower, position <= broker.high_watermark)
+    require((position < broker.high_watermark) | (position < broker.epoch_start))
+    broker.positions[follower] = none
 
 
 @normaliser
 def outdated_proposals(state: State, leader: Replica) -> None:
     """An AlterPartition request that can no longer be applied matters only for the replicas that it adds."""
-    own = state.replicas[leader]
-    require(~own.proposal.stands, ~own.proposal.isr.is_empty)
-    adds_nobody = own.proposal.isr.minus(own.isr).is_empty
-    is_blocked_anyway = is_behind(state, leader) | ~own.isr.minus(state.quorum.isr).is_empty
-    own.proposal.isr = where(adds_nobody & is_blocked_anyway, set(), own.proposal.isr.union(own.isr))
+    broker = state.replicas[leader]
+    require(~broker.proposal.stands, ~broker.proposal.isr.is_empty)
+    adds_nobody = broker.proposal.isr.minus(broker.isr).is_empty
+    is_blocked_anyway = is_behind(state, leader) | ~broker.isr.minus(state.quorum.isr).is_empty
+    broker.proposal.isr = where(adds_nobody & is_blocked_anyway, set(), broker.proposal.isr.union(broker.isr))
 
 
 @normaliser
@@ -251,9 +265,11 @@ def crash_count(state: State, *, crashes: int) -> None:
 def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
     """Those worth trying on a variant, normalisers in the order in which they apply."""
     present = {action.function.__name__: signature(action.function).parameters for action in actions}
-    for each in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
-        _, parameter = signature(each.function).parameters  # a custom mechanism may have replaced an action
-        yield replace(each, actions=tuple(name for name in each.actions if parameter in present.get(name, ())))
+    for condition in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
+        _, parameter = signature(condition.function).parameters  # a custom mechanism may have replaced an action
+        yield replace(
+            condition, actions=tuple(name for name in condition.actions if parameter in present.get(name, ()))
+        )
     yield from lemmas_for(variant)
     crashes, kraft = variant.crash != "none", variant.controller == "kraft"
     resets = variant.has_positions and variant.positions != "kept"
@@ -278,7 +294,7 @@ def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator
         Refund(epoch_ranks, "epochs", "next_epoch", counts_up=True, parameter="epoch"): True,
         Refund(crash_count, "crashes", "crashes_left"): crashes,
     }
-    yield from (each for each, applies in tried.items() if applies)
+    yield from (reduction for reduction, applies in tried.items() if applies)
 
 
 def _explained(model: Model) -> Iterator[Leaf]:
@@ -296,8 +312,8 @@ def install(model: Model) -> None:
     def add_first() -> None:
         cells = list(_explained(model))
         model.provide(_epochs=EPOCHS._also_of(model.epoch, cells), _records=RECORDS._also_of(model.record, cells))
-        found = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
-        model.parts[:0] = [each for each in found if isinstance(each, Reduction)]
+        candidates = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
+        model.parts[:0] = [part for part in candidates if isinstance(part, Reduction)]
 
     if not is_symbolic(model.bounds.epochs):  # reductions are for searches
         model.deferred.append(add_first)

@@ -3,6 +3,8 @@
 Each clause is a guard, and so allows less than Kafka does. The first three keep one replica in the ISR or the ELR that
 is not recovering, so the last known leader is never needed. The others exclude ways to elect a replica that has lost
 records.
+
+`state.quorum` is the controller's view of the partition. `features` has the spec's choice of Kafka's behaviours.
 """
 
 from __future__ import annotations
@@ -43,8 +45,8 @@ CLAUSES: Final = {
 
 
 def clauses_text(variant: Features) -> str:
-    clauses = [each.text for each in CLAUSES.values() if each.applies(variant)]
-    return "; ".join(f"({number}) {each}" for number, each in enumerate(clauses, start=1))
+    clauses = [clause.text for clause in CLAUSES.values() if clause.applies(variant)]
+    return "; ".join(f"({number}) {clause}" for number, clause in enumerate(clauses, start=1))
 
 
 def _assume(state: State, clause: str, is_kept: Truth | bool) -> None:

@@ -1,4 +1,4 @@
-"""The controller: it stores the ISR and the ELR, fences brokers whose heartbeats stop, and elects leaders.
+"""The controller (`state.quorum`) stores the ISR and ELR, fences brokers whose heartbeats stop, and elects leaders.
 
 Under KRaft, one partition change both removes a broker from the ISR and elects its successor. A change that keeps the
 leader has only a new partition epoch. Kafka only compares those, so the model keeps the results of comparing.

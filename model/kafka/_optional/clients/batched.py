@@ -4,6 +4,8 @@ A consumer may stop or resume inside a batch, so it still reads one record at a 
 whole batch, which its last record stands for: that one is in a log, below a high watermark or at or after a log start
 exactly if Kafka counts the batch so. Sequence numbers count batches, where Kafka's count records.
 
+`features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): LocalLog.read; UnifiedLog.analyzeAndValidateProducerState; ProducerStateEntry.findDuplicateBatch;
 ProducerAppendInfo.checkSequence.
 """
@@ -29,8 +31,10 @@ def consumer_skips_gap(
     """The consumer fetches where a truncation has left a gap, and gets the next record, at `offset`."""
     position = state.consumer.position
     require(log_start(state.replicas[replica]) <= position.offset, position.offset < offset)
-    skipped = (at for at in state.replicas[replica].log.offsets if at < offset)
-    require(all_of(implies(position.offset <= at, ~is_stored(state, replica, at)) for at in skipped))
+    skipped = (gap_offset for gap_offset in state.replicas[replica].log.offsets if gap_offset < offset)
+    require(
+        all_of(implies(position.offset <= gap_offset, ~is_stored(state, replica, gap_offset)) for gap_offset in skipped)
+    )
     position.offset = offset
     _consume(state, replica, offset)
 

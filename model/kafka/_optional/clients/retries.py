@@ -5,6 +5,8 @@ duplicate is two records with one message. A message that has been sent may arri
 leader, at any time and any number of times, with its latest sequence number. That covers lost requests, lost responses
 and retriable errors.
 
+A variable `own` is the state of one replica. `features` has the spec's choice of Kafka's behaviours.
+
 Source (4.3.1, read): ProducerAppendInfo, ProducerStateEntry, ProducerStateManager.truncateAndReload,
 UnifiedLog.analyzeAndValidateProducerState; TransactionManager.canRetry and handleFailedBatch.
 """
@@ -68,25 +70,29 @@ def _batch_at(state: State, own: ReplicaState, offset: Offset | int) -> Batch:
 
 def _remembered(state: State, own: ReplicaState, end: Offset, state_start: Rule) -> list[tuple[Truth, Batch]]:
     """The batch at each offset, and whether it is part of the producer state below `end`."""
-    found = []
+    batches = []
     for offset in own.log.offsets:
         batch = _batch_at(state, own, offset)
         is_kept = (
             own.has_producer_state[offset] & (offset >= state_start(own)) if features.retention != "none" else True
         )
-        found.append((all_of(offset < end, batch.message.is_some, is_kept), batch))
-    return found
+        batches.append((all_of(offset < end, batch.message.is_some, is_kept), batch))
+    return batches
 
 
-def _is_same(one: Batch, other: Batch) -> Truth:
-    return all_of(one.bumps == other.bumps, one.sequence == other.sequence)
+def _is_same(batch: Batch, other: Batch) -> Truth:
+    return all_of(batch.bumps == other.bumps, batch.sequence == other.sequence)
 
 
 def _is_duplicate(remembered: list[tuple[Truth, Batch]], batch: Batch) -> Truth:
     """ProducerStateEntry.findDuplicateBatch, for a batch of the latest producer epoch."""
     return any_of(
-        all_of(is_known, _is_same(known, batch), count(later for later, _ in remembered[offset:]) <= REMEMBERED_BATCHES)
-        for offset, (is_known, known) in enumerate(remembered)
+        all_of(
+            is_known,
+            _is_same(known_batch, batch),
+            count(later for later, _ in remembered[offset:]) <= REMEMBERED_BATCHES,
+        )
+        for offset, (is_known, known_batch) in enumerate(remembered)
     )
 
 
@@ -102,17 +108,17 @@ def _is_next(remembered: list[tuple[Truth, Batch]], batch: Batch, if_unknown: Tr
 def check_replicated(
     state: State, replica: Replica, offset: Offset, *, follower_sequence: Rule, producer_state: Rule
 ) -> None:
-    own = state.replicas[replica]
-    is_known = any_of(known for known, _ in _remembered(state, own, offset, producer_state))
-    batch = _batch_at(state, own, offset)
+    broker = state.replicas[replica]
+    is_known = any_of(is_remembered for is_remembered, _ in _remembered(state, broker, offset, producer_state))
+    batch = _batch_at(state, broker, offset)
     if features.batches != "one-record":  # a batch is checked once, with its last record
         is_known, offset = is_known | batch.message.is_none, offset - count(is_inside_batch(state, replica, offset))
     require(any_of(presumes_leadership(state, replica), is_known, follower_sequence(batch.sequence, offset)))
 
 
 def remember(state: State, replica: Replica, offset: Offset) -> None:
-    own = state.replicas[replica]
-    own.has_producer_state = own.has_producer_state.mapped(lambda at, known: known | (at == offset))
+    broker = state.replicas[replica]
+    broker.has_producer_state = broker.has_producer_state.mapped(lambda index, has_state: has_state | (index == offset))
 
 
 def reload_state(own: ReplicaState) -> None:
@@ -121,12 +127,16 @@ def reload_state(own: ReplicaState) -> None:
 
 
 def truncate_state(own: ReplicaState) -> None:
-    known = own.has_producer_state
-    own.has_producer_state = where(any_of(known[at] & ~own.log.has(at) for at in known), _rebuilt(own), known)
+    has_state = own.has_producer_state
+    own.has_producer_state = where(
+        any_of(has_state[offset] & ~own.log.has(offset) for offset in has_state), _rebuilt(own), has_state
+    )
 
 
 def _rebuilt(own: ReplicaState) -> Any:
-    return own.has_producer_state.mapped(lambda at, known: known & own.log.has(at) & (at >= own.log_start))
+    return own.has_producer_state.mapped(
+        lambda offset, has_state: has_state & own.log.has(offset) & (offset >= own.log_start)
+    )
 
 
 # The producer
@@ -166,11 +176,11 @@ def write(
     _half: int = 0,
 ) -> None:
     """A produce request or its retry arrives, and the leader appends it because its sequence number is the next."""
-    own, batch, written = state.replicas[leader], state.messages[message], state.next_record
-    end = own.log.length
+    broker, batch, written = state.replicas[leader], state.messages[message], state.next_record
+    end = broker.log.length
     if _half != SECOND:
         require(~_has_failed(batch), _open_before(state, message) < max_in_flight)
-        require(_is_next(_remembered(state, own, end, producer_state), batch, first_sequence(batch.sequence, end)))
+        require(_is_next(_remembered(state, broker, end, producer_state), batch, first_sequence(batch.sequence, end)))
         require(_keeps_its_size(state, message, SECOND if _half else 0))
     with Unfinished() as append:
         run_handler(append_record, state, leader)
@@ -183,7 +193,8 @@ def _keeps_its_size(state: State, message: MessageId, last_half: int) -> Truth |
     """A retry has as many records as every earlier append of the message."""
     produced = state.produced_records
     return features.batches == "one-record" or all_of(
-        implies(produced[each].message == message, state.batched_records[each] == last_half) for each in produced
+        implies(produced[record_id].message == message, state.batched_records[record_id] == last_half)
+        for record_id in produced
     )
 
 
@@ -192,21 +203,22 @@ def produce_succeeds(
     state: State, leader: Replica, message: MessageId, *, commitment: Commitment, min_insync: int
 ) -> None:
     """A leader that has committed the batch responds: to the first request, or to a retry that it does not append."""
-    own, batch = state.replicas[leader], state.messages[message]
+    broker, batch = state.replicas[leader], state.messages[message]
     require(presumes_leadership(state, leader), batch.status == "pending")
     require(may_acknowledge(state, leader, commitment.waits_for(state, leader), min_insync))
-    held = {offset: _batch_at(state, own, offset) for offset in own.log.offsets}
-    found = {
-        at: (at < own.high_watermark) & (each.message == message) & _is_same(each, batch) for at, each in held.items()
+    held = {offset: _batch_at(state, broker, offset) for offset in broker.log.offsets}
+    matches = {
+        offset: (offset < broker.high_watermark) & (held_batch.message == message) & _is_same(held_batch, batch)
+        for offset, held_batch in held.items()
     }
-    require(any_of(*found.values()))
-    for at, is_found in found.items():  # of duplicates, the response may name either
-        acknowledge(state, own.log[at].id, at, when=is_found)
-        if at > 0 and features.batches != "one-record":
-            is_whole = is_half(FIRST, state, leader, at - 1) & is_inside_batch(state, leader, at)
-            acknowledge(state, own.log[at - 1].id, at - 1, when=is_found & is_whole)
+    require(any_of(*matches.values()))
+    for offset, is_found in matches.items():  # of duplicates, the response may name either
+        acknowledge(state, broker.log[offset].id, offset, when=is_found)
+        if offset > 0 and features.batches != "one-record":
+            is_whole = is_half(FIRST, state, leader, offset - 1) & is_inside_batch(state, leader, offset)
+            acknowledge(state, broker.log[offset - 1].id, offset - 1, when=is_found & is_whole)
     batch.status = "acknowledged"
-    state.producer.leader_epoch = maximum(state.producer.leader_epoch, own.leader_epoch)
+    state.producer.leader_epoch = maximum(state.producer.leader_epoch, broker.leader_epoch)
 
 
 @action(describe=text.describe_response, draws=text.draw_response)
@@ -215,14 +227,14 @@ def produce_is_out_of_order(
 ) -> None:
     """OUT_OF_ORDER_SEQUENCE_NUMBER or UNKNOWN_PRODUCER_ID for the batch after the last acknowledged one; any other is
     simply retried. The producer's metadata is at least as recent as its last acknowledgement."""
-    own, batch, messages = state.replicas[leader], state.messages[message], state.messages
+    broker, batch, messages = state.replicas[leader], state.messages[message], state.messages
     require(presumes_leadership(state, leader), batch.status == "pending", _open_before(state, message) == 0)
     require(all_of(implies(later > message, messages[later].status != "acknowledged") for later in messages))
-    known = state.producer.leader_epoch
-    require(any_of((epoch >= known) & (state.requests[epoch].leader == leader) for epoch in state.requests))
-    remembered = _remembered(state, own, own.log.length, producer_state)
+    known_epoch = state.producer.leader_epoch
+    require(any_of((epoch >= known_epoch) & (state.requests[epoch].leader == leader) for epoch in state.requests))
+    remembered = _remembered(state, broker, broker.log.length, producer_state)
     require(~_is_duplicate(remembered, batch))
-    require(~_is_next(remembered, batch, first_sequence(batch.sequence, own.log.length)))
+    require(~_is_next(remembered, batch, first_sequence(batch.sequence, broker.log.length)))
     batch.status = "out_of_order"
 
 
@@ -341,7 +353,9 @@ def at_once(_state: State) -> bool:
 
 def after_earlier_batches(state: State) -> Truth:
     """Proposed for KAFKA-14034: wait until the batches before the failed one are complete."""
-    return any_of(_needs_bump(state.messages[each]) & (_open_before(state, each) == 0) for each in state.messages)
+    return any_of(
+        _needs_bump(state.messages[message]) & (_open_before(state, message) == 0) for message in state.messages
+    )
 
 
 def from_first_record(_own: ReplicaState) -> int:
@@ -414,7 +428,7 @@ def install(model: Model) -> None:
             "The message, producer epoch and sequence number of each record.",
         ),
     )
-    model.provide(**{each.name: model.chosen(each) for each in _RULES})
+    model.provide(**{feature.name: model.chosen(feature) for feature in _RULES})
     model.provide(append_record=model.get("write").function, max_in_flight=int(features.max_in_flight))
     model.replace("write", write)
     model.add(produce_succeeds, produce_is_out_of_order, produce_is_rejected, producer_bumps_epoch)
